@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { Bill } from "../result/bill.ts";
 import { PART_KINDS } from "../result/parts/kinds.ts";
 import { byKind } from "./by-kind.ts";
@@ -23,7 +24,7 @@ export function billOf(scenario: AnyScenario): Bill | undefined {
   );
   const unit = parts.find(({ price }) => price !== undefined)?.price?.unit;
   if (unit === undefined) return undefined;
-  return { unit, total: items.reduce((sum, { total }) => sum + total, 0), items };
+  return { unit, total: sum(items, ({ total }) => total), items };
 }
 
 interface Part {
@@ -39,8 +40,13 @@ function partsOf(scenario: Scenario): Part[] {
   const sizes = new Set(PART_KINDS.flatMap(({ larger }) => larger));
   return [...sizes].flatMap(({ keys, price }): Part[] => {
     if (price === undefined || !keys.some((path) => hasEffect(path))) return [];
-    const { key, of, each = 1, inEachSet = false } = price;
-    const total = keys.flatMap((path) => placesAt(scenario, path)).reduce((sum, { value }) => sum + value, 0);
+    const { key, of, each = 1, inEachSet = false, isLargest = false } = price;
+    const byKey = keys.map((path) => placesAt(scenario, path));
+    const names = new Set(byKey.flat().map(({ name }) => name));
+    const total = sum(names, (part) => {
+      const counts = byKey.map((places) => sum(places, ({ name, value }) => (name === part ? value : 0)));
+      return isLargest ? Math.max(...counts) : sum(counts);
+    });
     return [{ of, count: (total / each) * (inEachSet ? setCount(scenario) : 1), price: costs[key] }];
   });
 }

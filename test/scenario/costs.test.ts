@@ -59,3 +59,15 @@ test.each([
 ])("A price that cannot be added up is an error: %s", (prices, complaint) => {
   expect(messages(small(`costs: {${prices}}`))).toEqual([expect.stringContaining(complaint)]);
 });
+
+test("An autoscaled service costs its largest number of servers, not the sum of its limits.", () => {
+  const services = `traffic: {page: {background: [{from: 0s, to: 10s, rate: 1/s}]}}
+requests: {page: {does: [call: web, call: db]}}
+services:
+  web: {servers: 3, threads: 5, does: [logic: 1ms], scaling: {min: 2, max: 10, target: 60%}}
+  db: {servers: 2, threads: 5, does: [logic: 1ms]}
+costs: {serviceServer: 80 €/month}`;
+  expect(
+    billOf(load(`version: 1\nname: scaled\ndefaults: neutral\nrun: {to: 10s}\n${services}`))?.total,
+  ).toBe(12 * 80);
+});

@@ -21,6 +21,8 @@ export interface Size {
     readonly each?: number;
     /** Whether every set has this many. */
     readonly inEachSet?: boolean;
+    /** Whether the keys count the same units, so that the largest of their values is billed, not their sum. */
+    readonly isLargest?: boolean;
   };
 }
 
@@ -86,7 +88,7 @@ const SERVERS = counted(
   // Scaling rules would otherwise remove the added servers.
   ["services.*.servers", "services.*.scaling.min", "services.*.scaling.max"],
   "servers of *",
-  { price: { key: "serviceServer", of: "servers of services" } },
+  { price: { key: "serviceServer", of: "servers of services", isLargest: true } },
 );
 
 const CROWDED_OUT = {
