@@ -105,8 +105,8 @@ interface Found {
   readonly cures: Cure[];
   /** Fixes that enlarge a single size, in the format of `--advise`. */
   readonly tries: Tried[];
-  /** Number of runs of the search. */
-  readonly runs: number;
+  /** The members of a result that tell what the search has found, or what it has tried. */
+  readonly members: Pick<Result, "cures" | "runsWithoutCure" | "changesTried">;
 }
 
 /**
@@ -121,7 +121,7 @@ export async function curesOfRun(
   const scenario = given.read([]);
   const missed = missedIn(own, scenario);
   if ((missed.length === 0 && !wentWrong(own)) || (own.events > CURED_EVENTS && !isThorough))
-    return { cures: [], tries: [], runs: 0 };
+    return { cures: [], tries: [], members: {} };
   let runs = 0;
   const executor: Executor = {
     ...given.executor,
@@ -131,7 +131,7 @@ export async function curesOfRun(
     },
   };
   const asked = { ...given, executor };
-  const cures =
+  const { cures, tried } =
     own.events > LONG.events && !isThorough
       ? await curesOfLongRun(own, asked, scenario)
       : await confirmedSizes(
@@ -151,7 +151,12 @@ export async function curesOfRun(
       },
     ];
   });
-  return { cures: cures.map(({ cure }) => cure), tries, runs };
+  const records = cures.map(({ cure }) => cure);
+  const members = {
+    ...(records.length > 0 ? { cures: records } : runs > 0 ? { runsWithoutCure: runs } : {}),
+    ...(tried.length > 0 ? { changesTried: [...tried] } : {}),
+  };
+  return { cures: records, tries, members };
 }
 
 /**
@@ -162,8 +167,8 @@ async function confirmedSizes(
   own: Result,
   asked: SearchSetup,
   scenario: Scenario,
-  { own: unchanged, cures }: Cures,
-): Promise<readonly FoundCure[]> {
+  { own: unchanged, cures, tried }: Cures,
+): Promise<Pick<Cures, "cures" | "tried">> {
   const { k } = own.scale;
   const seeds = seedsOf(own.seed, SEEDS);
   const others = trialsOf(own, asked, {}, seeds.slice(1));
@@ -193,7 +198,7 @@ async function confirmedSizes(
       confirmed.push(...list.found);
     }
   }
-  return confirmed;
+  return { cures: confirmed, tried };
 }
 
 /** Factor on a size that was not enough with other seeds. */
@@ -209,7 +214,7 @@ async function curesOfLongRun(
   own: Result,
   asked: SearchSetup,
   scenario: Scenario,
-): Promise<readonly FoundCure[]> {
+): Promise<Pick<Cures, "cures" | "tried">> {
   const { k } = own.scale;
   const window = { ...onsetOfLosses(scenario, own), k };
   const start = new Trials(
@@ -217,17 +222,22 @@ async function curesOfLongRun(
     { version: "", store: asked.store ?? memoryStore(), executor: asked.executor, signal: asked.signal },
   );
   const begins = await start.result();
-  const { cures } = await cure(trialsOf(begins, { ...asked, window }, limitFor(begins)), scenario, true);
+  const { cures, tried } = await cure(
+    trialsOf(begins, { ...asked, window }, limitFor(begins)),
+    scenario,
+    true,
+  );
+  const standbys = cures.filter(({ cure }) => cure.standby !== undefined);
+  if (standbys.length > 0) return { cures: standbys, tried };
   const trials = trialsOf(own, asked, {});
   const [unchanged] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
   const list = new CureList(unchanged, own, true);
   for (const { cure, place } of cures.slice(0, LONG.confirmed)) {
-    if (cure.standby !== undefined) return cures;
     const outcome = await trials.runIfAffordable({ sets: cure.set, k, seeds: 1 });
     if (outcome !== undefined && list.open.some((goal) => list.isKept(outcome, goal)))
       list.add(outcome, cure, { place });
   }
-  return list.found;
+  return { cures: list.found, tried };
 }
 
 /** Trials that start from a finished run, by default with its seed. */

@@ -17,18 +17,27 @@ type Probe = (without: readonly Indexes[]) => Promise<ReadonlySet<string>[]>;
 /**
  * Finds the suspects that each missed goal depends on. It leaves out all of them, and each alone. A goal that is met only without all has several
  * independent causes, which it then separates.
+ *
+ * @param isLastResort whether a suspect should be named with others only if no other one does as much
  */
-export async function causesOf(goals: readonly string[], suspects: number, probe: Probe): Promise<Causes[]> {
+export async function causesOf(
+  goals: readonly string[],
+  suspects: number,
+  probe: Probe,
+  isLastResort = (_suspect: number) => false,
+): Promise<Causes[]> {
   const all = Array.from({ length: suspects }, (_, i) => i);
   if (suspects === 0) return goals.map((goal) => ({ goal, ways: [] }));
   const kept = cached(probe);
   const [none = new Set()] = await kept([all]);
   const alone = await oneByOne(goals, none.size > 0 ? suspects : 0, kept);
+  const inOrder = all.toSorted((a, b) => Number(isLastResort(b)) - Number(isLastResort(a)));
   const found: Causes[] = [];
   for (const cause of alone) {
     const isKept = async (without: Indexes) => (await kept([without]))[0]?.has(cause.goal) === true;
     const isTogether = cause.ways.length === 0 && none.has(cause.goal);
-    found.push(isTogether ? { ...cause, ways: [await suspectsTogether(all, kept, isKept)] } : cause);
+    const group = isTogether ? await suspectsTogether(inOrder, kept, isKept) : undefined;
+    found.push(group === undefined ? cause : { ...cause, ways: [group.toSorted((a, b) => a - b)] });
   }
   return found;
 }
@@ -72,7 +81,7 @@ function cached(probe: Probe): Probe {
         groups.findIndex((other) => nameOf(other) === nameOf(without)) === i,
     );
     if (fresh.length > 0) {
-      const found = await probe(fresh);
+      const found = await probe(fresh.map((without) => without.toSorted((a, b) => a - b)));
       fresh.forEach((without, i) => void outcomes.set(nameOf(without), found[i] ?? new Set()));
     }
     return groups.map((without) => outcomes.get(nameOf(without)) ?? new Set());

@@ -5,7 +5,6 @@ import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
 import type { NumberParameter } from "../scenario/dials.ts";
 import { sizeParametersOf } from "../scenario/levers.ts";
-import { isActiveFault } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { workRangeOf } from "../scenario/services/work-range.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
@@ -16,20 +15,20 @@ import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
 import { findSizes } from "./cures/find-sizes.ts";
 import { ranked } from "./cures/rank.ts";
+import { standbyAdvice } from "./cures/standby.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
-import { partsWhollyHit } from "./setting-changes/trouble.ts";
 import { type Range, settings } from "./setting-ranges.ts";
 import { rangesData, tunedText } from "./setting-words.ts";
 import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
 import { MOST_ANSWERED_GOAL } from "./spared.ts";
-import { segmentOf } from "./suspects.ts";
 import { switchesThrown } from "./switches.ts";
 import { RunLimitError, Stopped, type Trials } from "./trials.ts";
 
 /** A quick search uses a scale at which it can afford this many runs. */
 const RUNS = 12;
+const SIZES = "larger sizes";
 
 export interface Cures {
   readonly own: TrialOutcome;
@@ -40,6 +39,8 @@ export interface Cures {
   readonly tuned: readonly Range[];
   /** Goals that no change meets. */
   readonly left: readonly string[];
+  /** If no change is enough: those that were tried, in words. */
+  readonly tried: readonly string[];
   /** Searches that were skipped for lack of runs, and larger sizes that help at a coarse scale but were not confirmed. */
   readonly untried: readonly string[];
   readonly maybe: readonly ResizeFix[];
@@ -47,7 +48,7 @@ export interface Cures {
 
 /** Changes that meet missed goals, cheapest first, in the words of the run's report. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, result, cures, tuned, left, untried, maybe } = await cure(trials, scenario);
+  const { own, result, cures, tuned, left, tried, untried, maybe } = await cure(trials, scenario);
   const missed = own.goalsThatAre("missed");
   const never = left.filter((goal) => !maybe.some(({ goals }) => goals.includes(goal)));
   const findings: AnswerFinding[] = [
@@ -59,7 +60,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         fails: { at, missed: [], met: missed.filter((goal) => goals.includes(goal)) },
       } as const;
     }),
-    { kind: "unmet", all: never },
+    { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
+    { kind: "tried", all: tried },
     { kind: "untried", all: untried },
   ];
   return {
@@ -116,9 +118,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   const factorMax = isQuick ? finestFor(trials, RUNS) / asked : undefined;
   const coarse = await coarseScale(trials, own, missed, factorMax);
   const search: CureSearch = { trials, scenario, list, coarse, isQuick };
-  const hit = partsWhollyHit(scenario, result);
-  // Tried first, while there are runs left.
-  const faultless = hit.length === 0 ? undefined : await withoutFaults(trials, scenario, asked);
+  const standbysFor = await standbyAdvice(search, result);
   const untried: string[] = [];
   let tuned: readonly Range[] = [];
   const steps = [
@@ -127,7 +127,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
       // Time-outs and queues for the most work that measurements allow are safe for less.
       find: () => findSettings(search, settingChanges(workRangeOf(scenario)?.ends[1] ?? scenario, result)),
     },
-    { what: "more of what there is", find: () => findSizes(search, result) },
+    { what: SIZES, find: () => findSizes(search, result) },
     ...(scenario.switches === undefined
       ? []
       : [
@@ -139,7 +139,8 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     { what: "other time-outs, retries, pools and breakers", find: tryAllValues },
   ];
   for (const { what, find } of steps) {
-    const isAllMet = missed.every((goal) => !list.unmet.includes(goal));
+    // Goals that are met only with a condition are worth one more search: larger sizes need none.
+    const isAllMet = what !== SIZES && missed.every((goal) => !list.unmet.includes(goal));
     if (isAllMet && !list.open.includes(MOST_ANSWERED_GOAL)) list.open = [];
     if (list.open.length === 0 && isQuick) break;
     if (untried.length === 0)
@@ -152,19 +153,23 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     untried.push(what);
   }
   if (list.unmet.length > 0) await findNeededSizes(search);
+  const isHelpless = list.found.length === 0;
   await addUnconditional(search);
   const cures = await ranked(search);
   const left = missed.filter((goal) => list.unmet.includes(goal));
-  const isFault = left.some((goal) => faultless === undefined || faultless.stateOf(goal) === "kept");
   // Without a complete search, something may still help.
-  if (cures.length === 0 && untried.length === 0 && isFault && hit.length > 0)
-    cures.push({
-      cure: { goals: [], set: [], unanswered: own.people("unanswered"), more: [], standby: listText(hit) },
-      outcome: own,
-      place: 0,
-    });
+  if (isHelpless && untried.length === 0) cures.push(...(await standbysFor(left)));
   const isOpen = ({ goals }: ResizeFix) => untried.length > 0 && goals.some((goal) => left.includes(goal));
-  return { own, result, cures, maybe: list.maybe.filter(isOpen), tuned, left, untried };
+  return {
+    own,
+    result,
+    cures,
+    maybe: list.maybe.filter(isOpen),
+    tuned,
+    left,
+    untried,
+    tried: isHelpless || (left.length > 0 && !isQuick) ? [...list.tried] : [],
+  };
 
   /** Tries many values. For long runs, only for goals without any other fix. */
   async function tryAllValues(): Promise<void> {
@@ -175,23 +180,16 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     const sizes = new Set(sizeParametersOf(scenario).map(({ key }) => key));
     const isSetting = ({ path }: NumberParameter) => !sizes.has(path);
     tuned = (await settings(trials, scenario, { isSetting, saving })).ranges;
+    list.tried.add("other values of time-outs, retries, pools and breakers");
     for (const range of tuned)
       if (range.better !== undefined) list.add(range.better.outcome, { what: tunedText(range) });
   }
 }
 
-/** A goal that is missed without any fault, too, needs no standby. */
-function withoutFaults(trials: Trials, scenario: Scenario, k: number): Promise<TrialOutcome | undefined> {
-  const sets = scenario.faults.flatMap((fault, place) =>
-    isActiveFault(fault) ? [`faults.${segmentOf(scenario, place)}.off=true`] : [],
-  );
-  return trials.runIfAffordable({ sets, k, seeds: 1 });
-}
-
-/** If all cures have a condition, adds the best change without one. */
+/** If there is no cure without a condition, adds the change without one that spares most requests. */
 async function addUnconditional({ trials, list }: CureSearch): Promise<void> {
   const { found, sparing, own } = list;
-  if (sparing === undefined || found.length === 0) return;
+  if (sparing === undefined) return;
   if (found.some(({ cure }) => cure.condition === undefined)) return;
   const { changes, sets } = sparing;
   const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });

@@ -71,7 +71,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         ...lastingLimit(faultNoun(fault).one, longestMs, missedMs, failed),
         ...(isAlone ? { given: "without the other faults" } : {}),
       },
-      ...wholeRunGoals(missed, scenario),
+      ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
     ],
     tries: [
       ...(without === undefined ? [] : [{ what: "without it", outcome: without }]),

@@ -3,6 +3,7 @@ import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
+import { isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Trial } from "./base-run.ts";
@@ -20,6 +21,7 @@ export class TrialOutcome {
   readonly replications: readonly Replication[];
   /** Distances from the limit by goal. */
   readonly readings: ReadonlyMap<string, readonly Excess[]>;
+  private readonly scenario: AnyScenario;
 
   constructor(
     trial: Trial,
@@ -28,6 +30,7 @@ export class TrialOutcome {
     readings = readingsOf(limitsOf(scenario), replications),
   ) {
     this.trial = trial;
+    this.scenario = scenario;
     this.replications = replications;
     this.readings = readings;
   }
@@ -49,6 +52,13 @@ export class TrialOutcome {
   stateOf(id: string): GoalState {
     const readings = this.readings.get(id);
     return readings === undefined ? "kept" : stateOf(readings);
+  }
+
+  /** Whether `hongbao run` would call a goal undecided, because the first seed's figure is close to its limit. */
+  isClose(id: string): boolean {
+    const figure = this.replications[0]?.budgets.find((budget) => budget.id === id);
+    const limit = limitsOf(this.scenario).find((budget) => budget.id === id.split("[")[0]);
+    return figure !== undefined && limit !== undefined && isTooClose(figure, limit);
   }
 
   /** Distance of a goal from its limit with the first seed, as a logarithm; below 0 it is met. */

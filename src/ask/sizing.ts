@@ -98,6 +98,11 @@ export class Sizing {
     return sets.length > 0 && this.trials.isValid(sets);
   }
 
+  /** A size with a condition is worse than one with a price, and that is worse than a free one. */
+  drawbackOf(lever: SizeParameter): number {
+    return conditionOf(this.scenario, lever) === undefined ? Number(lever.size.price !== undefined) : 2;
+  }
+
   /** Undefined without prices, and for autoscaled services, whose servers are billed by their largest number. */
   costOf({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): number | undefined {
     const { services = {} } = this.scenario;
@@ -206,8 +211,17 @@ export async function resizeFixes(
   k: number,
 ): Promise<ResizeFix[]> {
   const levers = all.filter((lever) => size.isPossible(lever, factor));
-  const ways = await fewest(levers, goals, (groups) => size.kept(goals, groups, factor, k));
-  return ways.map((way) => ({ factor, levers: way.changes, goals: way.goals }));
+  const placeOf = (way: ResizeFix) => levers.findIndex((lever) => way.levers.includes(lever));
+  // Of sizes that help only together, the first ones are dropped if later ones do as much.
+  const byDrawback = levers.toSorted((a, b) => size.drawbackOf(b) - size.drawbackOf(a));
+  const ways = await fewest(byDrawback, goals, (groups) => size.kept(goals, groups, factor, k));
+  return ways
+    .map((way) => ({
+      factor,
+      levers: levers.filter((lever) => way.changes.includes(lever)),
+      goals: way.goals,
+    }))
+    .sort((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** A size enlarged by a factor: rounded up to whole units, or to three digits. */

@@ -4,6 +4,7 @@ import type { Result } from "../result/result.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
+import { faultNoun } from "./edge/words.ts";
 import { resizeOverrides, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
@@ -16,6 +17,8 @@ import { partsScaled } from "./setting-changes/scaling-and-health.ts";
 export interface Suspect {
   /** The fault or rule that is left out, or the size that is enlarged tenfold. */
   readonly name: string;
+  /** For faults: words that fit into a sentence, "the silent partner tax". */
+  readonly noun?: string;
   /** Whether it is a size, which is enlarged instead of left out. */
   readonly isMore?: boolean;
   /** Whether it is traffic that is high for a short time. */
@@ -60,6 +63,7 @@ export function faultsUnderSuspicion(
     incidents: places.map(incidentOf),
     sinceMs: faults[places[0] ?? 0]?.at ?? 0,
     name: nameOf(places.flatMap((place) => faults[place] ?? [])),
+    noun: nounOf(places.flatMap((place) => faults[place] ?? [])),
     sets: places.map((place) => `faults.${segmentOf(scenario, place)}.off=true`),
   }));
 }
@@ -142,6 +146,12 @@ function nameOf(faults: readonly Fault[]): string {
   const [first] = faults as [Fault, ...Fault[]];
   const parts = faults.map((fault) => faultTarget(fault).part);
   return `"${faultText(first)}" (${parts.length > 2 ? `${parts.length} parts` : parts.join(" and ")})`;
+}
+
+function nounOf(faults: readonly Fault[]): string {
+  const [first] = faults as [Fault, ...Fault[]];
+  const [{ one }, { part }] = [faultNoun(first), faultTarget(first)];
+  return faults.length > 1 ? nameOf(faults) : one.includes(part) ? one : `${one} (${part})`;
 }
 
 /** How `--set` refers to a fault: by its kind if that is unique, else by its index. */

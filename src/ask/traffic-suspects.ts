@@ -1,4 +1,5 @@
 import { timeOfDay } from "../result/clock-text.ts";
+import { roundedCountText } from "../result/first/people-text.ts";
 import { factorText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
@@ -30,7 +31,8 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
       ...(isAside ? [suspectOf(`the “${name}” requests`, all)] : []),
       ...bursts.map((part) => {
         const which = part.called ?? `from ${timeOfDay(run.from, part.fromMs)} on`;
-        const times = factorText((usual + part.rate) / usual, 2);
+        const factor = (usual + part.rate) / usual;
+        const times = factor < 100 ? factorText(factor, 2) : roundedCountText(factor);
         const burst = `the burst to ${times} times the usual “${name}” traffic (${which})`;
         return { ...suspectOf(burst, [pathsOf(part)]), isBurst: true };
       }),

@@ -25,6 +25,7 @@ import {
   type Suspect,
   timeoutsUnderSuspicion,
 } from "./suspects.ts";
+import { explainHarm, smallestGroup, type Together } from "./together.ts";
 import { trafficUnderSuspicion } from "./traffic-suspects.ts";
 import type { Trials } from "./trials.ts";
 
@@ -42,7 +43,7 @@ interface Why {
   readonly suspects: readonly Suspect[];
   /** For each goal that is clearly missed. */
   readonly causes: readonly Causes[];
-  /** Runs without each group of suspects that a goal depends on; after a quick search, without each suspect, and without all faults or bursts if no single one explains the harm. */
+  /** Runs without each group of suspects that a goal depends on, and with each member put back; after a quick search, also without each suspect. */
   readonly without: readonly Without[];
   /** The run without all faults that no goal depends on, if there are any. */
   readonly innocent: Without | undefined;
@@ -89,7 +90,10 @@ export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetail
 function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string {
   const named = (words: string, isMore: boolean) => {
     const all = group.flatMap((i) => suspects[i] ?? []).filter((one) => (one.isMore ?? false) === isMore);
-    const names = all.map(({ name }) => name);
+    // Faults alone get their words from the result.
+    const names = all.map(({ name, noun = name }) =>
+      group.every((i) => suspects[i]?.noun !== undefined) ? name : noun,
+    );
     return names.length === 0 ? [] : [`${words} ${listText(names, 8)}`];
   };
   return [...named("without", false), ...named("with ten times the", true)].join(" and ");
@@ -122,7 +126,10 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       const each = suspects.map((_, i) => [i]);
       const [as, ...outcomes] = (await runsWithout([[], ...each], k, 1)) as [TrialOutcome, ...TrialOutcome[]];
       without = outcomes.map((outcome, i) => ({ suspects: [i], outcome }));
-      without.push(...(await withoutAllAlike(as, outcomes)));
+      const together = await withoutAlike([isFault, isBurst, isSize]);
+      without.push(...together);
+      const helping = together.flatMap(({ suspects: group, helps }) => (helps ? [group] : []));
+      without.push(...(await withEachBack(helping, k)));
       return { own: as, result, suspects, causes, without, innocent };
     }
     const sparing = await mostHarmfulSuspect();
@@ -147,6 +154,10 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       );
     open = causes.filter((cause) => !isBorneOut(cause)).map(({ goal }) => goal);
   }
+  const ofChanges = without
+    .map((run) => run.suspects)
+    .filter((group) => !group.some((i) => suspects[i]?.isMore));
+  without.push(...(await withEachBack(ofChanges, asked)));
   return { own, result, suspects, causes, without, innocent };
 
   /**
@@ -191,44 +202,55 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
         (await runsWithout(groups, k, 1, until)).map(
           (outcome) => new Set(left.filter((goal) => isKept(outcome, goal))),
         );
-      const all = await (isQuick ? oneByOne : causesOf)(left, suspects.length, probe);
+      const all = isQuick
+        ? await oneByOne(left, suspects.length, probe)
+        : await causesOf(left, suspects.length, probe, (i) => suspects[i]?.isMore === true);
       for (const causes of all) found.set(causes.goal, causes);
+      // Other suspects would use up the runs.
+      if (isQuick && stage === faults && (await withoutAlike([isFault])).some(({ helps }) => helps)) break;
     }
     return found;
   }
 
-  /** Several bursts that are each enough for most of the harm, together and alone, if no single change explains it. */
+  /** Several bursts that are each enough for most of the harm, if no single change explains it. */
   async function burstsAlike(): Promise<readonly (readonly number[])[]> {
     if (suspects.filter(isBurst).length < 2) return [];
-    const each = suspects.map((_, i) => [i]);
-    const [as, ...outcomes] = (await runsWithout([[], ...each], k, 1)) as [TrialOutcome, ...TrialOutcome[]];
-    const isSparing = keptOrSpared(() => as);
-    const found = (await withoutAllAlike(as, outcomes)).find(
-      ({ suspects: group, outcome }) =>
-        group.some((i) => suspects[i]?.isBurst) && isSparing(outcome, MOST_ANSWERED_GOAL),
-    );
-    return found === undefined ? [] : [found.suspects, ...found.suspects.map((i) => [i])];
+    const found = await withoutAlike([isBurst]);
+    return found.flatMap(({ suspects: group, helps }) => (helps ? [group] : []));
   }
 
-  /** Runs without all faults, and without all bursts, if each of them may be enough for the harm: then leaving out a single one changes nothing. */
-  async function withoutAllAlike(as: TrialOutcome, each: readonly TrialOutcome[]): Promise<Without[]> {
-    const lost = as.people("unanswered");
-    // A larger size may spare all requests, whatever caused the load.
-    const saved = each.reduce(
-      (sum, outcome, i) =>
-        suspects[i]?.isMore === true ? sum : sum + Math.max(0, lost - outcome.people("unanswered")),
-      0,
-    );
-    if (2 * saved >= lost) return [];
-    const found: Without[] = [];
-    for (const isAlike of [isFault, isBurst]) {
+  /** Runs without several suspects of a kind, of which each may be enough for the harm: then leaving out a single one changes nothing. */
+  async function withoutAlike(kinds: readonly ((suspect: Suspect) => boolean)[]): Promise<Together[]> {
+    const each = suspects.map((_, i) => [i]);
+    const [as, ...alone] = (await runsWithout([[], ...each], k, 1)) as [TrialOutcome, ...TrialOutcome[]];
+    const found: Together[] = [];
+    for (const isAlike of kinds) {
+      // A larger size may spare all requests, whatever caused the load.
+      const rivals = alone.filter((_, i) => isAlike === isSize || suspects[i]?.isMore !== true);
       const group = suspects.flatMap((suspect, i) => (isAlike(suspect) ? [i] : []));
-      if (group.length < 2) continue;
-      const sets = group.flatMap((i) => suspects[i]?.sets ?? []);
-      const outcome = await trials.runIfAffordable({ sets, k, seeds: 1 });
+      if (group.length < 2 || explainHarm(as, rivals) || found.some(({ helps }) => helps)) continue;
+      const together = await smallestGroup(as, group, (some) => affordableWithout(some, k));
+      if (together !== undefined) found.push(together);
+    }
+    return found;
+  }
+
+  /** Runs with one member of a group put back, which show what each of them does without the others. */
+  async function withEachBack(groups: readonly (readonly number[])[], scale: number): Promise<Without[]> {
+    const fewer = groups.flatMap((group) =>
+      group.length < 2 ? [] : group.map((i) => group.filter((other) => other !== i)),
+    );
+    const found: Without[] = [];
+    for (const group of fewer) {
+      const isKnown = [...without, ...found].some((run) => sameGroup(run.suspects, group));
+      const outcome = isKnown ? undefined : await affordableWithout(group, scale);
       if (outcome !== undefined) found.push({ suspects: group, outcome });
     }
     return found;
+  }
+
+  function affordableWithout(group: readonly number[], scale: number): Promise<TrialOutcome | undefined> {
+    return trials.runIfAffordable({ sets: setsOf(suspects, group), k: scale, seeds: 1 });
   }
 
   /**
@@ -266,11 +288,14 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     seeds: number,
     until: readonly LossLimit[] = [],
   ): Promise<TrialOutcome[]> {
-    const setsOf = (group: readonly number[]) => group.flatMap((i) => suspects[i]?.sets ?? []);
-    return trials.run(groups.map((group) => ({ sets: setsOf(group), k: scale, seeds, until })));
+    return trials.run(groups.map((group) => ({ sets: setsOf(suspects, group), k: scale, seeds, until })));
   }
 }
 
+const setsOf = (suspects: readonly Suspect[], group: readonly number[]): string[] =>
+  group.flatMap((i) => suspects[i]?.sets ?? []);
+
+const isSize = ({ isMore }: Suspect): boolean => isMore === true;
 const isFault = ({ faults }: Suspect): boolean => faults.length > 0;
 const isBurst = (suspect: Suspect): boolean => suspect.isBurst === true;
 

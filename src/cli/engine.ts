@@ -6,7 +6,6 @@ import type { LabResult } from "../lab/result/lab-result.ts";
 import type { LabRunOptions } from "../lab/run/lab-run.ts";
 import type { ReportExtras } from "../report/report.ts";
 import type { ReportBeside } from "../report/report-beside.ts";
-import type { Cure } from "../result/cures.ts";
 import type { RecoveryProbe, RecoveryTry } from "../result/recovery-probe.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Advice, Result } from "../result/result.ts";
@@ -59,7 +58,7 @@ export interface LoadedScenario {
     options: RunOptions,
     own: Result,
     how: { executor: Executor; signal: AbortSignal; isThorough: boolean },
-  ): Promise<{ cures: Cure[]; runs: number } & Advice>;
+  ): Promise<{ members: Pick<Result, "cures" | "runsWithoutCure" | "changesTried"> } & Advice>;
   /** Tries the causes and fixes that a reader sees first with other seeds. */
   withOtherSeeds(options: RunOptions, own: Result, executor: Executor, signal: AbortSignal): Promise<Result>;
   /** Follows single requests of a run, and lists the names by which requests can be selected. */

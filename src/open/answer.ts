@@ -9,13 +9,12 @@ import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Finding } from "../result/findings/finding.ts";
 import { findingText } from "../result/findings/finding-text.ts";
-import { findingsOf, firstFindings } from "../result/findings/findings.ts";
+import { findingsOf, firstFindings, momentsOf } from "../result/findings/findings.ts";
 import { headline } from "../result/findings/headline.ts";
 import { judgementOf } from "../result/judgement.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { unansweredRequests } from "../result/unanswered.ts";
-import { whatHappened } from "../result/what-happened.ts";
 import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import type { FilesRead } from "../scenario/files-read.ts";
 import { InputError } from "../scenario/input-error.ts";
@@ -89,9 +88,9 @@ async function explain(
   if (signal.aborted) return;
   const explained = reruns.length === 0 ? plain : { ...plain, reruns };
   if (reruns.length > 0) tell({ kind: "causes", findings: findingsIn(explained) });
-  const { cures } = await curesOfRun(simulated, search);
+  const { members } = await curesOfRun(simulated, search);
   if (signal.aborted) return;
-  const mended = { ...explained, cures };
+  const mended = { ...explained, ...members };
   tell({ kind: "fixes", fixes: fixesIn(mended), findings: findingsIn(mended) });
 
   function read(set: readonly string[]): Scenario {
@@ -117,16 +116,19 @@ function findingsIn(result: Result): Findings {
   const written = (finding: Finding): FindingText => ({
     ...{ question: finding.question, kind: finding.kind },
     text: plainText(findingText(result, finding)),
-    ...(finding.kind === "standby" ? { part: finding.part } : {}),
+    // A standby may be for several parts, or for all databases.
+    ...(finding.kind === "standby" && result.incidents?.some(({ part }) => part === finding.part)
+      ? { part: finding.part }
+      : {}),
   });
   const first = firstFindings(result);
-  const reduced = findingsOf(result).filter(({ kind }) => kind === "reduced");
+  const reduced = findingsOf(result, ["what"]).filter(({ kind }) => kind === "reduced");
   return {
     headline: plainText(headline(result)),
     tone: judgementOf(result).tone,
     first: first.map(written),
     reduced: first.some(({ kind }) => kind === "reduced") ? [] : reduced.map(written),
-    moments: whatHappened(result).map(({ atMs, at, text, role, part }) => ({
+    moments: momentsOf(result).map(({ atMs, at, text, role, part }) => ({
       ...{ atMs, at: at.text, text: plainText(text), role, part },
     })),
     unanswered: unansweredRequests(result).value,
@@ -134,7 +136,7 @@ function findingsIn(result: Result): Findings {
 }
 
 const fixesIn = (result: Result): Fix[] =>
-  findingsOf(result).flatMap((finding) =>
+  findingsOf(result, ["help"]).flatMap((finding) =>
     finding.kind === "remedy"
       ? [{ text: plainText(findingText(result, finding)), set: finding.changed.set }]
       : [],

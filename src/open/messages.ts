@@ -1,6 +1,5 @@
 import type { Answer as Verdict } from "../result/answer.ts";
-import type { Finding, Question } from "../result/findings/finding.ts";
-import type { Moment } from "../result/happened/moment.ts";
+import type { Finding, Moment, Question } from "../result/findings/finding.ts";
 import type { Judgement } from "../result/judgement.ts";
 import type { Result } from "../result/result.ts";
 import type { Problem } from "../scenario/problem.ts";

@@ -18,6 +18,9 @@ const more = z.strictObject({
 export const cureSchema = z.strictObject({
   /** Ids of the missed goals that it meets; "answered" is the default goal of 99.9 % answered. Empty if it only reduces unanswered requests. */
   goals: z.array(z.string()),
+  /** Ids among these that are too close to their limits for one run to tell, and of goals that it still misses; absent in older results. */
+  closeGoals: z.array(z.string()).optional(),
+  missed: z.array(z.string()).optional(),
   /** The changes, as `--set` takes them. */
   set: z.array(z.string()),
   /** Number of requests that still get no answer. */
@@ -35,6 +38,8 @@ export const cureSchema = z.strictObject({
   what: z.string().optional(),
   /** What must be true for the change to do no harm, and the scenario does not say: "web may answer without ads". */
   condition: z.string().optional(),
+  /** Whether a smaller change of its number was not tried. */
+  isUntuned: z.boolean().optional(),
   /** Requests that it refuses on purpose, by step. */
   refuses: z.array(z.string()).optional(),
   /** Whether it loses more requests in each minute of a longer trouble, or of one with longer delays. */

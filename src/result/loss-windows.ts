@@ -66,3 +66,9 @@ export function windowsWithLosses(result: Result, all: readonly Window[] = windo
   }
   return all.filter((_, w) => troubled.has(w));
 }
+
+/** Windows with much traffic. In others, ratios may be chance. */
+export function busyWindows(windows: readonly Window[]): Window[] {
+  const busiest = Math.max(0, ...windows.map(({ offered }) => offered));
+  return windows.filter(({ offered }) => offered > 0 && offered >= busiest / 10);
+}

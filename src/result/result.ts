@@ -714,14 +714,16 @@ export const resultSchema = z.strictObject({
   cures: z.array(cureSchema).optional(),
   /** Number of runs in which no such change was found. */
   runsWithoutCure: z.number().optional(),
+  /** If no change was enough: the changes that were tried, in words. */
+  changesTried: z.array(z.string()).optional(),
   /**
-   * What the run and its experiments have shown, in words, the most important first. A run with the changes of `set` proves a cause or a remedy.
+   * What the run and its experiments have shown, in words, the most important first, and last its course by time ("when"). A run with the changes of `set` proves a cause or a remedy.
    * Reports make these sentences anew.
    */
   findings: z
     .array(
       z.strictObject({
-        question: z.enum(["what", "why", "help", "sure"]),
+        question: z.enum(["what", "why", "help", "sure", "when"]),
         kind: z.string(),
         text: z.string(),
         set: z.array(z.string()).optional(),

@@ -2,7 +2,7 @@ import type { Cure } from "./cures.ts";
 import { constant, dividedBy, joined, msg, type Sentence, withText } from "./message.ts";
 import { factorText, wholeText } from "./number-text.ts";
 
-/** "15 servers of web instead of 6 and twice the carrier bandwidth" */
+/** "15 servers of web instead of 6, and twice the carrier bandwidth" */
 export function sizesText(
   more: readonly Pick<Cure["more"][number], "what" | "isCounted" | "from" | "to">[],
 ): Sentence {
@@ -11,7 +11,7 @@ export function sizesText(
       ? msg`${withText(constant(to), wholeText)} ${{ name: what }} instead of ${withText(constant(from), wholeText)}`
       : msg`${withText(dividedBy(constant(to), constant(from)), timesText)} the ${{ name: what }}`,
   );
-  return joined(each, " and ");
+  return joined(each, ", and ");
 }
 
 /** "twice", "2.5 times" */

@@ -1,9 +1,9 @@
 import { sum } from "d3-array";
 import { billLines } from "./bill.ts";
 import { timeOfDay } from "./clock-text.ts";
-import type { Finding, Question } from "./findings/finding.ts";
+import type { Finding, Moment, Question } from "./findings/finding.ts";
 import { findingText } from "./findings/finding-text.ts";
-import { findingsOf, firstFindings } from "./findings/findings.ts";
+import { findingsOf, firstFindings, momentsOf } from "./findings/findings.ts";
 import { describedIn } from "./first/about.ts";
 import { timesOf, timeText } from "./first/at-servers.ts";
 import { linePicture } from "./first/line-picture.ts";
@@ -16,7 +16,6 @@ import type { Result, Step } from "./result.ts";
 import { coreStepsOf, groupTotals, hasPackets, isAllCore, stepsOf } from "./steps.ts";
 import { COLOURS, terminalTable } from "./terminal-table.ts";
 import { clip, clipMiddle, columnsOf, wrapped } from "./terminal-text.ts";
-import { whatHappened } from "./what-happened.ts";
 
 export interface SummaryOptions {
   /** Whether to mark the headline with terminal colours. */
@@ -64,7 +63,8 @@ export function details(
   const explained = firstFindings(result, ["why", "help", "sure"]);
   const textsOf = (isWanted: (kind: Finding["kind"]) => boolean) =>
     explained.filter(({ kind }) => isWanted(kind)).map((finding) => plainText(findingText(result, finding)));
-  const texts = textsOf((kind) => kind !== "notFound" && kind !== "certainty");
+  const isOfSearch = (kind: Finding["kind"]) => kind === "notFound" || kind === "tried";
+  const texts = textsOf((kind) => !isOfSearch(kind) && kind !== "certainty");
   // How sure it is mostly fits into the last line.
   const last = [...texts.slice(-1), ...textsOf((kind) => kind === "certainty")].join(" ");
   const found = [...texts.slice(0, -1), ...(last === "" ? [] : [last])].flatMap((text) => wrapped(text));
@@ -78,13 +78,12 @@ export function details(
     room -= shown.length;
     return shown;
   };
+  /** All lines of a sentence, or none. */
+  const whole = (lines: readonly string[], least = 0) => (lines.length > room - least ? [] : fitting(lines));
   const next = nextLines(result).map((line) => line.replace("FILE", () => file));
   // A terminal breaks a long command, which can still be pasted.
   room -= next.reduce((lines, line) => lines + Math.ceil(columnsOf(line) / COLUMNS_MAX), 0);
-  const search = fitting(
-    textsOf((kind) => kind === "notFound").flatMap((text) => wrapped(text)),
-    CHAIN_MIN,
-  );
+  const search = textsOf(isOfSearch).flatMap((text) => whole(wrapped(text), CHAIN_MIN));
   // The line that counts the remaining events needs space as well.
   const picture = fitting([linePicture(result, who.step) ?? []].flat(), CHAIN_MIN + 1);
   const about = fitting([aboutLine(result) ?? []].flat(), CHAIN_MIN + 1);
@@ -92,7 +91,7 @@ export function details(
   room -= chain.length;
   const answered = fitting([...answeredOfAll(result), ...billLines(result.costs)]);
   const limits = tone === "bad" ? plainText(defaultLimits(result)) : "";
-  const known = fitting([...(limits === "" ? [] : [limits]), ...notes].flatMap((note) => wrapped(note)));
+  const known = [...(limits === "" ? [] : [limits]), ...notes].flatMap((note) => whole(wrapped(note)));
   const more = fitting([...load(result), ...staleness(result)]);
   const end = known.length + footer.length > 0 ? ["", ...known, ...footer] : [];
   return `${[...found, ...search, ...next, "", titleOf(result), ...about, ...picture, ...chain, ...table, ...money, ...answered, ...more, ...end].join("\n")}\n`;
@@ -104,7 +103,7 @@ const findingLines = (result: Result, questions: readonly Question[]): string[][
 
 /** The commands that try the remedies shown, or the one that finds out more. */
 function nextLines(result: Result): string[] {
-  const findings = findingsOf(result);
+  const findings = findingsOf(result, ["why"]);
   const commands = firstFindings(result, ["help"]).flatMap((finding) =>
     finding.kind === "remedy" ? [finding.command] : [],
   );
@@ -124,18 +123,11 @@ const NEXT = {
 } as const;
 
 /** Roles of events by importance, if not all events fit: causes, then the end, then reactions. */
-const ROLES: readonly ReturnType<typeof whatHappened>[number]["role"][] = [
-  "fault",
-  "broke",
-  "open",
-  "end",
-  "hand",
-  "saved",
-];
+const ROLES: readonly Moment["role"][] = ["fault", "broke", "open", "end", "hand", "saved"];
 
 /** The events in order of time, as on the page. Events that do not fit are counted. */
 function chainLines(result: Result, room: number): string[] {
-  const all = whatHappened(result).map(({ at, text, detail, role }, i) => {
+  const all = momentsOf(result).map(({ at, text, detail, role }, i) => {
     const facts = detail.length === 0 ? [] : plainText(detail).split("; ");
     return { i, role, lines: withFitting(wrapped(`${at.text} ${plainText(text)}`), facts) };
   });

@@ -27,7 +27,7 @@ export function goalsOf(
     const { better, value, isWithin, inTime } = decisiveSide(figure, max, min);
     const few = isWithin === true ? fewTrials(figure) : undefined;
     const between = otherSeeds(figure);
-    const isClose = between !== undefined && [max, min].some((limit) => isBetween(limit, between));
+    const isClose = isNearLimit(between, { max, min });
     const unsettled = unsettledIn([figure])?.why;
     return {
       id: figure.id,
@@ -128,8 +128,15 @@ function otherSeeds({ unit, take, parts }: Figure): [number, number] | undefined
   return high < 1 ? [times.quantile(low), times.quantile(high)] : undefined;
 }
 
-const isBetween = (limit: number | null, [low, high]: readonly [number, number]): boolean =>
-  limit !== null && low < limit && limit < high;
+type Limits = Readonly<Partial<Record<"max" | "min", number | null | undefined>>>;
+
+const isNearLimit = (between: readonly [number, number] | undefined, { max, min }: Limits): boolean =>
+  between !== undefined &&
+  [max, min].some((limit) => typeof limit === "number" && between[0] < limit && limit < between[1]);
+
+/** Whether a figure is too close to a limit for one run to tell. */
+export const isTooClose = (figure: Figure, limits: Limits): boolean =>
+  isNearLimit(otherSeeds(figure), limits);
 
 /** Whether a range is too wide to be shown as a single figure. */
 const isWide = ([low, high]: readonly [number, number]): boolean => high > 1.25 * low && low > 1;

@@ -67,7 +67,10 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   };
   const plain = await cured(options);
   expect(keysOf(plain.found)).toEqual([["sets.count"]]);
-  expect(plain.text.told.at(-1)).toBe("No change that was tried meets packets.");
+  expect(plain.text.told.slice(-2)).toEqual([
+    "No change that was tried meets the goal “packets”.",
+    expect.stringMatching(/^Tried: more sets; more logic servers in each set; /),
+  ]);
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
   expect(priced.text.headline).toMatch(/ It costs 1,\d+ EUR\/month more\.$/);
@@ -92,10 +95,11 @@ test("If the runs are used up, the answer has the best cure so far, and the kind
     result: fullOf(["clusters", "utilisation"]),
     answered: (scenario) => ({ core: answeredBy(serversIn(scenario) >= 800), packets: 0.5 }),
   });
-  const untried = ["more of what there is", "other time-outs, retries, pools and breakers"];
+  const untried = ["larger sizes", "other time-outs, retries, pools and breakers"];
   expect([text.headline, ...text.told]).toEqual([
-    "In a first run with 1,800 access servers instead of 600, core is met.",
-    "No change that was tried meets packets.",
+    "In a first run with 1,800 access servers instead of 600, the goal “core” is met.",
+    "No change that was tried meets the goal “packets”.",
+    "Tried: more access servers.",
     `Not tried, to save time: ${untried.join(" and ")}. The same command with a larger --runs goes on from there.`,
   ]);
   expect(text.untried).toEqual(untried);

@@ -57,7 +57,7 @@ test("If all goals are met, no changes are tried.", async () => {
   expect(await curesOfRun(await run(read([])), { read, window: {}, executor })).toEqual({
     cures: [],
     tries: [],
-    runs: 0,
+    members: {},
   });
 });
 

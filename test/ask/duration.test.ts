@@ -32,21 +32,23 @@ const headline = async (...args: Parameters<typeof answer>): Promise<string> =>
 
 test("One sentence says how long a table may be locked, to within a tenth.", async () => {
   expect(await headline(3000)).toMatch(
-    /^All goals are met with up to (2\.[89]|3) s of a locked table\. With 3\.[1-3] s, core is missed\.$/,
+    /^All goals are met with up to (2\.[89]|3) s of a locked table\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
-  expect(await headline(70)).toMatch(/with up to (6[4-9]|70) ms of .* With 7\d ms, core is missed/);
+  expect(await headline(70)).toMatch(
+    /with up to (6[4-9]|70) ms of .* With 7\d ms, the goal “core” is missed/,
+  );
 });
 
 test("A fault that harms nothing may last to the end of the run, and one that always harms may not occur.", async () => {
   expect(await headline(1e9)).toBe(
     "All goals are met with up to 40 s of a locked table, the longest that fits into the run.",
   );
-  expect(await headline(-1)).toMatch(/^Even with [\d.]+ ms of a locked table, core is missed\.$/);
+  expect(await headline(-1)).toMatch(/^Even with [\d.]+ ms of a locked table, the goal “core” is missed\.$/);
 });
 
 test("A goal on which seeds disagree is not called missed.", async () => {
   expect(await headline(3000, undefined, (seed) => seed > 0)).toMatch(
-    / With 3\.[1-3] s, core may be missed\.$/,
+    / With 3\.[1-3] s, the goal “core” may be missed\.$/,
   );
 });
 
@@ -82,9 +84,9 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
     }),
   });
   const { headline, told, tries } = await asked("duration", { trials, scenario });
-  expect(headline).toBe("Even without a locked table, core is missed.");
+  expect(headline).toBe("Even without a locked table, the goal “core” is missed.");
   expect(told[0]).toMatch(
-    /^Without the other faults, all goals are met with up to (2\.[89]|3) s of a locked table\. With 3\.[1-3] s, core is missed\.$/,
+    /^Without the other faults, all goals are met with up to (2\.[89]|3) s of a locked table\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
   expect(tries.slice(1).every(({ set }) => set.includes("faults.loseServers.off=true"))).toBe(true);
 });

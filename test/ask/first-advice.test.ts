@@ -73,7 +73,7 @@ faults: [{kind: loseServers, service: web, ${which}at: 20s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
     expect(texts).toEqual([
-      expect.stringMatching(/^No setting that was tried helps\. Add a standby for web\.$/),
+      expect.stringMatching(/^No change that was tried is enough\. Add a standby for web\.$/),
     ]);
   },
 );
@@ -103,7 +103,7 @@ faults: [{kind: loseServers, service: claims, at: 20s, for: 20s}]
 budgets: [{id: claims, figure: availability, min: 99%}]
 `);
   expect(texts).toEqual([
-    expect.stringMatching(/^No setting that was tried helps\. Add a standby for claims\.$/),
+    expect.stringMatching(/^No change that was tried is enough\. Add a standby for claims\.$/),
   ]);
 });
 
@@ -265,7 +265,7 @@ budgets: [{id: pages, figure: availability, min: 99%}]
 `);
   const threads = cures.findIndex(({ more }) => more[0]?.what === "threads of each server of web");
   expect(cures[threads]?.fitsOnlyThis).toBe(true);
-  expect(texts[threads]).toMatch(/ In a longer or slower trouble, /);
+  expect(texts[threads]).toMatch(/ It helps less if the trouble is longer or worse/);
 });
 
 test("A time-out for calls to a slow service comes before answers without it, if most failed requests do not need that service.", async () => {
@@ -444,7 +444,9 @@ services:
   db: {threads: 20, cores: 2, does: {search: [logic: 100ms], order: [logic: 50ms]}}
 `);
   expect(cures[0]).toMatchObject({ refuses: ["crawl"], goals: ["answered"] });
-  expect(texts[0]).toMatch(/This meets answered\. Only if “crawl” requests matter less /);
+  expect(texts[0]).toMatch(
+    /This only just meets the goal “answered”\. Only if “crawl” requests matter less /,
+  );
 });
 
 test("A job with more work than the whole run has time for is moved to a quieter time of day.", async () => {

@@ -63,7 +63,10 @@ test("A change that meets a goal but leaves more requests unanswered is no cure.
       lostAt: (scenario) => (isChanged(scenario) ? 90_000 : 30_000),
     },
   );
-  expect([headline, ...told]).toEqual(["No change that was tried meets core."]);
+  expect([headline, ...told]).toEqual([
+    "No change that was tried meets the goal “core”.",
+    expect.stringMatching(/^Tried: a minimum of 20 servers of web instead of 5; /),
+  ]);
   expect(cures).toEqual([]);
 });
 
@@ -98,7 +101,8 @@ test("If health checks took servers out, the cure is a limit on their share, or 
   });
   expect([spared.headline, ...spared.told]).toEqual([
     expect.stringMatching(/^What would help: health checks that a busy server of web still passes\./),
-    "No change that was tried meets core.",
+    "No change that was tried meets the goal “core”.",
+    expect.stringMatching(/^Tried: health checks that a busy server of web still passes; /),
   ]);
 });
 
@@ -154,7 +158,7 @@ test("If retries keep a database down, the first cure is a queue that is no long
   const lost = unansweredRequests(cured).value;
   expect(first?.unansweredBy).toEqual({ ask: lost });
   expect(textsOn("help", { ...own, cures })[0]).toBe(
-    `What would help: a queue of 384 before each server of db instead of 1,000,000. Then ${roundedCountText(lost)} requests would have gone unanswered instead of ${roundedCountText(unansweredRequests(own).value)}. This meets ${own.goals?.[0]?.id}.`,
+    `What would help: a queue of 384 before each server of db instead of 1,000,000. Then ${roundedCountText(lost)} requests would have gone unanswered instead of ${roundedCountText(unansweredRequests(own).value)}. This meets the goal “${own.goals?.[0]?.id}”.`,
   );
   const others = settingChanges(read([]), own).map(({ sets }) => sets);
   expect(others).toEqual([["services.db.queue=384"], ["requests.ask.retries=1"], ["requests.ask.retries=0"]]);
@@ -219,7 +223,7 @@ test("A cure that makes more requests of one kind fail names this kind.", () => 
   const unansweredBy = { shake: 0, send: 5000 };
   const cure = { goals: ["fast"], set: ["a=1"], unanswered: 5000, unansweredBy, what: "less", more: [] };
   expect(textsOn("help", { ...result, cures: [cure] })).toEqual([
-    "What would help: less. Then 5,000 requests would have gone unanswered instead of 31,000, but 5,000 packets to send instead of 1,000. This meets fast.",
+    "What would help: less. Then 5,000 requests would have gone unanswered instead of 31,000. But more packets to send would have gone unanswered: 5,000 instead of 1,000. This meets the goal “fast”.",
   ]);
 });
 
@@ -229,7 +233,7 @@ test("A fix that saves no requests names the goals that it meets first, and then
   const unansweredBy = { shake: 10_000 };
   const cure = { goals: ["fast"], set: ["a=1"], unanswered: 10_000, unansweredBy, what: "less", more: [] };
   expect(textsOn("help", { ...result, cures: [cure] })).toEqual([
-    "What would help: less. This meets fast, but with 10,000 unanswered shakes instead of 2.",
+    "What would help: less. This meets the goal “fast”. But 10,000 requests would have gone unanswered instead of 2.",
   ]);
 });
 

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { causesOfRun, curesOfRun } from "../../src/ask/by-itself.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { textsOn } from "../result/texts-on.ts";
@@ -30,7 +30,7 @@ budgets: [{id: answered, figure: availability, steps: [page], min: 99%}${goals}]
   const search = { read, window: {}, executor: inProcess() };
   const reruns = await causesOfRun(own, search);
   const result = { ...own, reruns };
-  const chain = whatHappened(result).map(({ text: of }) => plainText(of));
+  const chain = momentsOf(result).map(({ text: of }) => plainText(of));
   const changes = async () => (await curesOfRun(own, search)).cures.map(({ set }) => set.join(" "));
   return { cause: textsOn("why", result)[0] ?? "", chain: chain.join("; "), changes };
 }
@@ -64,7 +64,7 @@ test("A CPU limit that throttles servers is the cause of slow answers, even if t
   );
   expect(cause).toMatch(/^Cause: the CPU limit of web\. /);
   expect(chain).toMatch(
-    /^The CPU limit of web throttles its servers in up to about \d+ % of all periods of 100 ms$/,
+    /^The CPU limit of web throttles its servers in up to \d+ % of all periods of 100 ms$/,
   );
 });
 
@@ -84,7 +84,7 @@ test("The chain of waiting services ends at the bottleneck, which is named.", as
   rows: {servers: 1, threads: 2, does: [logic: 20ms]}`,
   );
   expect(cause).toMatch(/^Cause: too few servers of rows\. /);
-  expect(chain).toContain("All 3 services are saturated: the others wait for rows");
+  expect(chain).toContain("All 3 services are saturated: web and store wait for rows");
 });
 
 test("Among saturated services, only callers wait for another one.", async () => {
@@ -104,7 +104,7 @@ test("A pool that is too small is the cause, not its caller or its callee.", asy
   web: {servers: 1, threads: 50, does: [logic: 1ms, call: db], calls: {db: {pool: 5, whenFull: wait}}}
   db: {servers: 1, threads: 200, does: [wait: 50ms]}`,
   );
-  expect(cause).toMatch(/^Cause: too few connections of each server of web to db\. /);
+  expect(cause).toMatch(/^Cause: too few connections from each server of web to db\. /);
   expect(chain).toMatch(/threads wait for a connection to db/);
 });
 
@@ -127,7 +127,7 @@ test("A pool that rejects calls is the cause even if its connections are not alw
   web: {servers: 1, threads: none, does: [call: db], calls: {db: {pool: 4, whenFull: fail}}}
   db: {servers: 1, threads: 200, does: [wait: {exponential: 100ms}]}`,
   );
-  expect(cause).toMatch(/^Cause: too few connections of each server of web to db\. /);
+  expect(cause).toMatch(/^Cause: too few connections from each server of web to db\. /);
   expect(chain).toContain("The pool from web to db is out of connections, and rejecting calls");
 });
 
@@ -139,7 +139,7 @@ test("If several services wait for connections of the same pool, the run names t
   shop: {servers: 1, threads: 50, does: [logic: 1ms, call: db], calls: {db: {pool: 5, whenFull: wait}}}
   db: {servers: 1, threads: 200, does: [wait: 50ms]}`,
   );
-  expect(cause).toMatch(/^Cause: too few connections of each server of shop to db\. /);
+  expect(cause).toMatch(/^Cause: too few connections from each server of shop to db\. /);
   expect(chain).toContain("they wait for a connection from shop to db");
 });
 

@@ -56,7 +56,7 @@ test("A plan says which switch helps against which fault and until when, which h
     helpsUntil: expect.stringMatching(/^20:1(5:5[5-9]|6:00)$/),
   });
   expect(headline).toMatch(
-    /^What would help: the switch "longer pause", thrown at 20:10:00\. Then none of these requests would have gone unanswered\. This meets core\. Only if it is set by 20:1[34]:\d\d\.$/,
+    /^What would help: the switch "longer pause", thrown at 20:10:00\. Then all requests would have been answered\. This meets the goal “core”\. Only if it is set by 20:1[34]:\d\d\.$/,
   );
   expect(told.join(" ")).toMatch(
     /Do not use the switch "access servers: 70% of the shakes admitted".* would have gone unanswered instead of/,
@@ -82,5 +82,7 @@ test("A plan also tries a switch at the time when the trouble begins, because so
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   const { plan, headline } = await asked("plan", { trials, scenario });
   expect(plan?.switches[0]?.does).toBe("helps");
-  expect(headline).toMatch(/^What would help: the switch "block all", thrown at 09:01:\d\d\. .*meets well\./);
+  expect(headline).toMatch(
+    /^What would help: the switch "block all", thrown at 09:01:\d\d\. .*meets the goal “well”\./,
+  );
 });

@@ -33,8 +33,10 @@ test("Headroom is measured with the faults and without, at the own scale of the 
   expect(new Set(scales)).toEqual(new Set([1000, 4000]));
   expect(found).toMatchObject({
     tone: "good",
-    headline: "All goals are met with 17 % more load. Above that, core is missed.",
-    told: ["Without the faults, all goals are met with 56 % more load. Above that, core is missed."],
+    headline: "All goals are met with 17 % more load. Above that, the goal “core” is missed.",
+    told: [
+      "Without the faults, all goals are met with 56 % more load. Above that, the goal “core” is missed.",
+    ],
   });
 });
 
@@ -47,8 +49,10 @@ test("Headroom is negative if a goal is missed at the current load, and goals mi
   expect(found.room?.without).toBeNull();
   expect(found).toMatchObject({
     tone: "bad",
-    headline: "Even at an eighth of the current load, packets is missed.",
-    told: ["The other goals are met at up to 91 % of the current load. Above that, core is missed."],
+    headline: "Even at an eighth of the current load, the goal “packets” is missed.",
+    told: [
+      "The other goals are met at up to 91 % of the current load. Above that, the goal “core” is missed.",
+    ],
   });
 });
 
@@ -59,7 +63,7 @@ test("If seeds disagree whether the current load is too high, the answer calls t
   });
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "warn",
-    headline: "All goals are met up to about the current load. Above that, core is missed.",
+    headline: "All goals are met up to about the current load. Above that, the goal “core” is missed.",
   });
 });
 
@@ -71,7 +75,7 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
   });
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "bad",
-    headline: "Even at an eighth of the current load, core and packets are missed.",
+    headline: "Even at an eighth of the current load, the goals “core” and “packets” are missed.",
     told: [
       expect.stringMatching(/^Without the faults, all goals are met at up to 2 times the current load\./),
     ],
@@ -104,5 +108,7 @@ test("Of several goals that are missed above the limit, the answer names the one
       packets: 1 - 0.01 * Math.exp((load - 1.457) * 20) * (1 + 0.003 * (seed - 1)),
     }),
   });
-  expect((await asked("room", { trials, scenario })).headline).toMatch(/Above that, packets is missed\.$/);
+  expect((await asked("room", { trials, scenario })).headline).toMatch(
+    /Above that, the goal “packets” is missed\.$/,
+  );
 });

@@ -3,8 +3,8 @@ import { causesOfRun } from "../../src/ask/by-itself.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { why } from "../../src/ask/why.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { asked } from "./asked.ts";
@@ -54,7 +54,7 @@ test("A scaling rule that stops waiting servers is a cause as well as the fault:
 
 test("If autoscaling stopped servers, a run is repeated without this, and lists when it happened.", async () => {
   const own = await run(read([]));
-  expect(whatHappened(own).map(({ text }) => plainText(text))).toContainEqual(
+  expect(momentsOf(own).map(({ text }) => plainText(text))).toContainEqual(
     expect.stringMatching(/^Scaling rule: web stops 8 of 10 servers: \d+ % of its cores in use$/),
   );
   const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });

@@ -27,14 +27,14 @@ test("If only some time-outs meet a goal, the answer has their range, and names 
   });
   const { headline, told, settings } = await asked("settings", { trials, scenario });
   const [, from, to] =
-    /a time-out of ([\d.]+)s to ([\d.]+)s for calls to acquirer instead of 5s\. .*This meets core\.$/.exec(
+    /a time-out of ([\d.]+)s to ([\d.]+)s for calls to acquirer instead of 5s\. .*This meets the goal “core”\. This still misses the goal “never”\.$/.exec(
       headline,
     ) ?? [];
   expect(Number(from)).toBeGreaterThanOrEqual(1.9);
   expect(Number(from)).toBeLessThan(2.2);
   expect(Number(to)).toBeGreaterThan(3.1);
   expect(Number(to)).toBeLessThanOrEqual(3.5);
-  expect(told).toContain("No single setting that was tried meets never.");
+  expect(told).toContain("No single setting that was tried meets the goal “never”.");
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", now: "5s", isGood: false }]);
 });
 
@@ -44,7 +44,7 @@ test("Goals that no value meets are named before those that a range meets.", asy
     answered: (scenario) => ({ core: timeoutOf(scenario) >= 1900 ? 1 : 0.9, never: 0.5 }),
   });
   const { headline, told } = await asked("settings", { trials, scenario });
-  expect(headline).toBe("No single setting that was tried meets never.");
+  expect(headline).toBe("No single setting that was tried meets the goal “never”.");
   expect(told[0]).toMatch(
     /^The other goals are met with partners\.acquirer\.timeout of [\d.]+s or more \(now 5s\)\.$/,
   );
@@ -83,9 +83,11 @@ test("The guess with the smallest decisive error comes first.", async () => {
   });
   const { headline, told, guesses } = await asked("guesses", { trials, scenario });
   expect(headline).toMatch(
-    /^Measure carriers\.mix\.wifi first: if it is 6[678]% instead of 60%, core is missed\.$/,
+    /^Measure carriers\.mix\.wifi first: if it is 6[678]% instead of 60%, the goal “core” is missed\.$/,
   );
-  expect(told[0]).toMatch(/^If partners\.acquirer\.timeout is 8\.\ds instead of 5s, core is missed\.$/);
+  expect(told[0]).toMatch(
+    /^If partners\.acquirer\.timeout is 8\.\ds instead of 5s, the goal “core” is missed\.$/,
+  );
   expect(guesses?.turning.map(({ key }) => key)).toEqual(["carriers.mix.wifi", "partners.acquirer.timeout"]);
 });
 
@@ -99,9 +101,12 @@ test("A better time-out costs nothing, so this cure comes first.", async () => {
   });
   const { headline, told, settings } = await asked("cure", { trials, scenario });
   expect(headline).toMatch(
-    /^What would help: a time-out of at most 3\.\ds for calls to acquirer instead of 5s\. .*This meets core\.$/,
+    /^What would help: a time-out of at most 3\.\ds for calls to acquirer instead of 5s\. .*This meets the goal “core”\. This still misses the goal “never”\.$/,
   );
-  expect(told).toEqual(["No change that was tried meets never."]);
+  expect(told).toEqual([
+    "No change that was tried meets the goal “never”.",
+    expect.stringMatching(/^Tried: /),
+  ]);
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", from: null }]);
 });
 

@@ -27,7 +27,7 @@ budgets: [{id: fast, figure: latency, step: buy, max: 1s}]`,
   [
     "pool from app to store",
     400,
-    "more connections of each server of app to store",
+    "more connections from each server of app to store",
     `
 traffic: {page: {background: [{from: 0s, to: 30s, rate: 200/s}]}}
 requests: {page: {does: [call: app]}}

@@ -5,13 +5,14 @@ import { sampleResult } from "../result/sample-result.ts";
 
 /** The fixes that `--advise` finds. */
 const ADVISED = {
-  runs: 1,
-  cures: [
-    {
-      ...{ goals: ["fast"], set: ["access.servers=720"], unanswered: 0, unansweredBy: {} },
-      more: [{ what: "access servers", isCounted: true, from: 638, to: 720, tooFew: 700 }],
-    },
-  ],
+  members: {
+    cures: [
+      {
+        ...{ goals: ["fast"], set: ["access.servers=720"], unanswered: 0, unansweredBy: {} },
+        more: [{ what: "access servers", isCounted: true, from: 638, to: 720, tooFew: 700 }],
+      },
+    ],
+  },
   tries: [
     {
       ...{ what: "access servers", from: 638, to: 720, countable: true },
@@ -53,7 +54,7 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
       withoutEach: async () => [],
       withOtherSeeds: async (_options, own) => own,
       firstCures: async (_options, _own, { isThorough }) =>
-        isThorough ? ADVISED : { cures: [], tries: [], runs: 0 },
+        isThorough ? ADVISED : { members: {}, tries: [] },
       trace: {
         run: async () => ({
           stories: [],

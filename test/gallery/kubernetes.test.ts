@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { documentText } from "../../src/result/canonical-json.ts";
+import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
 import type { Result, Step } from "../../src/result/result.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { runWorld } from "../laws/small-night.ts";
@@ -25,7 +25,7 @@ test("A CPU limit makes pages slow, and whole cores do not.", () => {
 
 test("A run names a CPU limit that makes servers stand still, even if all goals are met.", () => {
   const eventsWith = (cores: string) =>
-    whatHappened(resultOf("cpu-limit", "budgets=[]", "run.to=11:01", `services.api.cores=${cores}`)).map(
+    momentsOf(resultOf("cpu-limit", "budgets=[]", "run.to=11:01", `services.api.cores=${cores}`)).map(
       ({ text }) => plainText(text),
     );
   expect(eventsWith("500m")).toEqual([expect.stringMatching(/^The CPU limit of api throttles its servers/)]);
@@ -60,7 +60,7 @@ test("A rolling update lasts until all servers are new, and is not finished if t
       "traffic.load=0.01",
       `faults=[${update}]`,
     );
-    return plainText(whatHappened(result)[0]?.text ?? []);
+    return plainText(momentsOf(result)[0]?.text ?? []);
   };
   expect(notesWith("12:04")).toBe("front: rolling update for 1 min 20 s");
   expect(notesWith("12:02")).toBe("front: rolling update, not finished when the run ends");

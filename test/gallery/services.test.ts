@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { runWorld } from "../laws/small-night.ts";
@@ -23,7 +23,7 @@ test("The story names the service whose threads are full, and for whom they wait
   const file = new URL("../../scenarios/slow-partner.yaml", import.meta.url).pathname;
   const loaded = loadScenario({ file }, { set: ["run.to=12:01:40", "budgets=[]"] });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
-  const events = whatHappened(runWorld(loaded.scenario).result).map(({ text }) => plainText(text));
+  const events = momentsOf(runWorld(loaded.scenario).result).map(({ text }) => plainText(text));
   expect(events).toContainEqual("partner: answers 4 s later (slow partner) for 1 min");
   expect(events).toContainEqual(
     expect.stringMatching(

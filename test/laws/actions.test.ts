@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
 import type { Result } from "../../src/result/result.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
 import { expectLawful } from "./expect-lawful.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 
@@ -102,7 +102,7 @@ test("an action is listed in the timeline and the summary, with its duration", (
     [60_000, 90_000, "packets", "40/s released"],
     [90_000, 110_000, "set-08", "masked by hand"],
   ]);
-  const [first] = whatHappened(busy);
+  const [first] = momentsOf(busy);
   expect(first?.atMs).toBe(10_000);
   expect(plainText(first?.text ?? [])).toBe("By hand: access servers, 60% of the shakes admitted for 10 s");
 });

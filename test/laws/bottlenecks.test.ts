@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { brokeFirst } from "../../src/result/happened/broke-first.ts";
+import { momentsOf } from "../../src/result/findings/findings.ts";
+import { brokeFirst } from "../../src/result/findings/moments/broke-first.ts";
 import { plainText } from "../../src/result/message.ts";
 import { smallestHeadroom } from "../../src/result/parts/room-left.ts";
 import type { Result } from "../../src/result/result.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
 import { run } from "../../src/run/run.ts";
 import { BOTTLENECKS } from "./bottlenecks.ts";
 import { scenarioOf } from "./small-night.ts";
@@ -24,7 +24,7 @@ test.each(BOTTLENECKS)(
     expect(keepsAll(await at(0.9 * limit))).toBe(true);
     expect(keepsAll(await at(1.1 * limit))).toBe(false);
     const broken = await at(1.5 * limit);
-    const happened = whatHappened(broken);
+    const happened = momentsOf(broken);
     const first = brokeFirst(broken, happened);
     // A cache that is lost comes before what stands behind it.
     const named = first?.role === "fault" ? happened.find(({ role }) => role === "broke") : first;

@@ -2,11 +2,11 @@ import { expect } from "vitest";
 import type { World } from "../../src/model/world.ts";
 import { idcSnapshot } from "../../src/model/world-snapshot.ts";
 import { encodeResult } from "../../src/result/encode.ts";
+import { momentsOf } from "../../src/result/findings/findings.ts";
 import { msg, plainText } from "../../src/result/message.ts";
 import { type Result, resultSchema } from "../../src/result/result.ts";
 import { stepsOf } from "../../src/result/steps.ts";
 import { summary } from "../../src/result/summary.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
 import { brokenLaws } from "../../src/run/broken-laws.ts";
 import { collectMoney } from "../../src/run/collect-money.ts";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
@@ -33,7 +33,7 @@ export function expectLawful(world: World, result: Result): void {
  * below the mean.
  */
 function expectPossible(world: World, result: Result): void {
-  const happened = whatHappened(result).map(({ text, detail }) => plainText(msg`${text}; ${detail}`));
+  const happened = momentsOf(result).map(({ text, detail }) => plainText(msg`${text}; ${detail}`));
   const text = [summary(result, { colour: false }), ...happened, ...notesOn(world.params.scenario)].join(
     "\n",
   );

@@ -1,11 +1,12 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { InputError } from "../../src/scenario/input-error.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { randomSystem } from "../ask/contradictions/random-system.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { explained, refuted } from "../result/findings/claims-of.ts";
+import { variedSystem } from "../result/findings/varied-system.ts";
 
 /**
  * Number of random systems, and the start of their seeds: `SYSTEMS=100 SEED=b npm run study -- test/study/claims.study.ts`. Prints all sentences, so
@@ -39,7 +40,7 @@ test(
   async () => {
     const wrong: string[] = [];
     for (let i = 0; i < SYSTEMS; i++) {
-      const read = (set: readonly string[]) => scenarioOf(randomSystem(`${SEED}/${i}`), set);
+      const read = (set: readonly string[]) => scenarioOf(variedSystem(`${SEED}/${i}`), set);
       wrong.push(...(await wrongIn(`${SEED}/${i}`, read, i % CURED === 0)));
     }
     expect(wrong).toEqual([]);
@@ -48,16 +49,16 @@ test(
 );
 
 /** One of them: `-t sneaker-drop`. */
-const GALLERY = readdirSync("scenarios").filter(
-  (file) => file.endsWith(".yaml") && loadScenario({ file: join("scenarios", file) }, {}).ok,
-);
+const GALLERY = readdirSync("scenarios", { recursive: true, encoding: "utf8" })
+  .sort()
+  .filter((file) => file.endsWith(".yaml") && loadScenario({ file: join("scenarios", file) }, {}).ok);
 
 test.each(GALLERY)(
   "No sentence about %s of the gallery is refuted.",
   async (name) => {
     const read = (set: readonly string[]) => {
       const loaded = loadScenario({ file: join("scenarios", name) }, { set });
-      if (!loaded.ok) throw new Error(`${name}: ${set.join(" ")}`);
+      if (!loaded.ok) throw new InputError(`${name}: ${set.join(" ")}`);
       return loaded.scenario;
     };
     expect(await wrongIn(name, read, true)).toEqual([]);

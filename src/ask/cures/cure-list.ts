@@ -48,6 +48,8 @@ export class CureList {
   sparing: SettingFix | undefined;
   /** Larger sizes that help at a coarse scale, but were not confirmed. */
   maybe: readonly ResizeFix[] = [];
+  /** The changes that were tried, in words. */
+  readonly tried = new Set<string>();
   readonly isKept: IsKept = keptOrSpared((k) => this.unchanged.get(k));
   private readonly result: Result;
   /** The run without changes, by scale. */
@@ -107,8 +109,10 @@ export function cureRecord(
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
   const unansweredBy = byStep(unanswered);
+  const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
+  const missed = own.goalsThatAre("missed").filter((goal) => outcome.stateOf(goal) === "missed");
   return {
-    ...{ more: [], ...how, set: [...outcome.trial.sets] },
+    ...{ more: [], ...how, set: [...outcome.trial.sets], closeGoals, missed },
     unanswered: Object.values(unansweredBy).reduce((sum, count) => sum + count, 0),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(lossOf(own) === "late" && { late: Math.round(outcome.people("late")) }),

@@ -26,7 +26,7 @@ export async function findSettings(
   const [as] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
   list.compareWith(as);
   const some = all.slice(0, Math.ceil(FIRST_SHARE * trials.runsLeftAt(k)));
-  for (const way of await settingFixes(trials, some, list.open, as, list.isKept)) {
+  for (const way of await settingFixes(trials, some, list.open, as, list)) {
     const [condition] = conditionsOf(way);
     if (way.goals.length === 0) list.sparing ??= way;
     const wanted = condition === undefined ? list.open : list.unmet;
@@ -43,6 +43,8 @@ export async function findSettings(
       const how = {
         what: listText(changes.map(({ what }) => what)),
         ...(condition && { condition }),
+        ...(isQuick &&
+          changes.some(({ less }) => less !== undefined && less.to > less.from + 1) && { isUntuned: true }),
         ...(refuses && { refuses: [...refuses] }),
       };
       const place = way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]);

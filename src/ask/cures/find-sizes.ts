@@ -42,6 +42,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
+      for (const lever of levers) if (size.isPossible(lever, factor)) list.tried.add(`more ${lever.what}`);
       for (const ways of alternatives(list.maybe)) {
         if (ways.some((way) => way.goals.some((goal) => list.open.includes(goal))))
           await addCheapest(search, size, ways, k);

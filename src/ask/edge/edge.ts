@@ -5,7 +5,7 @@ import { listText } from "../../result/listed.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import { billOf } from "../../scenario/bill.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { AnswerDetails, Experiment } from "../answer-details.ts";
+import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
 import { type Edge, findEdge } from "../limit/edge.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { segmentOf } from "../suspects.ts";
@@ -140,6 +140,7 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
   const recovery = (lastsMs: number, change?: string, of = trouble): AnswerFinding => ({
     ...{ kind: "recovery", trouble: of, tried: [{ lastsMs, isBack: true }], ...(change && { change }) },
+    isShort: lastsMs < lengths.longest,
   });
   const tried = [
     ...(below === null ? [] : [{ lastsMs: below, isBack: isBelowSure ? true : null }]),
@@ -148,11 +149,22 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   const isSlow = backAfterMs !== null && backAfterMs >= AT_ONCE_MS;
   const unit = billOf(scenario)?.unit ?? "";
   return [
-    { ...lastingLimit(trouble, goal.keptMs, goal.missedMs, goal.failed), isConfirmed: goal.isSure },
+    goal.anyway === undefined
+      ? { ...lastingLimit(trouble, goal.keptMs, goal.missedMs, goal.failed), isConfirmed: goal.isSure }
+      : { kind: "limit", fails: testedAt(`even without ${trouble}`, goal.anyway) },
     { kind: "recovery", trouble, tried, ...(isSlow && { afterMs: backAfterMs }) },
     ...(safe.holds === null || safe.holds === 1
       ? []
-      : [recovery(lengths.longest, `${percentText(safe.holds, 2)} of today’s load`)]),
+      : [
+          // Of a rush, only the height is changed.
+          found.disturbance.kind === "rush"
+            ? recovery(
+                lengths.longest,
+                undefined,
+                `${trouble} at ${percentText(safe.holds, 2)} of its height`,
+              )
+            : recovery(lengths.longest, `${percentText(safe.holds, 2)} of today’s load`),
+        ]),
     ...remedies.map(({ what, cost, recoversMs }) =>
       recovery(recoversMs, cost === undefined ? what : `${what}, for ${countText(cost)} ${unit} more`),
     ),

@@ -18,6 +18,8 @@ export interface GoalLimit {
   readonly missedMs: number | null;
   /** The run of that duration. */
   readonly failed: TrialOutcome | undefined;
+  /** The run without the faults, if it misses goals, too. */
+  readonly anyway: TrialOutcome | undefined;
   /** Whether a second seed agrees on both durations. */
   readonly isSure: boolean;
   /** The duration of the run [ms]. */
@@ -59,8 +61,14 @@ export async function goalLimit(runs: TroubleRuns): Promise<GoalLimit> {
   const missedMs =
     found.fails === null ? null : rounded(isBetween ? Math.min(longest, found.fails * BESIDE) : found.fails);
   const failed = missedMs === null ? undefined : await outcomeAfter(missedMs, 1);
+  const without = keptMs === null && disturbance.kind === "faults" ? await outcomeAfter(0) : undefined;
   return {
-    ...{ keptMs, missedMs, failed },
+    ...{
+      keptMs,
+      missedMs,
+      failed,
+      anyway: without?.goalsThatAre("missed").length === 0 ? undefined : without,
+    },
     isSure: (keptMs === null || (await isKept(keptMs, 1))) && failed?.goalsThatAre("missed").length !== 0,
     runMs: window.toMs - window.fromMs,
   };

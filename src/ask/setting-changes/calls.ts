@@ -120,7 +120,7 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const [{ text = "" } = {}] = limits;
   return [
     {
-      what: `a time-out of ${text} for calls to ${to}, of which each server works on ${places} at a time`,
+      what: `a time-out of ${text} for calls to ${to}, and only ${places} threads and a queue of ${places} at each of its servers`,
       sets: [
         ...limits.flatMap(({ sets }) => sets),
         `services.${to}.threads=${places}`,

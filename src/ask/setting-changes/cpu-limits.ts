@@ -1,4 +1,4 @@
-import { throttledServices } from "../../result/happened/throttled.ts";
+import { throttledServices } from "../../result/findings/moments/throttled.ts";
 import type { Result } from "../../result/result.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";

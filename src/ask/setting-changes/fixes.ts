@@ -28,7 +28,7 @@ export async function settingFixes(
   all: readonly SettingChange[],
   goals: readonly string[],
   as: TrialOutcome,
-  isKept: IsKept,
+  { isKept, tried: triedChanges }: { readonly isKept: IsKept; readonly tried: Set<string> },
 ): Promise<SettingFix[]> {
   const tried = (groups: readonly (readonly SettingChange[])[]) =>
     trials.run(groups.map((group) => ({ sets: setsOf(group), k: as.trial.k, seeds: 1 })));
@@ -50,6 +50,7 @@ export async function settingFixes(
       continue;
     if (!trials.isValid(change.sets)) continue;
     const [outcome] = (await tried([[change]])) as [TrialOutcome];
+    triedChanges.add(change.what);
     const kept = keptIn(outcome, change.refuses);
     const way = {
       ...{ ...wayOf([change]), goals: kept },

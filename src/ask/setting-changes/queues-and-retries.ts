@@ -112,5 +112,10 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
 const ofReads = ({ sets }: Scenario, result: Result): SettingChange[] =>
   !sets.cache.singleFlight &&
   headroomByPart(result).some((room) => hasNoHeadroom(room) && READS.has(room.load.kind.metric))
-    ? [{ what: "one read for all who wait for the same record", sets: ["sets.cache.singleFlight=true"] }]
+    ? [
+        {
+          what: "a single database read for all requests that wait for the same record",
+          sets: ["sets.cache.singleFlight=true"],
+        },
+      ]
     : [];

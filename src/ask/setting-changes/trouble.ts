@@ -1,3 +1,4 @@
+import { group } from "d3-array";
 import { windowsOf, windowsWithLosses } from "../../result/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -125,12 +126,19 @@ export function areAllSetsHit(scenario: Scenario): boolean {
   return setNames(scenario).every((name) => hit.includes(name));
 }
 
-/** The parts of which faults hit every server: more of them, or other settings, may not help. */
-export const partsWhollyHit = (scenario: Scenario, result: Result): string[] => [
-  ...new Set([
-    ...faultsOfLosses(scenario, result)
-      .filter((fault) => isWhole(fault, scenario))
-      .map((fault) => faultTarget(fault).part),
-    ...(areAllSetsHit(scenario) ? ["every database"] : []),
-  ]),
-];
+/** Whether a part answers most calls as usual, so that nobody would switch to a standby. */
+function failsNowAndThen(fault: Fault): boolean {
+  if (fault.kind !== "grayService" && fault.kind !== "grayPartner") return false;
+  const { failures = 0, silent = 0, slower, delay } = fault;
+  return slower === undefined && delay === undefined && failures + silent > 0 && failures + silent < 0.5;
+}
+
+/** The parts of which faults hit every server, with these faults: more servers, or other settings, may not help. */
+export function whollyHit(scenario: Scenario, result: Result): ReadonlyMap<string, readonly Fault[]> {
+  const whole = faultsOfLosses(scenario, result).filter(
+    (fault) => isWhole(fault, scenario) && !failsNowAndThen(fault),
+  );
+  const byPart = group(whole, (fault) => faultTarget(fault).part);
+  const ofDatabases = scenario.faults.filter(({ kind }) => OF_DATABASE.includes(kind));
+  return areAllSetsHit(scenario) ? byPart.set("every database", ofDatabases) : byPart;
+}

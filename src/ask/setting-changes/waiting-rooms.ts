@@ -20,7 +20,7 @@ const SAFE = 0.8;
 /** A waiting room for each rush of people: all of them come in, but at an even rate. Only a scenario's author knows whether they can wait. */
 export const waitingRooms = (scenario: Scenario, result: Result): SettingChange[] =>
   spreadRushes(scenario, result, true).map(({ name, lastsMs, waitMs, sets }) => ({
-    what: `a waiting room that lets the same “${name}” users in over ${durationText(lastsMs)}`,
+    what: `a waiting room that spreads the rush of “${name}” requests over ${durationText(lastsMs)}`,
     sets,
     condition: `people may wait up to ${durationText(waitMs)}`,
     isFeltByUsers: true,

@@ -285,13 +285,12 @@ async function withWhy(
     }
     if (!isAdvised && args.beside !== undefined) return [explained];
     progress?.note("looking for a fix");
-    const { cures, tries, runs } = await scenario.firstCures(options, simulated, {
+    const { members, tries } = await scenario.firstCures(options, simulated, {
       executor,
       signal,
       isThorough: isAdvised,
     });
-    if (cures.length > 0) explained = { ...explained, cures };
-    else if (runs > 0) explained = { ...explained, runsWithoutCure: runs };
+    explained = { ...explained, ...members };
     if (isExplained && !signal.aborted)
       explained = await scenario.withOtherSeeds(options, explained, executor, signal);
     return [isAdvised && !signal.aborted ? { ...explained, advice: { tries } } : explained];

@@ -132,7 +132,8 @@ function hintOf({ findings, fixes }: Answer): string {
   if (findings.first.some(isStandby)) return "";
   if (findings.tone === "good")
     return "Press Play to watch it. Click a part or an arrow to break it, or to change it.";
-  return fixes?.length === 0 ? "No change was found that helps enough." : "";
+  const tried = findings.first.flatMap(({ kind, text }) => (kind === "tried" ? [text] : []));
+  return fixes?.length === 0 ? ["No fix was found.", ...tried].join(" ") : "";
 }
 
 /** "11,000 unanswered → 600": what the last change did. */

@@ -122,10 +122,15 @@ function harmMarkup(
   harm: HarmAtTime | undefined,
 ): Markup | null {
   if (finding?.kind === "cause") {
-    const { without, isEachEnough, faults } = finding;
+    const { without, isEachEnough, isUnsorted, faults } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);
     const what = without.measure === "answered" ? "answers fewer" : COSTS[without.measure];
-    const also = isEachEnough || faults.length > 1 ? ", together with another fault" : "";
+    const also =
+      isEachEnough || isUnsorted
+        ? ", or of another fault"
+        : faults.length > 1
+          ? ", together with another fault"
+          : "";
     return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${also}`;
   }
   if (harm === undefined)

@@ -1,5 +1,6 @@
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
+import { withoutText } from "../../result/findings/finding-text.ts";
 import { aloneText } from "../../result/first/alone-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import {
@@ -105,7 +106,7 @@ function without(faults: readonly FaultGroup[], ways: readonly FindingOf<"cause"
   const hit = faults.filter(({ places }) =>
     ways.some((way) => places.some((place) => way.faults.includes(place))),
   );
-  const names = ways.map(({ what }) => msg`without ${what}`);
+  const names = ways.map(withoutText);
   return html`<h3>${badges(faults, hit)}Met ${sentence(joined(names, ", or "), 200)}</h3>`;
 }
 

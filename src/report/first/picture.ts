@@ -26,7 +26,6 @@ import {
 import type { Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { unansweredForChart, unansweredRequests } from "../../result/unanswered.ts";
-import { whatHappened } from "../../result/what-happened.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { sentence } from "../sentence.ts";
@@ -54,16 +53,13 @@ export function picture(
   const [step = who.step] = who.steps.toSorted((a, b) => lostOf(b) - lostOf(a));
   const last = Math.max(0, ...faults.map((fault) => endOfHarm(result, fault)));
   const columns = columnsOf(result, step, last);
-  const full = tone === "bad" ? partsFull(result) : [];
+  const full = tone === "bad" ? partsFull(findings) : [];
   const reactions = all.filter(({ spans }) => spans.some(({ fromMs }) => fromMs < columns.toMs));
   const own = ownChart(result, step, columns);
   const others = [...besides(result, step, columns), ...beforeChange(view, step, columns)];
   const most = highestRate([own, ...others.map((of) => of.chart)]);
   const words = requestNoun(result, step);
-  const heading = [
-    ...(faults.length > 0 ? ["broke"] : []),
-    ...(full.length > 0 ? [faults.length > 0 ? "followed" : "was overloaded"] : []),
-  ];
+  const heading = [...(faults.length > 0 ? ["broke"] : []), ...(full.length > 0 ? ["was overloaded"] : [])];
   const title =
     others.length === 0
       ? capitaliseSentence(words)
@@ -135,8 +131,9 @@ function lostAlone({ columns, legend }: RequestChart, most: number): Markup | nu
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
 /** Overloaded parts in order of time, which shows how the overload spread. */
-function partsFull(result: View["result"]): { text: Sentence; spans: readonly Span[] }[] {
-  return whatHappened(result)
+function partsFull(findings: readonly Finding[]): { text: Sentence; spans: readonly Span[] }[] {
+  return findings
+    .filter((finding) => finding.kind === "moment")
     .flatMap(({ full }) => (full === undefined || full.spans.length === 0 ? [] : [full]))
     .slice(0, FULL_MAX);
 }

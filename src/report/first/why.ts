@@ -1,6 +1,6 @@
 import type { Comparison, Measure } from "../../result/findings/comparison.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { conditionsText, kinds, pairOf, worseText } from "../../result/findings/finding-text.ts";
+import { conditionsText, kinds, pairOf, withoutText, worseText } from "../../result/findings/finding-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { askCommand } from "../../result/first/next-question.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
@@ -100,7 +100,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     switch (finding.kind) {
       case "cause":
         return {
-          name: html`${badges(all, hit)}${named(msg`Without ${finding.what}`, finding.without, [])}`,
+          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, [])}`,
           ...{ comparison: finding.without, goals: finding.goals },
         };
       case "harmless":
@@ -124,7 +124,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   function named(what: Sentence, { set, worse }: Comparison, more: readonly Sentence[]): Markup {
-    const notes = [...more, ...(worse.length === 0 ? [] : [msg`But ${worseText(result, worse)}.`])];
+    const notes = [...more, ...worseText(result, worse)];
     return html`${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(set)}${notes.length === 0 ? null : html`<small>${sentence(joined(notes, " "), TEXT_MAX)}</small>`}`;
   }
 

@@ -1,6 +1,6 @@
-import { brokeFirst } from "../../result/happened/broke-first.ts";
+import { momentsOf } from "../../result/findings/findings.ts";
+import { brokeFirst } from "../../result/findings/moments/broke-first.ts";
 import { msg, type Sentence, withTimeText } from "../../result/message.ts";
-import { whatHappened } from "../../result/what-happened.ts";
 import { lostAtWorst, worstMinute } from "../../result/worst-minute.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";
@@ -14,7 +14,7 @@ const LINKS_MAX = 9;
  * makes an address that other readers can open.
  */
 export function moments(view: View): Markup | null {
-  const all = whatHappened(view.result);
+  const all = momentsOf(view.result);
   if (all.length === 0) return null;
   const ends = all.filter(({ role }) => role === "end" || role === "open");
   const causes = all.filter((moment) => !ends.includes(moment));

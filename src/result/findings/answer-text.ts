@@ -4,7 +4,7 @@ import { durationText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
 import type { Finding, Question } from "./finding.ts";
-import { findingText } from "./finding-text.ts";
+import { findingText, goalsText, triedText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 
 /** The goals of runs with one value or change, by their state. */
@@ -43,6 +43,8 @@ export type AnswerFinding =
       readonly tried: readonly { readonly lastsMs: number; readonly isBack: boolean | null }[];
       /** A change of the system, in words. */
       readonly change?: string;
+      /** Whether only a short trouble was tried with it. */
+      readonly isShort?: boolean;
       /** Longest time until the system had recovered. */
       readonly afterMs?: number;
     }
@@ -73,7 +75,9 @@ const LISTED = {
   /** Goals that need a finer scale than the search could afford. */
   unjudged: (all) => `Not judged, for lack of a finer scale: ${names(all)}.`,
   /** Goals that are missed with each change that was tried. */
-  unmet: (all, tried = "change") => `No ${tried} that was tried meets ${names(all, "or")}.`,
+  unmet: (all, tried = "change") => `No ${tried} that was tried meets ${goalsText(all, NAMES_MAX, "or")}.`,
+  /** Changes that a search has tried. */
+  tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
   idle: (all, tried = "") => `No effect on any goal${tried}: ${names(all)}.`,
   /** Values that decide a goal when halved or doubled. */
@@ -93,13 +97,12 @@ type Limit =
 export const NONE_MISSED = "No goal is clearly missed.";
 
 const NAMES_MAX = 8;
+const TRIED_MAX = 16;
 const names = (all: readonly string[], word?: "or") => listText(all, NAMES_MAX, word);
 
 /** The findings of a run on a question. */
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
-  findingsOf(result).flatMap((finding) =>
-    finding.question === question ? [{ kind: "ofRun", result, finding }] : [],
-  );
+  findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
 
 /** A finding of an answer in words: usually a sentence, several for alerts, and none for an empty list. */
 export function answerText(finding: AnswerFinding): string | string[] {
@@ -131,7 +134,7 @@ export function answerText(finding: AnswerFinding): string | string[] {
   }
 }
 
-/** "All goals are met with 17 % more load. Above that, core is missed." */
+/** "All goals are met with 17 % more load. Above that, the goal “core” is missed." */
 function limitText(finding: Extract<AnswerFinding, { kind: "limit" }>): string {
   const { given, holds, fails, isOfOthers = false, isConfirmed = true } = finding;
   const met = holds === undefined ? [] : [`${isOfOthers ? "the other" : "all"} goals are met ${holds}`];
@@ -141,10 +144,10 @@ function limitText(finding: Extract<AnswerFinding, { kind: "limit" }>): string {
   return `${sentences.join(". ")}.${isConfirmed ? "" : " With other random numbers, the limit differs."}`;
 }
 
-/** "with 9 s of the slow partner provider, browsing is missed" */
+/** "with 9 s of the slow partner provider, the goal “browsing” is missed" */
 function testedText({ at, missed, met = [], undecided = [], why }: Tested): string {
   const clause = (goals: readonly string[], state: string) =>
-    goals.length === 0 ? [] : [`${names(goals)} ${state}`];
+    goals.length === 0 ? [] : [`${goalsText(goals, NAMES_MAX)} ${state}`];
   const isAre = (goals: readonly string[]) => (goals.length === 1 ? "is" : "are");
   const states = [
     ...clause(missed, `${isAre(missed)} missed`),
@@ -156,7 +159,7 @@ function testedText({ at, missed, met = [], undecided = [], why }: Tested): stri
 
 /** "The system recovers from 8 s of the slow service db, but not from 12 s." */
 function recoveryText(finding: Extract<AnswerFinding, { kind: "recovery" }>): string {
-  const { trouble, tried, change, afterMs } = finding;
+  const { trouble, tried, change, isShort = false, afterMs } = finding;
   const those = (state: boolean | null) =>
     listText(
       tried.flatMap(({ lastsMs, isBack }) => (isBack === state ? [durationText(lastsMs, 2)] : [])),
@@ -165,14 +168,15 @@ function recoveryText(finding: Extract<AnswerFinding, { kind: "recovery" }>): st
     );
   const [back, down, unsure] = [those(true), those(false), those(null)];
   const recovers = change === undefined ? "The system recovers" : `With ${change}, the system recovered`;
-  const even = down + unsure === "" ? "even " : "";
+  const even = down + unsure === "" && !isShort ? "even " : "";
   const sentences = [
     back === ""
       ? ""
       : `${recovers} ${even}from ${back} of ${trouble}${down === "" ? "" : `, but not from ${down}`}.`,
     back === "" && down !== "" ? `The system does not recover from ${down} of ${trouble}.` : "",
     unsure === "" ? "" : `It is not sure whether the system recovers from ${unsure} of ${trouble}.`,
-    afterMs === undefined ? "" : `That may take ${durationText(afterMs, 2)}.`,
+    isShort ? "Longer durations were not tried." : "",
+    afterMs === undefined ? "" : `Recovery takes up to ${durationText(afterMs, 2)}.`,
   ];
   return sentences.filter((sentence) => sentence !== "").join(" ");
 }

@@ -1,17 +1,27 @@
+import { greatest } from "d3-array";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { culprit, faultClause } from "../first/fault-words.ts";
 import { partLabel } from "../first/words.ts";
+import { listText } from "../listed.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
-import { countAt, joined, type Sentence } from "../message.ts";
+import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
 import type { Rerun } from "../reruns.ts";
 import type { Result } from "../result.ts";
-import { type Comparison, compareRerun, savedBy } from "./comparison.ts";
+import { type Comparison, compareRerun, savedBy, savedLike, weightOf } from "./comparison.ts";
 import { harmAtTimeOf } from "./fault-harm.ts";
-import { comparisonOf, type Finding } from "./finding.ts";
+import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
+import { isAfterTraffic } from "./finding-text.ts";
+import { requestFindings } from "./harms.ts";
 import { shortageText } from "./shortage.ts";
 
 /** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
 const TOGETHER = 0.5;
+
+/** One of several changes is enough alone if leaving out the others saves less than this share of what leaving out all saves. */
+const ENOUGH = TOGETHER / 2;
+
+/** Maximum number of faults that a cause names. */
+const NAMED_MAX = 5;
 
 /** Without a cause that explains all harm, at most this share of it is left. */
 const LEFT = 0.05;
@@ -22,6 +32,8 @@ const ALIKE = 0.95;
 /** A rerun without some faults or another change, or with ten times a size. */
 interface Tried {
   readonly rerun: Rerun;
+  /** Its index in `reruns`. */
+  readonly at: number;
   readonly comparison: Comparison;
   readonly groups: readonly FaultGroup[];
   readonly isSize: boolean;
@@ -38,17 +50,24 @@ export function causes(result: Result): Finding[] {
     const isSize = rerun.what !== undefined && !rerun.what.startsWith("without ");
     return comparison === undefined
       ? []
-      : [{ rerun, comparison, groups: left, isSize, goals: goalsMetIn(result, rerun) }];
+      : [{ rerun, at, comparison, groups: left, isSize, goals: goalsMetIn(result, rerun) }];
   });
   const helping = tried.filter(isHelping);
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
   const blamed = changes.flatMap((change) => change.groups);
   const proven = [
-    ...changes.map((change) => causeOf(result, change, tried)),
+    ...withContext(
+      result,
+      changes.map((change) => causeOf(result, change, tried)),
+    ),
     ...(changes.length > 0 ? [] : tooSmall(result, helping)),
   ];
   const unblamed = groups.filter((group) => !blamed.includes(group));
-  const shown = [...proven, ...(explainAll(proven) ? harmless(result, tried, unblamed) : [])];
+  // If harm is left without each cause, other faults may have done it.
+  const shown = [
+    ...proven,
+    ...(proven.length === 0 || proven.some(explainsAll) ? harmless(result, tried, unblamed) : []),
+  ];
   const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
@@ -61,14 +80,12 @@ export function causes(result: Result): Finding[] {
   ];
 }
 
-/** Whether hardly any harm is left without one of the causes. Otherwise, other faults may have done the rest of it. */
-const explainAll = (causes: readonly Finding[]): boolean =>
-  causes.length === 0 ||
-  causes.some((cause) => {
-    const run = comparisonOf(cause);
-    if (run === undefined || run.only !== undefined || run.measure === "answered") return false;
-    return run.after.value <= LEFT * run.before.value;
-  });
+/** Whether hardly any harm is left without a cause. */
+function explainsAll(cause: Finding): boolean {
+  const run = comparisonOf(cause);
+  if (run === undefined || run.only !== undefined || run.measure === "answered") return false;
+  return run.after.value <= LEFT * run.before.value;
+}
 
 /** Among sizes that help about equally, the first one is that of the bottleneck. */
 function tooSmall(result: Result, sizes: readonly Tried[]): Finding[] {
@@ -76,20 +93,58 @@ function tooSmall(result: Result, sizes: readonly Tried[]): Finding[] {
   const best = sizes.find(({ comparison }) => savedBy(comparison) >= ALIKE * most);
   if (best === undefined) return [];
   const { rerun, comparison, goals } = best;
-  const more: Sentence = [{ name: rerun.what ?? "" }];
-  const what = shortageText(result, rerun.set[0] ?? "") ?? more;
+  const { what, more } = shortageOf(result, rerun, rerun.what ?? "");
   return [
     {
-      ...{ question: "why", kind: "tooSmall", weight: savedBy(comparison), what, more, goals },
+      ...{ question: "why", kind: "tooSmall", weight: weightOf(comparison), what, more, goals },
       enlarged: comparison,
     },
   ];
 }
 
+/** What was too small, by the sizes that a rerun enlarges. */
+function shortageOf(result: Result, { set }: Rerun, more: string): { what: Sentence; more: Sentence } {
+  const shortages = new Set(set.flatMap((change) => shortageText(result, change) ?? []));
+  return { what: [{ name: [...shortages].join(", and ") || more }], more: [{ name: more }] };
+}
+
+/** The system has not recovered from a fault if the outage goes on for this long after it [ms]. */
+const RECOVERY_MS = 30_000;
+
+/** Adds what the runs show about causes that each explain all harm: that they need each other, and that the outage outlasts them. */
+function withContext(result: Result, causes: readonly FindingOf<"cause">[]): FindingOf<"cause">[] {
+  const whole = causes
+    .filter((cause) => cause.without.effect === "better" && explainsAll(cause))
+    .sort((a, b) => b.weight - a.weight);
+  const [first] = whole;
+  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const places = whole.flatMap(({ faults }) => faults);
+  const endOf = (place: number) => result.incidents?.[place]?.untilMs ?? Number.POSITIVE_INFINITY;
+  const last = greatest(places, endOf);
+  const isLasting =
+    last !== undefined &&
+    lost?.isOpenEnded === true &&
+    !isAfterTraffic(result, lost) &&
+    endOf(last) + RECOVERY_MS <= result.clock.toMs;
+  return causes.map((cause) => {
+    if (first === undefined || !whole.includes(cause)) return cause;
+    const { measure, set } = cause.without;
+    const isPartner =
+      measure === first.without.measure && !set.some((change) => first.without.set.includes(change));
+    const isLast = isLasting && measure === "unanswered" && cause.faults.includes(last);
+    return {
+      ...cause,
+      ...(isPartner && { partner: first.what }),
+      ...(isLast && { overMs: sumAt(result, "incidents", last, "untilMs") }),
+    };
+  });
+}
+
 const isHelping = ({ comparison: { effect }, goals }: Tried): boolean =>
   effect === "better" || (effect === "none" && goals.length > 0);
 
-const isWithin = (a: Rerun, b: Rerun): boolean =>
+/** Whether a run has some, but not all, of the changes of another one. */
+export const isWithin = (a: Pick<Comparison, "set">, b: Pick<Comparison, "set">): boolean =>
   a.set.length < b.set.length && a.set.every((set) => b.set.includes(set));
 
 /** The changes that explain the harm, and the smallest ones that meet goals which these do not meet. */
@@ -116,20 +171,31 @@ function causeOf(
   result: Result,
   { rerun, comparison, groups, goals }: Tried,
   tried: readonly Tried[],
-): Finding {
+): FindingOf<"cause"> {
   const places = groups.flatMap((group) => group.places);
-  const names = groups.map((group) => faultName(result, group));
+  const names = groups.map((group) => plainText(faultName(result, group)));
+  const [left = "", more] = (rerun.what ?? "").replace(/^without /, "").split(/ and with (?=ten times )/);
   const clause =
     rerun.what === undefined && groups.length === 1
       ? groups.map((group) => clauseOf(result, group))[0]
       : undefined;
-  const alone = tried.filter((other) => isWithin(other.rerun, rerun));
+  const parts = tried.filter((other) => isWithin(other.rerun, rerun));
+  const largest = parts.filter((part) => !parts.some((other) => isWithin(part.rerun, other.rerun)));
+  // Each change was put back once, while all others stayed out.
+  const isSorted = rerun.set.every(
+    (change) => largest.filter((part) => !part.rerun.set.includes(change)).length === 1,
+  );
+  const isHarmBack = (part: Tried) =>
+    !part.goals.some((goal) => goals.includes(goal)) &&
+    (comparison.effect === "none" || savedLike(result, part.at, comparison) < ENOUGH * savedBy(comparison));
   return {
-    ...{ question: "why", kind: "cause", weight: savedBy(comparison), faults: places, without: comparison },
+    ...{ question: "why", kind: "cause", weight: weightOf(comparison), faults: places, without: comparison },
     // The words of a rerun also name changes that are no faults.
-    what: rerun.what === undefined ? joined(names, " and ") : [{ name: rerun.what.replace(/^without /, "") }],
+    what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
+    ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause }),
-    isEachEnough: alone.length > 1,
+    isEachEnough: isSorted && largest.every(isHarmBack),
+    isUnsorted: !isSorted && (groups.length > 1 || parts.length > 0),
     goals,
   };
 }
@@ -172,9 +238,15 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
       unblamed.every((group) => run.groups.includes(group)),
   );
   if (unblamed.length === 0 || proof === undefined) return [];
+  const { before, after } = proof.comparison;
+  // Few losses are within chance even if all of them vanish.
+  const isSame = after.value >= (1 - ENOUGH) * before.value;
+  const isMissed = (id: string) => result.goals?.some((goal) => goal.id === id && goal.isKept === false);
+  const missed = isSame && before.value > 0 ? [] : proof.rerun.missed.filter(isMissed);
+  if (!isSame && missed.length === 0) return [];
   return [
     {
-      ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison },
+      ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },
       what: unblamed.map((group) => faultName(result, group)),
       faults: unblamed.flatMap(({ places }) => places),
     },

@@ -1,9 +1,8 @@
 import { lateMessageCount } from "../late-messages.ts";
 import { LONG_MS } from "../loss-windows.ts";
 import { constant, dividedBy, type Key, minus, plus, type SourcedNumber, sumAt, times } from "../message.ts";
-import type { OtherSeed, People } from "../people.ts";
-import { peopleOf, slowerThan } from "../people-of.ts";
-import type { Rerun } from "../reruns.ts";
+import type { OtherSeed } from "../people.ts";
+import { slowerThan } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
 import { isSignificant } from "../significance.ts";
 import { stepsOf } from "../steps.ts";
@@ -41,6 +40,10 @@ export interface Comparison extends Change {
   readonly set: readonly string[];
   /** Whether other seeds had the same effect; absent if there was only one. */
   readonly isConfirmed?: boolean;
+  /** Whether the other run has a coarser scale, so that its counts are estimated for this one. */
+  readonly isEstimate?: boolean;
+  /** The counts with a seed that did not confirm the effect. */
+  readonly doubt?: Pick<Change, "before" | "after">;
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
   /** Kinds of which more go unanswered, and not as many more are answered, or of which more answers take over 10 s that took less before. */
@@ -65,9 +68,11 @@ const ownAccount = (result: Result): Account => ({
   k: result.scale.k,
 });
 
+type Path = readonly [list: "reruns" | "cures", ...Key[]];
+
 function accountAt(
   result: Result,
-  path: readonly [list: "reruns" | "cures", ...Key[]],
+  path: Path,
   k: number,
   names = { unanswered: "unanswered", asked: "asked", waited: "waited" },
 ): Account {
@@ -87,23 +92,45 @@ function accountAt(
   };
 }
 
-/** Compares the run with the one at this index in `reruns`. */
-export function compareRerun(result: Result, at: number): Comparison | undefined {
+/** The counts of a rerun at the run's own scale, and those of the unchanged run at the rerun's scale. Undefined if the latter is missing. */
+function accountsOf(result: Result, at: number): { after: Account; unchanged: Account } | undefined {
   const { reruns = [] } = result;
-  const rerun = reruns[at];
-  if (rerun === undefined || rerun.set.length === 0) return undefined;
-  const { k, set, others = [] } = rerun;
-  const unchanged = reruns.findIndex(
+  const { k = result.scale.k } = reruns[at] ?? {};
+  const account = accountAt(result, ["reruns", at], k);
+  if (k === result.scale.k) return { after: account, unchanged: ownAccount(result) };
+  const place = reruns.findIndex(
     (other) =>
       other.set.length === 0 && other.what === undefined && other.without.length === 0 && other.k === k,
   );
-  if (k !== result.scale.k && unchanged < 0) return undefined;
-  const account = accountAt(result, ["reruns", at], k);
-  const after =
-    k === result.scale.k
-      ? account
-      : asAtOwnScale(result, accountAt(result, ["reruns", unchanged], k), account);
-  return confirmed(compare(result, after, set), others, reruns[unchanged] ?? peopleOf(result));
+  if (place < 0) return undefined;
+  const unchanged = accountAt(result, ["reruns", place], k);
+  return { after: asAtOwnScale(result, unchanged, account), unchanged };
+}
+
+/** Compares the run with the one at this index in `reruns`. */
+export function compareRerun(result: Result, at: number): Comparison | undefined {
+  const { k, set = [], others = [] } = result.reruns?.[at] ?? {};
+  const accounts = set.length === 0 ? undefined : accountsOf(result, at);
+  if (accounts === undefined) return undefined;
+  const comparison = { ...compare(result, accounts.after, set), isEstimate: k !== result.scale.k };
+  return confirmed(result, comparison, ["reruns", at], others, accounts.unchanged);
+}
+
+/** What the rerun at this index saves, counted as in another comparison. */
+export function savedLike(result: Result, at: number, like: Comparison): number {
+  const { after } = accountsOf(result, at) ?? {};
+  return after === undefined ? 0 : savedBy({ ...like, after: countLike(result, after, like) });
+}
+
+/** The count of a run that a comparison is about. */
+function countLike(
+  result: Result,
+  { asked, unanswered, waited, late }: Account,
+  { measure, only = stepsOf(result) }: Comparison,
+): SourcedNumber {
+  if (measure === "late") return late ?? constant(0);
+  const lost = sumOf(measure === "slow" ? (waited ?? unanswered) : unanswered, only);
+  return measure === "answered" && asked !== undefined ? minus(sumOf(asked, only), lost) : lost;
 }
 
 /** Compares the run with the remedy at this index in `cures`. */
@@ -113,11 +140,8 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
   const { set, others = [] } = cure;
   const { k } = result.scale;
   const names = { unanswered: "unansweredBy", asked: "askedBy", waited: "waitedBy" };
-  return confirmed(
-    compare(result, accountAt(result, ["cures", at], k, names), set),
-    others,
-    peopleOf(result),
-  );
+  const comparison = compare(result, accountAt(result, ["cures", at], k, names), set);
+  return confirmed(result, comparison, ["cures", at], others, ownAccount(result));
 }
 
 /** Another seed confirms a change if it has at least this share of the effect. */
@@ -126,31 +150,34 @@ const CONFIRMED = 0.5;
 /**
  * Adds whether other seeds confirm a change.
  *
+ * @param path the place of the changed run in the result
  * @param own the unchanged run, for older results, which lack that with the other seed
  */
 function confirmed(
+  result: Result,
   comparison: Comparison,
+  path: Path,
   others: readonly OtherSeed[],
-  own: Pick<Rerun, keyof People>,
+  own: Account,
 ): Comparison {
   if (others.length === 0 || comparison.effect === "none") return comparison;
-  const { measure, only } = comparison;
-  const sum = (counts: Readonly<Record<string, number>> = {}) =>
-    Object.entries(counts).reduce((total, [step, count]) => {
-      const isCounted = only === undefined || only.some((one) => one === step);
-      return isCounted ? total + count : total;
-    }, 0);
-  const harm = ({ asked, unanswered, waited, late }: typeof own) =>
-    measure === "answered"
-      ? sum(unanswered) - sum(asked)
-      : measure === "late"
-        ? Object.values(late).reduce((total, count) => total + count, 0)
-        : sum(measure === "slow" ? waited : unanswered);
-  const isConfirmed = others.every(
-    ({ unchanged = own, ...other }) => (harm(unchanged) - harm(other)) / savedBy(comparison) >= CONFIRMED,
-  );
-  return { ...comparison, isConfirmed };
+  const countIn = (account: Account) => countLike(result, account, comparison);
+  const doubt = others
+    .map(({ unchanged }, i) => ({
+      before: countIn(
+        unchanged === undefined ? own : accountAt(result, [...path, "others", i, "unchanged"], own.k),
+      ),
+      after: countIn(accountAt(result, [...path, "others", i], own.k)),
+    }))
+    .find((counts) => savedBy({ ...comparison, ...counts }) / savedBy(comparison) < CONFIRMED);
+  return { ...comparison, isConfirmed: doubt === undefined, ...(doubt && { doubt }) };
 }
+
+const sumOf = (count: (step: Step) => SourcedNumber, steps: readonly Step[]): SourcedNumber =>
+  steps
+    .map(count)
+    .filter(({ value }) => value !== 0)
+    .reduce((total, one) => (total.from === "0" ? one : plus(total, one)), constant(0));
 
 /**
  * Counts of a run at a coarser scale, estimated for the run's own scale, so that all sentences have the same figure for the run itself: as many
@@ -175,11 +202,6 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   const before = ownAccount(result);
   const all = stepsOf(result).filter((step) => result.totals[step].offered > 0);
   const steps = all.filter((step) => after.asked === undefined || after.asked(step).value > 0);
-  const sum = (count: (step: Step) => SourcedNumber, some: readonly Step[]) =>
-    some
-      .map(count)
-      .filter(({ value }) => value !== 0)
-      .reduce((total, one) => (total.from === "0" ? one : plus(total, one)), constant(0));
   const change = (
     [was, is]: readonly [SourcedNumber, SourcedNumber],
     isBetter: "more" | "fewer",
@@ -191,12 +213,12 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     return { before: was, after: is, effect };
   };
   const lostOf = (some: readonly Step[]) =>
-    [sum(before.unanswered, some), sum(after.unanswered, some)] as const;
+    [sumOf(before.unanswered, some), sumOf(after.unanswered, some)] as const;
   const answeredOf = (some: readonly Step[]) => {
     const [was, is] = [before.asked, after.asked];
     if (was === undefined || is === undefined) return undefined;
     const [lostBefore, lostAfter] = lostOf(some);
-    return [minus(sum(was, some), lostBefore), minus(sum(is, some), lostAfter)] as const;
+    return [minus(sumOf(was, some), lostBefore), minus(sumOf(is, some), lostAfter)] as const;
   };
   const unanswered = change(lostOf(steps), "fewer");
   const answered = answeredOf(steps);
@@ -215,8 +237,8 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
         ];
   const late = isOf(before.late, after.late, "late");
   const slow = isOf(
-    before.waited && sum(before.waited, steps),
-    after.waited && sum(after.waited, steps),
+    before.waited && sumOf(before.waited, steps),
+    after.waited && sumOf(after.waited, steps),
     "slow",
   );
   const isMostlyLate = (before.late?.value ?? 0) > unanswered.before.value;
@@ -275,5 +297,16 @@ function countsAnswers(
 }
 
 /** Requests that a change saves; below 0 if it does harm. */
-export const savedBy = ({ before, after, measure }: Comparison): number =>
+export const savedBy = ({
+  before,
+  after,
+  measure,
+}: Pick<Comparison, "before" | "after" | "measure">): number =>
   measure === "answered" ? after.value - before.value : before.value - after.value;
+
+/** A slow answer weighs this part of a missing one. */
+export const SLOW_WEIGHT = 0.1;
+
+/** The weight of a finding about this change. */
+export const weightOf = (comparison: Comparison): number =>
+  (comparison.measure === "slow" ? SLOW_WEIGHT : 1) * savedBy(comparison);

@@ -10,8 +10,10 @@ import {
   constant,
   joined,
   msg,
+  plainText,
   type Sentence,
   type SourcedNumber,
+  sumAt,
   withText,
   withTimeText,
 } from "../message.ts";
@@ -76,7 +78,9 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "late": {
       // Older results lack the number of all messages.
       const late = finding.of.value === 0 ? [count(finding.count)] : partOf(result, finding);
-      return capitaliseSentence(msg`${late} ${messages(result, finding.queue)} were not handled in time.`);
+      return capitaliseSentence(
+        msg`${late} ${messages(result, finding.queue)} were not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}.`,
+      );
     }
     case "unfinished":
       return msg`At the end ${finding.what}.`;
@@ -88,19 +92,14 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`This assumes that ${needsTold(result, finding.needs, "has")}. ${keysSentence(finding.needs)}.`;
     case "beside":
       return msg`${{ name: finding.name }}: ${shareText(finding.share)} ${requestNoun(result, finding.step)} went unanswered.`;
-    case "cause": {
-      const { what, happened = what, isEachEnough, faults, without, goals } = finding;
-      const each = isEachEnough ? ", each enough alone" : "";
-      // Several faults are named by nouns, which "otherwise" cannot refer to.
-      const otherwise = happened === what && faults.length > 1 ? "Without them" : "Otherwise";
-      return msg`Cause: ${happened}${each}. ${otherwise}, ${outcomeAndGoals(result, without, goals)}`;
-    }
+    case "cause":
+      return cause(result, finding);
     case "tooSmall":
-      return msg`Cause: ${finding.what}. With ${finding.more}, ${outcomeAndGoals(result, finding.enlarged, finding.goals)}`;
+      return msg`Cause: ${finding.what}. With ${moreText(finding)}, ${outcomeAndGoals(result, finding.enlarged, finding.goals)}`;
     case "during":
       return msg`At the time of ${finding.what}, ${count(finding.count)} ${harmClause(result, finding.harm)}.`;
     case "harmless":
-      return msg`Hardly a cause: without ${joined(finding.what, " and ")}, ${sameText(result, finding.without)}.`;
+      return msg`Hardly a cause: without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
       return remedy(result, finding);
     case "harmful": {
@@ -111,18 +110,45 @@ export function findingText(result: Result, finding: Finding): Sentence {
       const runs = withText(finding.runs, (all) => (all === 1 ? "1 run" : `${all} runs`));
       return msg`No ${finding.question === "why" ? "cause" : "fix"} was found in ${runs} with changes.`;
     }
+    case "tried":
+      return [{ name: triedText(finding.changes, NAMED_MAX) }];
     case "certainty":
       return [
         `Other random numbers ${finding.isConfirmed ? `confirm ${finding.isOfCause ? "the cause" : "this"}` : "were not tried"}.`,
       ];
+    case "moment":
+      return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
       const part = { name: partLabel(result, finding.part) };
-      return msg`No setting that was tried helps. Add a standby for ${part}.`;
+      return msg`No change that was tried is enough. Add a standby for ${part}.`;
     }
   }
 }
 
-/** "From 20:02:06 to 20:03:02, 9 in 10 browse and buy requests went unanswered, 11,000 of 66,000 in all." */
+/** "ten times as many", if the shortage has named the same size. */
+function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
+  const [, few, size] = /^too (few|little) (.+)$/.exec(plainText(what)) ?? [];
+  return plainText(more) === `ten times the ${size}`
+    ? [`ten times as ${few === "few" ? "many" : "much"}`]
+    : more;
+}
+
+/** Changes may contain commas. */
+export function triedText(changes: readonly string[], most: number): string {
+  const shown = changes.length > most ? changes.slice(0, most - 1) : changes;
+  const others = changes.length - shown.length;
+  return `Tried: ${[...shown, ...(others > 0 ? [`and ${others} other changes`] : [])].join("; ")}.`;
+}
+
+/** An id may be any word, so it never stands bare in a sentence: the goal “up”, the goals “up” and “fast”. */
+export const goalsText = (ids: readonly string[], most?: number, word?: "or"): string =>
+  `the goal${ids.length === 1 ? "" : "s"} ${listText(
+    ids.map((id) => `“${id}”`),
+    most,
+    word,
+  )}`;
+
+/** "From 20:02:06 to 20:03:02, 9 in 10 requests went unanswered. In the whole run: 11,000 of 66,000." */
 function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence {
   const { share, spells, steps, isOpenEnded, isOnAndOff } = finding;
   const all = partOf(result, finding);
@@ -133,18 +159,45 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     (isSmall && isRough(finding.count.value, finding.of.value, result.scale.k))
   )
     return capitaliseSentence(msg`${all} requests went unanswered.`);
-  const times = joined(
-    spells.map(({ fromMs, toMs }, i) => {
-      const until = isOpenEnded && i === spells.length - 1 ? "the end" : withTimeText(result, toMs);
-      return msg`from ${withTimeText(result, fromMs)} to ${until}`;
-    }),
-    " and ",
-  );
-  if (isSmall) return msg`${all} requests went unanswered, nearly all ${times}.`;
+  if (isAfterTraffic(result, finding)) {
+    const end = withTimeText(result, sumAt(result, "clock", "toMs"));
+    const which = isSmall ? "nearly all" : msg`mostly ${kinds(result, steps)} that failed`;
+    return capitaliseSentence(
+      msg`${all} requests went unanswered, ${which} after the traffic had ended at ${end}.`,
+    );
+  }
+  const times = spells.map(({ fromMs, toMs }, i) => {
+    const until = isOpenEnded && i === spells.length - 1 ? "the end" : withTimeText(result, toMs);
+    return msg`${isOnAndOff ? "on and off " : ""}from ${withTimeText(result, fromMs)} to ${until}`;
+  });
+  if (isSmall)
+    return capitaliseSentence(msg`${all} requests went unanswered, nearly all ${joined(times, " and ")}.`);
+  const lost = (part: Pick<typeof finding, "share" | "steps">) =>
+    msg`${shareText(part.share)} ${kinds(result, part.steps)} went unanswered`;
+  const sentences = areAlike(finding)
+    ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
+    : spells.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   // A count beside a share is read as its count, so it has to say that it is another one.
-  const isOfSome = stepsOf(result).some((step) => result.totals[step].offered > 0 && !steps.includes(step));
-  return msg`${capitaliseSentence(isOnAndOff ? msg`on and off ${times}` : times)}, ${shareText(share)} ${kinds(result, steps)} went unanswered${isOfSome ? msg`; of all requests, ${all}` : msg`, ${all} in all`}.`;
+  const isOfSome = stepsOf(result).some(
+    (step) => result.totals[step].offered > 0 && spells.some((spell) => !spell.steps.includes(step)),
+  );
+  return msg`${joined(sentences.map(capitaliseSentence), " ")} In the whole run: ${all}${isOfSome ? " requests of all kinds" : ""}.`;
 }
+
+/** Spells have a sentence each if their shares differ by this factor. */
+const APART = 1.5;
+
+/** Whether the same kinds of requests and one share describe all spells. */
+export const areAlike = ({ spells, steps }: FindingOf<"unanswered">): boolean =>
+  spells.every(
+    (one) =>
+      one.steps.length === steps.length &&
+      spells.every((other) => one.share.value < APART * other.share.value),
+  );
+
+/** Whether the requests failed only when no new ones came any more, so that neither times nor a share describe the outage. */
+export const isAfterTraffic = ({ clock }: Result, { spells }: FindingOf<"unanswered">): boolean =>
+  spells.every(({ fromMs }) => fromMs.value >= clock.toMs);
 
 /** "9 in 10", "nearly all" */
 export const shareText = (share: SourcedNumber) =>
@@ -204,23 +257,21 @@ export const metText = (of: SourcedNumber, noun: "goal" | "expectation") =>
 
 /** What changed requests would have gone through: "1,200 requests would have gone unanswered instead of 11,000". */
 function outcome(result: Result, comparison: Comparison): Sentence {
-  const { before, after, measure, only, worse } = comparison;
+  const { before, after, measure, only } = comparison;
   const [is, was] = pairOf(after, before);
-  const counted = (noun: Sentence) => msg`${after.value === 0 ? "no" : is} ${inNumber(after, noun)}`;
+  const about = comparison.isEstimate === true ? "about " : "";
+  const counted = (noun: Sentence) =>
+    msg`${after.value === 0 ? "no" : msg`${about}${is}`} ${inNumber(after, noun)}`;
   const requests = counted(only === undefined ? ["requests"] : kinds(result, only));
-  const main =
-    measure === "answered"
-      ? msg`${requests} would have been answered instead of ${was}`
-      : measure === "late"
-        ? msg`${counted(["messages"])} would have been late${after.value === 0 ? [] : msg` instead of ${was}`}`
-        : measure === "slow"
-          ? msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)} instead of ${was}`
-          : after.value === 0 && only === undefined
-            ? msg`none of these requests would have gone unanswered`
-            : msg`${requests} would have gone unanswered instead of ${was}`;
-  return worse.length === 0 || comparison.effect === "worse"
-    ? main
-    : msg`${main}, but ${worseText(result, worse, measure === "unanswered" ? "" : "unanswered ")}`;
+  return measure === "answered"
+    ? msg`${requests} would have been answered instead of ${was}`
+    : measure === "late"
+      ? msg`${counted(["messages"])} would have been late${after.value === 0 ? [] : msg` instead of ${was}`}`
+      : measure === "slow"
+        ? msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)} instead of ${was}`
+        : after.value === 0
+          ? msg`all ${only === undefined ? ["requests"] : kinds(result, only)} would have been answered`
+          : msg`${requests} would have gone unanswered instead of ${was}`;
 }
 
 /** A noun in the plural, or in the singular after "1". */
@@ -231,82 +282,136 @@ function inNumber({ value }: SourcedNumber, noun: Sentence): Sentence {
     : noun;
 }
 
-/** The counts of two runs whose difference may be chance. */
-const sameText = (result: Result, comparison: Comparison): Sentence =>
-  comparison.after.value === comparison.before.value
+/** The counts of two runs whose difference may be chance, or else the goals that both miss. */
+function sameText(result: Result, { without, missed }: FindingOf<"harmless">): Sentence {
+  if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed, too`;
+  return without.after.value === without.before.value
     ? ["as many requests would have gone unanswered"]
-    : outcome(result, comparison);
+    : outcome(result, without);
+}
 
 /** The outcome of a change, and the goals that it meets. If it alters no count, or only how many requests clients send, the goals are enough. */
 function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
   const { effect, measure, after, worse } = comparison;
-  const met = { name: listText(goals) };
+  const met = { name: goalsText(goals) };
   if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
     return msg`${met} would have been met.`;
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
   const isObvious = goals.length === 0 || (after.value === 0 && goals.length === missed.length);
-  return msg`${outcome(result, comparison)}.${isObvious ? [] : msg` This would have met ${met}.`}${doubtText(comparison)}`;
+  const meets = isObvious ? [] : [msg`This would have met ${met}.`];
+  return joined(
+    [msg`${outcome(result, comparison)}.`, ...meets, ...worseText(result, worse), ...doubtText(comparison)],
+    " ",
+  );
 }
 
-const doubtText = ({ isConfirmed }: Comparison): string =>
-  isConfirmed === false ? " With other random numbers, it had less than half of this effect." : "";
+/** The change whose run proves a cause: "without the cut line". */
+export const withoutText = ({ what, shortage }: FindingOf<"cause">): Sentence =>
+  msg`without ${what}${shortage === undefined ? [] : msg` and with ${shortage.more}`}`;
 
-/** "5,100 unanswered pay requests instead of 4,000"; without the adjective beside other unanswered requests. */
-export const worseText = (result: Result, worse: Comparison["worse"], unanswered = "unanswered "): Sentence =>
-  joined(
-    worse.map(({ step, before, after, how }) => {
-      const [is, was] = pairOf(after, before);
-      const requests = inNumber(after, requestNoun(result, step));
-      return how === "unanswered"
-        ? msg`${is} ${unanswered}${requests} instead of ${was}`
-        : msg`${is} slow ${requests} (over ${withText(constant(LONG_MS), durationText)}) instead of ${was}`;
-    }),
-    " and ",
-  );
+function cause(result: Result, finding: FindingOf<"cause">): Sentence {
+  const {
+    what,
+    happened = what,
+    isEachEnough,
+    isUnsorted,
+    shortage,
+    partner,
+    overMs,
+    faults,
+    without,
+    goals,
+  } = finding;
+  const named = msg`${isUnsorted ? "one or more of " : ""}${happened}${isEachEnough ? ", each enough alone" : ""}`;
+  const then = outcomeAndGoals(result, without, goals);
+  if (shortage !== undefined)
+    return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;
+  // Several faults are named by nouns, which "otherwise" cannot refer to.
+  const otherwise = happened === what && faults.length > 1 ? "Without them" : "Otherwise";
+  const more = [
+    ...(partner === undefined ? [] : [msg`It did harm only together with ${partner}.`]),
+    ...(overMs === undefined
+      ? []
+      : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`]),
+  ];
+  return joined([msg`Cause: ${named}. ${otherwise}, ${then}`, ...more], " ");
+}
+
+function doubtText({ doubt }: Comparison): Sentence[] {
+  if (doubt === undefined) return [];
+  const [is, was] = pairOf(doubt.after, doubt.before);
+  const counts = is.value === was.value ? ["it made no difference"] : msg`it was ${is} instead of ${was}`;
+  return [msg`This depends on chance: with other random numbers, ${counts}.`];
+}
+
+/** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
+export function worseText(result: Result, worse: Comparison["worse"], word = "But"): Sentence[] {
+  const each = worse.map(({ step, before, after, how }) => {
+    const [is, was] = pairOf(after, before);
+    const fared =
+      how === "unanswered"
+        ? ["gone unanswered"]
+        : msg`taken over ${withText(constant(LONG_MS), durationText)}`;
+    return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
+  });
+  return each.map((one, i) => msg`${i === 0 ? word : "And"} ${one}`);
+}
 
 /** What else a reader has to know of a remedy: its condition, its price, and its limit. */
-export function conditionsText({ condition, cost, isForThisOnly }: FindingOf<"remedy">): Sentence[] {
+export function conditionsText({
+  condition,
+  cost,
+  isForThisOnly,
+  isGenerous,
+  missed,
+}: FindingOf<"remedy">): Sentence[] {
   return [
     ...(condition === undefined ? [] : [msg`Only if ${{ name: condition }}.`]),
     ...(cost === undefined
       ? []
       : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
-    ...(isForThisOnly ? [["In a longer or slower trouble, it would do more harm a minute."]] : []),
+    ...(isGenerous && missed.length === 0 ? [["A smaller increase may be enough."]] : []),
+    ...(isForThisOnly ? [["It helps less if the trouble is longer or worse."]] : []),
   ];
 }
 
 const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
   joined(
-    [msg`What would help: ${finding.what}.`, effectText(result, finding), ...conditionsText(finding)].filter(
-      (sentence) => sentence.length > 0,
-    ),
+    [
+      msg`What would help: ${finding.what}.`,
+      effectText(result, finding),
+      ...conditionsText(finding),
+      ...doubtText(finding.changed),
+    ],
     " ",
-  ).concat(doubtText(finding.changed));
+  );
 
-/** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets browsing." */
-export function effectText(
-  result: Result,
-  { kind, changed, goals }: FindingOf<"remedy"> | FindingOf<"harmful">,
-): Sentence {
-  const { effect, worse } = changed;
-  const verdict = msg`This ${kind === "remedy" ? "meets" : "misses"} ${{ name: listText(goals) }}`;
-  if (kind === "remedy" && effect !== "better") {
-    const harm =
-      worse.length > 0
-        ? msg`, but with ${worseText(result, worse)}`
-        : effect === "worse"
-          ? msg`, but ${outcome(result, changed)}`
-          : [];
-    return msg`${verdict}${harm}.`;
-  }
-  const then =
-    effect !== "none"
-      ? [msg`Then ${outcome(result, changed)}.`]
-      : worse.length > 0
-        ? [msg`Then there would have been ${worseText(result, worse)}.`]
-        : [];
-  return joined([...then, ...(goals.length === 0 ? [] : [msg`${verdict}.`])], " ");
+/** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
+export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
+  const { changed, goals } = finding;
+  const verdict = (verb: string, ids: readonly string[]) =>
+    ids.length === 0 ? [] : [msg`This ${verb} ${{ name: goalsText(ids) }}.`];
+  const counts = (word: string) => [
+    ...(changed.effect === "none" ? [] : [msg`${word} ${outcome(result, changed)}.`]),
+    ...(changed.effect === "worse"
+      ? []
+      : worseText(result, changed.worse, changed.effect === "none" ? word : "But")),
+  ];
+  if (finding.kind === "harmful") return joined([...counts("Then"), ...verdict("misses", goals)], " ");
+  const { closeGoals, missed } = finding;
+  const verdicts = [
+    ...verdict(
+      "meets",
+      goals.filter((goal) => !closeGoals.includes(goal)),
+    ),
+    ...verdict("only just meets", closeGoals),
+    ...verdict("still misses", missed),
+  ];
+  return joined(
+    changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...counts("But")],
+    " ",
+  );
 }
 
 /** Harm after its count, with a verb: "payments were late", "requests went unanswered" */
@@ -362,9 +467,11 @@ interface Part {
 const roughCount = ({ scale: { k } }: Result, { count: part, of }: Part) =>
   isRough(part.value, of.value, k) ? withText(part, magnitudeText) : count(part);
 
-/** "11,000 of 66,000", "hundreds of thousands of 3 billion" */
-const partOf = (result: Result, part: Part): Sentence =>
-  msg`${roughCount(result, part)} of ${count(part.of)}`;
+/** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
+function partOf(result: Result, part: Part): Sentence {
+  const some = roughCount(result, part);
+  return msg`${some}${/\d/.test(some.text) ? "" : " out"} of ${count(part.of)}`;
+}
 
 /** "11,000 requests", "hundreds of thousands of requests" */
 export function several(result: Result, part: Part, noun: Sentence): Sentence {

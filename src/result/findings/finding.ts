@@ -1,15 +1,17 @@
-import type { Sentence, SourcedNumber } from "../message.ts";
+import type { FormattedNumber, Sentence, SourcedNumber } from "../message.ts";
 import type { Need } from "../parts/need.ts";
 import type { FaultHarm, Step } from "../result.ts";
+import type { Span } from "../span.ts";
 import type { Comparison } from "./comparison.ts";
 
-/** The questions that findings answer, in the order of every medium: what happened, why, what would help, and how sure that is. */
-export const QUESTIONS = ["what", "why", "help", "sure"] as const;
+/** The questions that findings answer, in the order of every medium: what happened, why, what would help, how sure that is, and when each thing happened. */
+export const QUESTIONS = ["what", "why", "help", "sure", "when"] as const;
 export type Question = (typeof QUESTIONS)[number];
 
 /**
  * What a run and its experiments have shown. Each kind needs its own evidence: a count, or two runs that differ in one change. Only
- * `finding-text.ts` and `headline.ts` make sentences of findings, so that all media use the same words for the same evidence.
+ * `finding-text.ts` and `headline.ts` make sentences of findings, so that all media use the same words for the same evidence. Moments bring
+ * their own words.
  */
 export type Finding = {
   readonly question: Question;
@@ -35,12 +37,18 @@ export type Finding = {
       /** Unanswered requests of all kinds, and all requests. */
       readonly count: SourcedNumber;
       readonly of: SourcedNumber;
-      /** The times in which nearly all of them went unanswered, and the share of `steps` that did so in them. */
-      readonly spells: readonly { readonly fromMs: SourcedNumber; readonly toMs: SourcedNumber }[];
+      /** The times in which nearly all of them went unanswered, each with its most affected kinds and their share. */
+      readonly spells: readonly {
+        readonly fromMs: SourcedNumber;
+        readonly toMs: SourcedNumber;
+        readonly steps: readonly Step[];
+        readonly share: SourcedNumber;
+      }[];
+      /** The share of `steps` that went unanswered in all these times. */
       readonly share: SourcedNumber;
       /** Whether a single spell has several calm times in it. */
       readonly isOnAndOff: boolean;
-      /** Whether requests still went unanswered when the run ended. */
+      /** Whether requests still went unanswered when the traffic ended. */
       readonly isOpenEnded: boolean;
     }
   | {
@@ -49,6 +57,7 @@ export type Finding = {
       readonly queue: string;
       readonly count: SourcedNumber;
       readonly of: SourcedNumber;
+      readonly limitMs: SourcedNumber;
     }
   | {
       /** Work that was not done when the run ended: "400 mails messages are unprocessed". */
@@ -111,8 +120,16 @@ export type Finding = {
       readonly happened?: Sentence;
       /** Indexes in `incidents`; empty if the cause is no fault. */
       readonly faults: readonly number[];
-      /** Whether each of several changes is enough alone, so that leaving out a single one hardly helps. */
+      /** Whether a run with each of several changes put back has shown that this one is enough for the harm. */
       readonly isEachEnough: boolean;
+      /** Whether some of several changes may not matter, because they were left out only together. */
+      readonly isUnsorted: boolean;
+      /** Sizes that its run enlarges, too, as in `tooSmall`. */
+      readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
+      /** A cause before it in the list, if nearly no harm is left without either of them. */
+      readonly partner?: Sentence;
+      /** The end of its faults, if the outage went on to the end of the run, long after them. */
+      readonly overMs?: SourcedNumber;
       /** Ids of missed goals that are met without it. */
       readonly goals: readonly string[];
       readonly without: Comparison;
@@ -140,6 +157,8 @@ export type Finding = {
       readonly what: readonly Sentence[];
       readonly faults: readonly number[];
       readonly without: Comparison;
+      /** If too few requests were lost to tell by them: ids of the goals that are missed without these faults, too. */
+      readonly missed: readonly string[];
     }
   | {
       /** A change that would help, with its command. */
@@ -150,10 +169,15 @@ export type Finding = {
       readonly changed: Comparison;
       /** Ids of missed goals that it meets. */
       readonly goals: readonly string[];
+      /** Ids among these that are so close to their limits that a single run cannot tell, and of goals that it still misses. */
+      readonly closeGoals: readonly string[];
+      readonly missed: readonly string[];
       /** Additional cost by the scenario's prices. */
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */
       readonly isForThisOnly: boolean;
+      /** Whether a size is clearly larger than the largest one that was shown to be too small. */
+      readonly isGenerous: boolean;
       readonly command: string;
     }
   | {
@@ -171,6 +195,11 @@ export type Finding = {
       readonly runs: SourcedNumber;
     }
   | {
+      /** Changes of which none was enough, in words. */
+      readonly kind: "tried";
+      readonly changes: readonly string[];
+    }
+  | {
       /** Whether other seeds were tried, and confirm the first causes and remedies. */
       readonly kind: "certainty";
       readonly isConfirmed: boolean;
@@ -182,9 +211,25 @@ export type Finding = {
       readonly kind: "standby";
       readonly part: string;
     }
+  | {
+      /** An event in the course of the run, or a window in which a part was saturated. It names no cause. */
+      readonly kind: "moment";
+      readonly atMs: number;
+      readonly at: FormattedNumber;
+      readonly text: Sentence;
+      /** Empty if there is nothing to add. */
+      readonly detail: Sentence;
+      /** The faulty or overloaded part. Absent if it is unknown, and the moment is only a symptom. */
+      readonly part?: string;
+      /** A fault, an overloaded part, a feature switched off to protect others, an operator's action, the end of the trouble, or trouble without end. */
+      readonly role: "fault" | "broke" | "saved" | "hand" | "end" | "open";
+      /** Saturated or missing parts, and when. */
+      readonly full?: { readonly text: Sentence; readonly spans: readonly Span[] };
+    }
 );
 
 export type FindingOf<Kind extends Finding["kind"]> = Extract<Finding, { readonly kind: Kind }>;
+export type Moment = FindingOf<"moment">;
 
 /** The two runs behind a cause or a remedy. */
 export function comparisonOf(finding: Finding): Comparison | undefined {

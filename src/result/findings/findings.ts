@@ -1,64 +1,82 @@
 import type { Result } from "../result.ts";
 import { causes } from "./causes.ts";
-import { comparisonOf, type Finding, QUESTIONS, type Question } from "./finding.ts";
+import { comparisonOf, type Finding, type Moment, QUESTIONS, type Question } from "./finding.ts";
 import { harms } from "./harms.ts";
+import { moments } from "./moments/moments.ts";
 import { remedies } from "./remedies.ts";
 
 /**
- * All findings of a run and of the experiments in its result (`reruns`, `cures`): what happened, why, and what would help. Terminal, page and JSON
- * all show the beginning of this list:
+ * All findings of a run and of the experiments in its result (`reruns`, `cures`): what happened, why, what would help, and the course of
+ * the run. Terminal, page and JSON all show the beginning of this list:
  *
  *     for (const finding of findingsOf(result)) plainText(findingText(result, finding))     // finding-text.ts
  *     plainText(headline(result))                                                           // headline.ts: at most 14 words
  *
  * What happened depends on no experiment, so it can be shown before the search for causes. Runs in browsers, too.
+ *
+ * @param questions only the findings on these questions are worked out
  */
-export function findingsOf(result: Result): Finding[] {
-  const all = [...harms(result), ...causes(result), ...remedies(result)].sort(
-    (a, b) =>
-      QUESTIONS.indexOf(a.question) - QUESTIONS.indexOf(b.question) ||
-      UNPROVEN.indexOf(a.kind) - UNPROVEN.indexOf(b.kind) ||
-      b.weight - a.weight,
+export const findingsOf = (result: Result, questions: readonly Question[] = QUESTIONS): Finding[] =>
+  questions.flatMap((question) =>
+    SOURCES[question](result).sort(
+      (a, b) => UNPROVEN.indexOf(a.kind) - UNPROVEN.indexOf(b.kind) || b.weight - a.weight,
+    ),
   );
-  return [...all, ...certainty(all)];
-}
+
+/** The findings on the course of the run, in order of time. */
+export const momentsOf = (result: Result): Moment[] =>
+  findingsOf(result, ["when"]).filter((finding) => finding.kind === "moment");
+
+const SOURCES: Readonly<Record<Question, (result: Result) => Finding[]>> = {
+  what: harms,
+  why: causes,
+  help: remedies,
+  sure: certainty,
+  when: moments,
+};
 
 /** Maximum number of harms, and of causes, that every medium begins with. */
-const FIRST_MAX = { what: 2, why: 3, sure: 1 };
+const FIRST_MAX = { what: 2, why: 3, sure: 1, when: Number.POSITIVE_INFINITY };
 
 /** Kinds that come after proven causes, whatever their count. */
 const UNPROVEN: readonly Finding["kind"][] = ["during", "harmless"];
 /** Kinds that say little beside another finding on the same question. */
 const MINOR: readonly Finding["kind"][] = ["reduced", ...UNPROVEN];
 
+/** A cause that decides no goal says little if it did less than this share of the harm of the first one. */
+const SMALL = 0.1;
+
 /** The findings that a reader should see first. By default without how sure they are, which the page of one's own system does not try. */
-export const firstFindings = (
+export function firstFindings(
   result: Result,
   questions: readonly Question[] = ["what", "why", "help"],
-): Finding[] => firstOf(findingsOf(result), questions);
-
-function firstOf(all: readonly Finding[], questions: readonly Question[]): Finding[] {
+): Finding[] {
   return questions.flatMap((question) => {
-    const some = all.filter((finding) => finding.question === question);
+    const some = findingsOf(result, [question]);
     if (question === "help") return firstRemedies(some);
-    const isMinor = ({ kind }: Finding) => MINOR.includes(kind);
     const [first, ...others] = some.filter(({ kind }) => kind !== "goals");
+    const isMinor = (finding: Finding) =>
+      MINOR.includes(finding.kind) ||
+      (finding.kind === "cause" &&
+        finding.goals.length === 0 &&
+        finding.weight < SMALL * (first?.weight ?? 0));
     const shown = [first, ...others.filter((finding) => !isMinor(finding))].slice(0, FIRST_MAX[question]);
     return some.filter((finding) => finding.kind === "goals" || shown.includes(finding));
   });
 }
 
-/** The first remedy. If it has a condition, the first one without a condition follows. */
+/** The first remedy, the first one without a condition, and one that meets more goals than these. What is no remedy, such as a standby, stays. */
 function firstRemedies(all: readonly Finding[]): Finding[] {
-  const hasCondition = (finding: Finding) => finding.kind === "remedy" && finding.condition !== undefined;
-  const [first, ...others] = all;
-  if (first === undefined) return [];
-  return [first, ...(hasCondition(first) ? others.filter((other) => !hasCondition(other)).slice(0, 1) : [])];
+  const remedies = all.filter((finding) => finding.kind === "remedy");
+  const first = [remedies[0], remedies.find(({ condition }) => condition === undefined)];
+  const most = Math.max(...first.map((remedy) => remedy?.goals.length ?? 0));
+  const shown = [...first, remedies.find(({ goals }) => goals.length > most)];
+  return all.filter((finding) => finding.kind !== "remedy" || shown.includes(finding));
 }
 
 /** Whether other seeds confirm the causes and remedies that a reader sees first. Those that they do not confirm say so themselves. */
-function certainty(all: readonly Finding[]): Finding[] {
-  const first = firstOf(all, ["why", "help"]);
+function certainty(result: Result): Finding[] {
+  const first = firstFindings(result, ["why", "help"]);
   const isOfCause = !first.some(({ kind }) => kind === "remedy");
   const states = first.flatMap((finding) => {
     const comparison = comparisonOf(finding);

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { budgetOf, isClaim } from "../first/goal-words.ts";
 import { mostReduced } from "../first/left-out.ts";
@@ -17,16 +18,18 @@ import {
   times,
 } from "../message.ts";
 import { conditionsOf } from "../parts/needs.ts";
+import { allowedLagMs } from "../parts/part-loads.ts";
 import { slowerThan } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
+import { SLOW_WEIGHT } from "./comparison.ts";
 import type { Finding } from "./finding.ts";
+import { SHARE_MIN } from "./finding-text.ts";
+import { startOf } from "./moments/moment.ts";
 import { type Spell, spellsOf } from "./spells.ts";
 
-/** A slow answer weighs this part of a missing one. */
-const SLOW_WEIGHT = 0.1;
 /** Maximum number of spells that a sentence names. */
 const SPELLS_MAX = 2;
 /** Kinds of requests with less than this share of the losses are not named. */
@@ -37,7 +40,7 @@ const ALIKE = 0.5;
 /** What happened, by counts of the run alone. */
 export const harms = (result: Result): Finding[] => [
   ...noVerdict(result),
-  ...requests(result),
+  ...requestFindings(result),
   ...late(result),
   ...unfinished(result),
   ...slow(result),
@@ -60,7 +63,8 @@ function noVerdict(result: Result): Finding[] {
 const isFew = ({ scale: { k } }: Result, { value }: SourcedNumber): boolean =>
   k > 1 && value < REPORTED_MIN * k;
 
-function requests(result: Result): Finding[] {
+/** How many requests went unanswered, and when; or that all were answered. */
+export function requestFindings(result: Result): Finding[] {
   const of = sumAt(result, "totals", "*", "offered");
   if (of.value === 0) return [];
   const count = unansweredRequests(result);
@@ -70,13 +74,36 @@ function requests(result: Result): Finding[] {
 }
 
 function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Finding {
-  const lost = (step: Step) => unansweredRequests(result, step).value;
-  const shareOf = (step: Step) => lost(step) / result.totals[step].offered;
-  const [most, ...others] = stepsOf(result)
-    .filter((step) => lost(step) > NAMED_MIN * count.value)
-    .sort((a, b) => lost(b) - lost(a));
-  const steps =
-    most === undefined ? [] : [most, ...others.filter((step) => shareOf(step) >= ALIKE * shareOf(most))];
+  const lostSteps = stepsOf(result).filter((step) => unansweredRequests(result, step).value > 0);
+  const ofMost = timesOf(
+    result,
+    mostAffected(
+      lostSteps,
+      (step) => unansweredRequests(result, step).value,
+      (step) => result.totals[step].offered,
+    ),
+  );
+  // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
+  const times = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
+  return { question: "what", kind: "unanswered", weight: count.value, count, of, ...times };
+}
+
+/** The kind of requests with most losses, and those that fared about as badly. */
+function mostAffected(
+  steps: readonly Step[],
+  lost: (step: Step) => number,
+  all: (step: Step) => number,
+): Step[] {
+  const shareOf = (step: Step) => lost(step) / all(step);
+  const least = NAMED_MIN * sum(steps, lost);
+  const [most, ...others] = steps.filter((step) => lost(step) > least).sort((a, b) => lost(b) - lost(a));
+  return most === undefined
+    ? [...steps]
+    : [most, ...others.filter((step) => shareOf(step) >= ALIKE * shareOf(most))];
+}
+
+/** When requests of some kinds went unanswered, and their share in these times. */
+function timesOf(result: Result, steps: readonly Step[]) {
   const lostByWindow = byWindow(steps.map((step) => unansweredByWindow(result, step)));
   const answers = steps.flatMap((step) => [
     result.series.steps[step].full,
@@ -85,28 +112,38 @@ function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Fi
   const all = spellsOf(lostByWindow, byWindow(answers));
   const isOnAndOff = all.length > SPELLS_MAX;
   const [[from], [, to]] = [all[0], all.at(-1)] as [Spell, Spell];
-  const spells: readonly Spell[] = isOnAndOff ? [[from, to]] : all;
-  const startOf = (window: number) =>
-    plus(sumAt(result, "series", "fromMs"), times(constant(window), sumAt(result, "series", "stepWindowMs")));
-  const sumOf = (countIn: (step: Step, spell: Spell) => SourcedNumber) =>
-    spells.flatMap((spell) => steps.map((step) => countIn(step, spell))).reduce(plus);
-  const inTime = sumOf((step, spell) => lostIn(result, step, spell));
-  const answered = sumOf((step, spell) =>
-    plus(
-      sumAt(result, "series", "steps", step, "full", spell),
-      sumAt(result, "series", "steps", step, "degraded", spell),
-    ),
+  const start = (window: number) => startOf(result, "stepWindowMs", window);
+  const trafficEnd = sumAt(result, "clock", "toMs");
+  const isOpenEnded = to === lostByWindow.length || start(to).value >= trafficEnd.value;
+  const spells = (isOnAndOff ? [[from, to] as const] : all).map(
+    ([first, last]): Spell => [first, isOpenEnded && last === to ? lostByWindow.length : last],
   );
+  const answeredIn = (step: Step, spell: Spell) =>
+    ["full", "degraded"].map((name) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
+  const shareIn = (some: readonly Spell[], kinds: readonly Step[]) => {
+    const sumOf = (countIn: (step: Step, spell: Spell) => SourcedNumber) =>
+      some.flatMap((spell) => kinds.map((step) => countIn(step, spell))).reduce(plus);
+    const lost = sumOf((step, spell) => lostIn(result, step, spell));
+    return dividedBy(lost, plus(sumOf(answeredIn), lost));
+  };
   return {
-    ...{ question: "what", kind: "unanswered", weight: count.value, steps, count, of, isOnAndOff },
-    spells: spells.map(([first, last]) => ({ fromMs: startOf(first), toMs: startOf(last) })),
-    share: dividedBy(inTime, plus(answered, inTime)),
-    isOpenEnded: to === lostByWindow.length,
+    ...{ steps, isOnAndOff, isOpenEnded, share: shareIn(spells, steps) },
+    spells: spells.map((spell) => {
+      const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
+      const lost = (step: Step) => lostIn(result, step, spell).value;
+      const kinds =
+        spells.length === 1
+          ? steps
+          : mostAffected(steps, lost, (step) => lost(step) + answeredIn(step, spell).value);
+      // After the traffic, only requests that were still waiting fail.
+      const isCut = fromMs.value < trafficEnd.value && toMs.value > trafficEnd.value;
+      return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: shareIn([spell], kinds) };
+    }),
   };
 }
 
 const byWindow = (series: readonly (readonly number[])[]): number[] =>
-  (series[0] ?? []).map((_, w) => series.reduce((sum, counts) => sum + (counts[w] ?? 0), 0));
+  (series[0] ?? []).map((_, w) => sum(series, (counts) => counts[w]));
 
 /** Late and missing messages of each queue. Of the gala's queues, only late payments affect users. */
 function late(result: Result): Finding[] {
@@ -120,7 +157,17 @@ function late(result: Result): Finding[] {
     const of = sumAt(result, "books", queue, "owed");
     return count.value === 0 || isFew(result, count)
       ? []
-      : [{ question: "what", kind: "late", queue, count, of, weight: count.value }];
+      : [
+          {
+            question: "what",
+            kind: "late",
+            queue,
+            count,
+            of,
+            limitMs: allowedLagMs(result, queue),
+            weight: count.value,
+          },
+        ];
   });
 }
 
@@ -182,7 +229,7 @@ function worst(result: Result): Finding[] {
   if (worst === undefined || tone === "bad" || !isWorse(worst, LOSS_SHARES.some)) return [];
   const share = minus(constant(1), worst.answered);
   // The first sentence may say as much.
-  if (requests(result).some((one) => one.kind === "unanswered" && 2 * one.share.value >= share.value))
+  if (requestFindings(result).some((one) => one.kind === "unanswered" && 2 * one.share.value >= share.value))
     return [];
   const { step, at: fromMs } = worst;
   return [{ question: "what", kind: "worstMinute", step, share, fromMs, weight: 0 }];
@@ -199,9 +246,9 @@ function besides(result: Result): Finding[] {
   const { step } = judgementOf(result).who;
   return (result.reruns ?? []).flatMap(({ series, what: name }, at): Finding[] => {
     if (series?.[step] === undefined || name === undefined) return [];
-    const sum = (counts: string) => sumAt(result, "reruns", at, "series", step, counts);
-    const lost = sum("unanswered");
-    const share = dividedBy(lost, plus(sum("answered"), lost));
+    const sumOf = (counts: string) => sumAt(result, "reruns", at, "series", step, counts);
+    const lost = sumOf("unanswered");
+    const share = dividedBy(lost, plus(sumOf("answered"), lost));
     return [{ question: "what", kind: "beside", name, step, share, weight: lost.value }];
   });
 }

@@ -20,10 +20,19 @@ import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { clauseOf } from "./causes.ts";
-import type { Comparison, Measure } from "./comparison.ts";
+import { clauseOf, isWithin } from "./causes.ts";
+import { type Comparison, type Measure, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { count, kinds, metText, SHARE_MIN, several, shareText } from "./finding-text.ts";
+import {
+  areAlike,
+  count,
+  isAfterTraffic,
+  kinds,
+  metText,
+  SHARE_MIN,
+  several,
+  shareText,
+} from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 
 /** A headline that a person would say aloud has at most this many words. */
@@ -39,7 +48,7 @@ const IMPRESSIVE = 10_000;
  * The headline of a page: what happened, in at most 14 words. It names causes only if runs without them have shown that they did most of the harm.
  */
 export function headline(result: Result): Sentence {
-  const findings = findingsOf(result);
+  const findings = findingsOf(result, ["what", "why"]);
   const goals = findings.find(({ kind }) => kind === "goals") as FindingOf<"goals"> | undefined;
   const [first] = findings.filter(({ kind }) => kind !== "goals");
   if (first === undefined) return ["There were no requests"];
@@ -93,7 +102,13 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
     case "unanswered": {
       const { share, steps, spells } = finding;
       const all = msg`${several(result, finding, ["requests"])} went unanswered`;
-      if (share.value < SHARE_MIN || finding.count.value < REPORTED_MIN) return [all];
+      if (
+        share.value < SHARE_MIN ||
+        finding.count.value < REPORTED_MIN ||
+        isAfterTraffic(result, finding) ||
+        !areAlike(finding)
+      )
+        return [all];
       const some = msg`${shareText(share)} ${kinds(result, steps)} went unanswered`;
       const lasted = spells.map(({ fromMs, toMs }) => minus(toMs, fromMs)).reduce(plus);
       return [msg`for ${withText(lasted, spokenDuration)}, ${some}`, some, all];
@@ -154,7 +169,7 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
   const measures = measuresOf(happened);
   const [small] = findings.flatMap((finding) => (finding.kind === "tooSmall" ? [finding] : []));
   if (small !== undefined && measures.includes(small.enlarged.measure))
-    return small.weight >= MOST * harmIn(small.enlarged) ? [msg`because of ${small.what}, `] : [];
+    return savedBy(small.enlarged) >= MOST * harmIn(small.enlarged) ? [msg`because of ${small.what}, `] : [];
   const all = findings.flatMap((finding) =>
     finding.kind === "cause" && measures.includes(finding.without.measure) ? [finding] : [],
   );
@@ -163,9 +178,14 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
     happened.kind === "unanswered" && without.measure === "unanswered"
       ? happened.count.value
       : harmIn(without);
-  const main = all.filter((cause) => cause.weight >= MINOR * harm(cause));
+  const major = all.filter(
+    (cause) =>
+      !cause.isUnsorted && cause.shortage === undefined && savedBy(cause.without) >= MINOR * harm(cause),
+  );
+  // A goal may need a run without two causes that are named already.
+  const main = major.filter((whole) => !major.some((part) => isWithin(part.without, whole.without)));
   const [first, second, ...others] = main;
-  const saved = main.reduce((sum, { weight }) => sum + weight, 0);
+  const saved = main.reduce((sum, { without }) => sum + savedBy(without), 0);
   if (first === undefined || others.length > 0 || saved < MOST * harm(first)) return [];
   if (second === undefined) return causeText(result, first);
   const clauses = main.flatMap(({ happened }) => (happened === undefined ? [] : [happened]));

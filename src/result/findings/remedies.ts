@@ -9,10 +9,30 @@ import type { Finding, FindingOf } from "./finding.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
 export function remedies(result: Result): Finding[] {
+  const { changesTried: changes = [] } = result;
+  const tried =
+    changes.length === 0 ? [] : [{ question: "help", kind: "tried", weight: 0, changes } as const];
+  return [...found(result), ...tried];
+}
+
+/** A size is generous if it is larger by this factor than the smallest one that may be enough. */
+const GENEROUS = 1.25;
+
+function found(result: Result): Finding[] {
   if ((result.runsWithoutCure ?? 0) > 0)
     return [{ question: "help", kind: "notFound", weight: 0, runs: sumAt(result, "runsWithoutCure") }];
   return (result.cures ?? []).flatMap((cure, at): Finding[] => {
-    const { what, more, condition, goals, standby, cost, fitsOnlyThis = false, set } = cure;
+    const {
+      what,
+      more,
+      condition,
+      goals,
+      standby,
+      cost,
+      fitsOnlyThis = false,
+      isUntuned = false,
+      set,
+    } = cure;
     const weight = (result.cures?.length ?? 0) - at;
     if (standby !== undefined) return [{ question: "help", kind: "standby", part: standby, weight }];
     const changed = compareCure(result, at);
@@ -25,7 +45,11 @@ export function remedies(result: Result): Finding[] {
       {
         ...{ question: "help", kind: "remedy", weight, changed, isForThisOnly: fitsOnlyThis },
         what: what === undefined ? sizesText(more) : [{ name: what }],
+        isGenerous:
+          isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
+        closeGoals: met.filter((id) => cure.closeGoals?.includes(id)),
+        missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
         command: changedCommand(plainCommand(result), set),
         ...(condition === undefined ? {} : { condition }),
         ...(cost === undefined || unit === undefined

@@ -1,5 +1,4 @@
 import { partLabel } from "../first/words.ts";
-import type { Sentence } from "../message.ts";
 import { bottlenecks, fullShards } from "../parts/bottlenecks.ts";
 import { inOwnWords, sizeAt, withName } from "../parts/kinds.ts";
 import { scenarioValue } from "../resolved.ts";
@@ -7,7 +6,7 @@ import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 
 /** What was too small, by the override that enlarged it: "too few servers of rows", "a saturated shard of store". */
-export function shortageText(result: Result, override: string): Sentence | undefined {
+export function shortageText(result: Result, override: string): string | undefined {
   const [path = ""] = override.split("=");
   const more = sizeAt(path);
   if (more === undefined) return undefined;
@@ -23,10 +22,10 @@ export function shortageText(result: Result, override: string): Sentence | undef
   const shards = bottleneck && fullShards(result, bottleneck.load);
   if (shards !== undefined) {
     const full = shards.full === 1 ? "a saturated shard" : `${shards.full} saturated shards`;
-    return [{ name: `${full} of ${partLabel(result, name)}` }];
+    return `${full} of ${partLabel(result, name)}`;
   }
   const blamed = bottleneck?.load.kind.blamed ?? size.blamed;
-  if (blamed !== undefined) return [{ name: withPart(blamed) }];
+  if (blamed !== undefined) return withPart(blamed);
   const isMany = size.isCounted || /^\w+s /.test(what);
-  return [`too ${isMany ? "few" : "little"} `, { name: withPart(what) }];
+  return `too ${isMany ? "few" : "little"} ${withPart(what)}`;
 }

@@ -9,6 +9,8 @@ const NEARLY_ALL = 0.9;
 const CALM = 0.2;
 /** Windows belong to a spell if their requests fare worse, on average, than at this part of its share of unanswered requests. */
 const EDGE = 2 / 3;
+/** Edges below this share are not tried. */
+const LOWEST = 1e-9;
 
 /**
  * The times in which nearly all requests without an answer were lost. Each begins and ends where the share of unanswered requests leaps, so
@@ -19,12 +21,18 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
     const failed = sumOf(lost, spells);
     return failed / (failed + sumOf(answered, spells));
   };
-  let spells: Spell[] = [[0, lost.length]];
+  /** Spells whose share is above an edge. If these hold too few of the losses, the edge is lowered. */
+  const above = (edge: number): Spell[] => {
+    const all = highest(lost.map((failed, w) => failed - edge * (failed + (answered[w] ?? 0))));
+    const found = withNeighbours(fewest(all, lost, NEARLY_ALL * sum(lost)), all);
+    return found.length > 0 || !(edge > LOWEST) ? found : above(EDGE * edge);
+  };
+  const isLost = (count: number) => count > 0;
+  let spells: Spell[] = [
+    [Math.max(0, lost.findIndex(isLost)), lost.findLastIndex(isLost) + 1 || lost.length],
+  ];
   for (;;) {
-    const edge = EDGE * shareIn(spells);
-    const scores = lost.map((failed, w) => failed - edge * (failed + (answered[w] ?? 0)));
-    const all = highest(scores);
-    const next = withNeighbours(fewest(all, lost, NEARLY_ALL * sum(lost)), all);
+    const next = above(EDGE * shareIn(spells));
     // Each round excludes calmer times, until these would be a part of the story, too.
     if (next.length === 0 || !(shareIn(next) > shareIn(spells))) return spells;
     spells = next;

@@ -1,7 +1,7 @@
 import { capitalised } from "../message.ts";
 import { isJsonRecord, type JsonRecord, scenarioList, scenarioValue, textMember } from "../resolved.ts";
 import type { FaultWords, Incident, Result } from "../result.ts";
-import { partLabel } from "./words.ts";
+import { partLabel, regionName } from "./words.ts";
 
 /** For faults that can slow a part down, make it fail, or both. */
 export const GRAY = "* is slow, or fails";
@@ -83,10 +83,33 @@ const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRecord[] 
     (fault) => textMember(fault, "kind") === kind && fault.at === atMs && Object.values(fault).includes(part),
   );
 
-/** How many servers of a service a fault hit, and of how many if scaling does not change that; undefined if it hit the whole service. */
-function serversHit(result: Result, incident: Incident): { hit: number; of?: number } | undefined {
+/** The part that a fault hit, or both sides of a split: "Shenzhen and Shanghai". */
+function labelOf(result: Result, { kind, part, atMs }: Incident): string {
+  const sides = scenarioList(result, "faults").flatMap(({ kind: other, at, between }) =>
+    other === kind && at === atMs && Array.isArray(between) && between.join("-") === part
+      ? between.map(String)
+      : [],
+  );
+  return sides.length === 2
+    ? sides.map((id) => regionName(result, id)).join(" and ")
+    : partLabel(result, part);
+}
+
+/** How many servers or shards of a service a fault hit, and of how many if scaling does not change that; undefined if it hit the whole service. */
+function serversHit(
+  result: Result,
+  incident: Incident,
+): { hit: number; of?: number; unit: "server" | "shard" } | undefined {
   const faults = incident.kind === "grayService" ? faultsOf(result, incident) : [];
-  if (faults.length === 0 || faults.some(({ servers }) => typeof servers !== "number")) return undefined;
+  const hasNumber = (key: string) =>
+    faults.length > 0 && faults.every((fault) => typeof fault[key] === "number");
+  if (!hasNumber("servers")) {
+    const [hit, of] = [
+      Math.max(...faults.map(({ shards }) => Number(shards))),
+      scenarioValue(result, "services", incident.part, "shards"),
+    ];
+    return hasNumber("shards") && hit < Number(of) ? { hit, of: Number(of), unit: "shard" } : undefined;
+  }
   const of = scenarioValue(result, "services", incident.part, "servers");
   const regions = isJsonRecord(of) ? Object.keys(of) : scenarioList(result, "regions");
   // A fault hits this number in each region.
@@ -94,21 +117,22 @@ function serversHit(result: Result, incident: Incident): { hit: number; of?: num
     ...faults.map(({ servers, region }) => Number(servers) * (region === undefined ? regions.length : 1)),
   );
   if (typeof of !== "number" || scenarioValue(result, "services", incident.part, "scaling") !== undefined)
-    return { hit };
-  return hit < of ? { hit, of } : undefined;
+    return { hit, unit: "server" };
+  return hit < of ? { hit, of, unit: "server" } : undefined;
 }
 
 /** The words for a fault's kind, which tell a slow server from a slow service. */
 export function faultWordsIn(result: Result, incident: Incident): FaultWords {
   const words = faultWords(incident);
-  return serversHit(result, incident) === undefined ? words : serverWords(words);
+  const { unit } = serversHit(result, incident) ?? {};
+  return unit === undefined ? words : serverWords(words, unit);
 }
 
 /** The words for a fault of single servers: "slow server" instead of "slow service". */
-export const serverWords = (words: FaultWords): FaultWords => ({
+export const serverWords = (words: FaultWords, unit = "server"): FaultWords => ({
   ...words,
-  one: words.one.replace("service", "server"),
-  many: words.many.replace("service", "server"),
+  one: words.one.replace("service", unit),
+  many: words.many.replace("service", unit),
 });
 
 /** A fault as a noun: "a cut line", "a slow shard" from its own name, "the slow service data", "the slow server of data". */
@@ -189,18 +213,18 @@ export function faultClause(result: Result, incident: Incident): string {
     /\b(?:is|are|fails|crashes|stands|cannot|loses|lag|get|come|never answers)\b/g,
     (verb) => PAST[verb] ?? verb,
   );
-  const label = partLabel(result, incident.part);
-  const { hit } = serversHit(result, incident) ?? {};
+  const label = labelOf(result, incident);
+  const { hit, unit } = serversHit(result, incident) ?? {};
   if (hit === undefined) return past.replace("*", () => label);
-  if (hit === 1) return past.replace("*", () => `a server of ${label}`);
-  return past.replace(/\bwas\b/g, "were").replace("*", () => `${hit} servers of ${label}`);
+  if (hit === 1) return past.replace("*", () => `a ${unit} of ${label}`);
+  return past.replace(/\bwas\b/g, "were").replace("*", () => `${hit} ${unit}s of ${label}`);
 }
 
 /** The servers that a fault hit: "1 of 4 servers of node"; undefined if it hit the whole part. */
 export function serversHitText(result: Result, incident: Incident): string | undefined {
-  const { hit, of } = serversHit(result, incident) ?? {};
+  const { hit, of, unit } = serversHit(result, incident) ?? {};
   if (hit === undefined) return undefined;
-  const servers = (of ?? hit) === 1 ? "server" : "servers";
+  const servers = (of ?? hit) === 1 ? unit : `${unit}s`;
   return `${hit}${of === undefined ? "" : ` of ${of}`} ${servers} of ${partLabel(result, incident.part)}`;
 }
 
@@ -208,11 +232,7 @@ export function serversHitText(result: Result, incident: Incident): string | und
 function oneOfMany(result: Result, incident: Incident): string {
   const { part } = incident;
   const sets = Object.keys(result.series.parts.sets ?? {});
-  const name = partLabel(result, part);
+  const name = labelOf(result, incident);
   if (sets.length > 1 && sets.includes(part)) return `${name} (1 of ${sets.length} sets)`;
-  const servers = serversHitText(result, incident);
-  if (servers !== undefined) return servers;
-  const [fault] = incident.kind === "grayService" ? faultsOf(result, incident) : [];
-  const shards = fault?.shards === 1 ? scenarioValue(result, "services", part, "shards") : 1;
-  return typeof shards === "number" && shards > 1 ? `1 of ${shards} shards of ${name}` : name;
+  return serversHitText(result, incident) ?? name;
 }

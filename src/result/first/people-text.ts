@@ -25,7 +25,7 @@ const MAGNITUDES = [
 export function magnitudeText(count: number): string {
   const power = Math.floor(Math.log10(count));
   const words = count < 2 * 10 ** power ? undefined : MAGNITUDES[power - 1];
-  return words ?? approximateCountText(count);
+  return words ?? `about ${roundedCountText(approximate(count))}`;
 }
 
 /** Denominators that a reader can picture. Shares near 0 or 1 are in hundredths. */
@@ -38,6 +38,7 @@ const PLAIN = 0.004;
 
 /** "7 in 8", "2 in 3", "98 in 100": a share within 6 percentage points. */
 export function fractionText(share: number): string {
+  if (share > 0 && share < 0.015) return `1 in ${roundedCountText(1 / share)}`;
   if (Math.min(share, 1 - share) < EDGE) return `${Math.round(100 * share)} in 100`;
   const [best] = WHOLES.map((whole) => {
     const near = Math.min(whole - 1, Math.max(1, Math.round(share * whole)));
@@ -47,9 +48,9 @@ export function fractionText(share: number): string {
   return `${best?.part} in ${best?.whole}`;
 }
 
-/** Rounded so that another seed gives the same text: "about 400 million". Counts below `FEW` are exact. */
+/** "about 410 million", rounded as in findings. Counts below `FEW` are exact. */
 export const approximateCountText = (count: number): string =>
-  count < FEW ? roundedCountText(count) : `about ${roundedCountText(approximate(count))}`;
+  count < FEW ? roundedCountText(count) : `about ${roundedCountText(count)}`;
 const FEW = 10;
 
 /** The smallest round denominator for a share: 0.02 is 2 in 100, 0.0025 is 1 in 400. */

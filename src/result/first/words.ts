@@ -50,17 +50,20 @@ export function databaseWords(result: Result, name: string): string {
     .replace(/\bset-(\d+)\b/g, (_, place) => (isOne ? "database" : `database ${Number(place) + 1}`));
 }
 
+/** A region's name, or else its id. */
+export const regionName = (result: Result, id: string): string =>
+  textMember(
+    scenarioList(result, "regions").find((region) => textMember(region, "id") === id) ?? {},
+    "name",
+  ) || id;
+
 /** A part's own word or its name: "mobile in Shanghai" for a part of a region, "web to store" for calls. */
 export function partLabel(result: Result, part: string): string {
   const word = ownWord(result, part);
   if (word !== "") return word;
   const ends = part.split(" > ");
   if (ends.length > 1) return ends.map((end) => partLabel(result, end)).join(" to ");
-  const nameOf = (id: string) =>
-    textMember(
-      scenarioList(result, "regions").find((region) => textMember(region, "id") === id) ?? {},
-      "name",
-    ) || id;
+  const nameOf = (id: string) => regionName(result, id);
   const [, line, from, to] = /^(.+):([^:>]+)>([^:>]+)$/.exec(part) ?? [];
   if (line !== undefined && from !== undefined && to !== undefined)
     return `${partLabel(result, line)} from ${nameOf(from)} to ${nameOf(to)}`;

@@ -125,7 +125,7 @@ function highestBacklog(
   const { came = "", done: names = [] } = kind.mayLag ?? {};
   const done = names.find((name) => Object.hasOwn(metrics, name)) ?? "";
   const windows = full.length;
-  const lagWindows = allowedLagMs(result, part) / series.partWindowMs;
+  const lagWindows = allowedLagMs(result, part).value / series.partWindowMs;
   const inWindow = (name: string) => (window: number) => metrics[name]?.[window] ?? 0;
   const [cameIn, doneIn, depthIn] = [came, done, "depth"].map(inWindow) as [ValueIn, ValueIn, ValueIn];
   const cameUpTo = summed(windows, cameIn);

@@ -186,7 +186,7 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "connections",
     used: "in use",
     lost: { metric: "poolRefusedShare", how: "out of connections, and rejecting calls" },
-    larger: [counted("services.*.calls.*.pool", "connections of each server of * to *")],
+    larger: [counted("services.*.calls.*.pool", "connections from each server of * to *")],
   },
   {
     ...SERVICE,

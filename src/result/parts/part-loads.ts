@@ -1,4 +1,6 @@
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../loss-windows.ts";
+import { type SourcedNumber, sumAt } from "../message.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { PART_KINDS, type PartKind } from "./kinds.ts";
 
@@ -74,17 +76,20 @@ const lateness = (
   result: Result,
   part: string,
   { oldestAgeMs = [] }: Readonly<Record<string, Values>>,
-): Values => oldestAgeMs.map((ageMs) => (ageMs === null ? null : ageMs / allowedLagMs(result, part)));
+): Values => {
+  const lagMs = allowedLagMs(result, part).value;
+  return oldestAgeMs.map((ageMs) => (ageMs === null ? null : ageMs / lagMs));
+};
 
 /** Allowed age of a queue's messages [ms], from the queue's own setting or that for all queues. */
-export function allowedLagMs({ scenario, money }: Result, queue: string): number {
-  const { queues } = scenario.resolved as { queues?: Readonly<Record<string, unknown>> };
-  const settings = queues?.[queue];
-  const lag =
-    typeof settings === "object" && settings !== null && "allowedLag" in settings
-      ? settings.allowedLag
-      : undefined;
-  return [lag, queues?.allowedLag, money.allowedLagMs].find((ms) => typeof ms === "number") as number;
+export function allowedLagMs(result: Result, queue: string): SourcedNumber {
+  const own = [
+    ["queues", queue, "allowedLag"],
+    ["queues", "allowedLag"],
+  ].find((path) => typeof scenarioValue(result, ...path) === "number");
+  return own === undefined
+    ? sumAt(result, "money", "allowedLagMs")
+    : sumAt(result, "scenario", "resolved", ...own);
 }
 
 /** Whether a part was saturated in a window, rejected work or was late. */

@@ -129,8 +129,11 @@ const KINDS = {
     [],
     ({ slower, failures = 0, delay = 0, silent = 0 }) => {
       if (silent === 1) return "never answers";
-      if (silent > 0) return "degraded";
-      if (failures > 0) return delay === 0 && slower === undefined ? "calls fail" : "calls fail or take long";
+      if (silent > 0) return `${callsText(silent)} get no answer`;
+      if (failures > 0)
+        return delay === 0 && slower === undefined
+          ? `${callsText(failures)} fail`
+          : "calls fail or take long";
       return slower === undefined ? `answers ${durationText(delay)} later` : `${slower} times as slow`;
     },
     OLDER.grayPartner,
@@ -180,11 +183,12 @@ const KINDS = {
   ),
   grayService: kind(
     [],
-    ({ part, slower, delay, silent, frozen }) => {
+    ({ part, slower, delay, failures = 0, silent = 0, frozen }) => {
       if (frozen) return "stands still";
       if (silent === 1) return "never answers";
       if (slower !== undefined) return `${part === undefined ? "" : `${part} `}${slower} times as slow`;
-      return delay === undefined ? "degraded" : `answers ${durationText(delay)} later`;
+      if (delay !== undefined) return `answers ${durationText(delay)} later`;
+      return silent > 0 ? `${callsText(silent)} get no answer` : `${callsText(failures)} fail`;
     },
     OLDER.grayService,
     {
@@ -490,6 +494,10 @@ function direction() {
 
 function service() {
   return reference("service", whatIf("The affected service"));
+}
+
+function callsText(part: number): string {
+  return part === 1 ? "calls" : `${share.print(part)} of the calls`;
 }
 
 /** All servers of a service, or some of them. */

@@ -1,5 +1,5 @@
 import { findingText } from "../../../src/result/findings/finding-text.ts";
-import { findingsOf } from "../../../src/result/findings/findings.ts";
+import { findingsOf, momentsOf } from "../../../src/result/findings/findings.ts";
 import { headline } from "../../../src/result/findings/headline.ts";
 import { judgementOf } from "../../../src/result/judgement.ts";
 import { REPORTED_MIN } from "../../../src/result/loss-windows.ts";
@@ -7,7 +7,6 @@ import { plainText, type Sentence } from "../../../src/result/message.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { stepsOf } from "../../../src/result/steps.ts";
 import { unansweredRequests } from "../../../src/result/unanswered.ts";
-import { whatHappened } from "../../../src/result/what-happened.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { workOut } from "../../report/formula.ts";
@@ -17,7 +16,7 @@ type Rule = (system: Examined) => Promise<readonly string[]>;
 
 /** The sentences that a run prints about itself. */
 function sentencesOf(result: Result): Sentence[] {
-  const moments = whatHappened(result).flatMap(({ text, detail }) => [text, detail]);
+  const moments = momentsOf(result).flatMap(({ text, detail }) => [text, detail]);
   return [headline(result), ...findingsOf(result).map((finding) => findingText(result, finding)), ...moments];
 }
 
@@ -57,7 +56,7 @@ const DOWN = 0.5;
 
 /** Sentences about a run follow its figures: its end, the order of its events, and its praise. */
 const course: Rule = async ({ own }) => {
-  const moments = whatHappened(own);
+  const moments = momentsOf(own);
   const texts = moments.map(({ text, detail }) => `${plainText(text)} ${plainText(detail)}`);
   const { tone } = judgementOf(own);
   const worst = Math.max(

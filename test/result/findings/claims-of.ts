@@ -6,7 +6,8 @@ import { findingRecords } from "../../../src/result/findings/records.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { falseClaims } from "./read-claims.ts";
+import type { Json } from "./reader/figures.ts";
+import { falseClaims } from "./reader/read-claims.ts";
 
 /** Reads a system with changes, as `--set` takes them. */
 type Read = (set: readonly string[]) => Scenario;
@@ -24,14 +25,18 @@ export async function explained(read: Read, isWhole: boolean) {
     executor: inProcess(),
   };
   const reruns = await causesOfRun(own, search);
-  const { cures } = isWhole ? await curesOfRun(own, search) : { cures: [] };
-  const found: Result = { ...own, reruns, cures };
+  const found: Result = { ...own, reruns, ...(isWhole ? (await curesOfRun(own, search)).members : {}) };
   const result = isWhole ? await withOtherSeeds(found, search) : found;
   return JSON.parse(encodeResult({ ...result, findings: findingRecords(result) }));
 }
 
 /** Sentences of a `result.json` that its figures or the runs behind them refute. */
-export const refuted = (own: Parameters<typeof falseClaims>[0], read: Read): Promise<string[]> =>
-  falseClaims(own, async (set, seed) =>
-    JSON.parse(encodeResult(await run(read(set), seed === undefined ? {} : { seed }))),
-  );
+export function refuted(own: Json, read: Read): Promise<string[]> {
+  const runs = new Map<string, Json>();
+  return falseClaims(own, async (set, other) => {
+    const key = JSON.stringify([set, other]);
+    const json = runs.get(key) ?? JSON.parse(encodeResult(await run(read(set), other ?? {})));
+    runs.set(key, json);
+    return json;
+  });
+}

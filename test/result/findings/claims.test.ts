@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { randomSystem } from "../../ask/contradictions/random-system.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { explained, refuted } from "./claims-of.ts";
+import { variedSystem } from "./varied-system.ts";
 
 /** `test/study/claims.study.ts` tries more systems, and the gallery. */
 const SYSTEMS = 100;
@@ -15,7 +15,7 @@ test(
   async () => {
     const wrong: string[] = [];
     for (let i = 0; i < SYSTEMS; i++) {
-      const text = randomSystem(`claims/${i}`);
+      const text = variedSystem(`claims/${i}`);
       const read = (set: readonly string[]) => scenarioOf(text, set);
       const own = await explained(read, i % CURED === 0);
       for (const claim of await refuted(own, read)) wrong.push(`claims/${i}: ${claim}`);
@@ -39,7 +39,7 @@ faults: [{kind: grayPartner, partner: provider, delay: 20s, at: 10s, for: 15s}]
 budgets: [{id: buying, figure: availability, min: 99%}]
 `;
 
-test("A wrong sum, a swapped cause, and a missing run are found.", async () => {
+test("A wrong sum, a swapped cause, an early recovery, and a missing run are found.", async () => {
   const read = (set: readonly string[]) => scenarioOf(SHOP, set);
   const own = await explained(read, true);
   const wrongWith = (change: (finding: { text: string; set?: string[] }) => object) =>
@@ -48,14 +48,22 @@ test("A wrong sum, a swapped cause, and a missing run are found.", async () => {
   const more = (digits: string) => String(2 * Number(digits.replace(",", "")));
   const sum = await wrongWith((finding) => ({
     ...finding,
-    text: finding.text.replace(/[\d,]+(?= of [\d,]+ in all)/, more),
+    text: finding.text.replace(/(?<=In the whole run: )[\d,]+/, more),
   }));
-  expect(sum).toEqual([expect.stringMatching(/^From .* in all\. \(\d+ of \d+\)$/)]);
+  expect(sum).toEqual([expect.stringMatching(/^From .* In the whole run: .*\(\d+ of \d+\)$/)]);
   const swapped = await wrongWith((finding) => ({
     ...finding,
     text: finding.text.replace("Cause: provider", "Cause: shop"),
   }));
   expect(swapped).toEqual([expect.stringMatching(/^Cause: shop .*\(it names another part than /)]);
+  const early = await wrongWith((finding) => ({
+    ...finding,
+    text: finding.text.replace(
+      /^\S+(?= (?:Requests are answered again|Nearly all requests are answered))/,
+      "12:00:15",
+    ),
+  }));
+  expect(early).toEqual([expect.stringMatching(/^12:00:15 .*\(but: From /)]);
   const missing = await wrongWith(({ set: _, ...finding }) => finding);
   expect(missing).toContainEqual(expect.stringMatching(/^Cause: .*\(no run proves it\)$/));
 });

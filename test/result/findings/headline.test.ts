@@ -133,7 +133,7 @@ test("A fault that harms a rare kind of requests is a cause, told by this kind, 
     reruns: [{ ...rerun, set: ["faults.1.off=true"], unanswered: { ...unanswered, pay: 0 } }],
   };
   expect(whys(result)[0]).toMatch(
-    /^Cause: bank failed\. Otherwise, no pay requests would have gone unanswered instead of \d+\.$/,
+    /^Cause: bank failed\. Otherwise, all pay requests would have been answered\.$/,
   );
   expect(head(result)).toMatch(/^For /);
 });

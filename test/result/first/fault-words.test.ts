@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { momentsOf } from "../../../src/result/findings/findings.ts";
 import { culprit, faultClause, faultSentence } from "../../../src/result/first/fault-words.ts";
 import { plainText } from "../../../src/result/message.ts";
-import { whatHappened } from "../../../src/result/what-happened.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 
@@ -17,10 +17,10 @@ faults: [{kind: grayService, service: store, shards: 1, slower: 50, at: "09:00:0
 `;
 
 test.each([
-  ["", "the slow service store", "1 of 9 shards of store is slow"],
+  ["", "the slow shard of store", "1 of 9 shards of store is slow"],
   ["slow shard", "a slow shard", "Slow shard: 1 of 9 shards of store is slow"],
-  ["slow store", "the slow service store", "Slow store: 1 of 9 shards of store is slow"],
-  ["Disk hangs", "the slow service store", "Disk hangs: 1 of 9 shards of store is slow"],
+  ["slow store", "the slow shard of store", "Slow store: 1 of 9 shards of store is slow"],
+  ["Disk hangs", "the slow shard of store", "Disk hangs: 1 of 9 shards of store is slow"],
 ])(
   "the fault named %j is %s, and its sentence has the number of affected parts",
   async (name, by, happens) => {
@@ -43,5 +43,5 @@ test.each([
   if (incident === undefined) throw new Error("the fault struck nothing");
   expect([culprit(result, incident), faultClause(result, incident)]).toEqual([by, clause]);
   expect(faultSentence(result, incident).toLowerCase()).toBe(`${part} ${verb} slow`);
-  expect(plainText(whatHappened(result)[0]?.text ?? [])).toBe(`${part}: 50 times as slow for 5 s`);
+  expect(plainText(momentsOf(result)[0]?.text ?? [])).toBe(`${part}: 50 times as slow for 5 s`);
 });

@@ -1,10 +1,11 @@
-import { failuresOf, optionalCalls } from "../first/gone-without.ts";
-import { serviceMissing } from "../first/left-out.ts";
-import { REPORTED_MIN } from "../loss-windows.ts";
-import { msg, sumAt, withText } from "../message.ts";
-import { countText } from "../number-text.ts";
-import type { Result } from "../result.ts";
-import { type Moment, moment, sinceFault, startOf } from "./moment.ts";
+import { failuresOf, optionalCalls } from "../../first/gone-without.ts";
+import { serviceMissing } from "../../first/left-out.ts";
+import { REPORTED_MIN } from "../../loss-windows.ts";
+import { msg, sumAt, withText } from "../../message.ts";
+import { countText } from "../../number-text.ts";
+import type { Result } from "../../result.ts";
+import type { Moment } from "../finding.ts";
+import { moment, sinceFault, startOf } from "./moment.ts";
 
 /** Services that answered without a failed service, if enough users got a degraded answer. */
 export function answeredWithout(result: Result): Moment[] {

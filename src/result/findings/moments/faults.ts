@@ -1,8 +1,8 @@
 import { groups } from "d3-array";
-import { serversHitText } from "../first/fault-words.ts";
-import { approximateCountText } from "../first/people-text.ts";
-import { listText } from "../listed.ts";
-import { REPORTED_MIN } from "../loss-windows.ts";
+import { serversHitText } from "../../first/fault-words.ts";
+import { approximateCountText } from "../../first/people-text.ts";
+import { listText } from "../../listed.ts";
+import { REPORTED_MIN } from "../../loss-windows.ts";
 import {
   constant,
   dividedBy,
@@ -15,11 +15,12 @@ import {
   type Sentence,
   sumAt,
   withText,
-} from "../message.ts";
-import { countText, durationText, percentText } from "../number-text.ts";
-import { PART_KINDS } from "../parts/kinds.ts";
-import type { Incident, Result } from "../result.ts";
-import { eventAt, type Moment, moment } from "./moment.ts";
+} from "../../message.ts";
+import { countText, durationText, percentText } from "../../number-text.ts";
+import { PART_KINDS } from "../../parts/kinds.ts";
+import type { Incident, Result } from "../../result.ts";
+import type { Moment } from "../finding.ts";
+import { eventAt, moment } from "./moment.ts";
 
 /**
  * The run's faults. Equal faults of several parts at the same time are one moment, and so are several faults of the same parts with the

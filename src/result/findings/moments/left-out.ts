@@ -1,10 +1,11 @@
-import { REPORTED_SHARE_MIN } from "../loss-windows.ts";
-import { capitaliseSentence, maxAt, msg, withText } from "../message.ts";
-import { countText } from "../number-text.ts";
-import { scenarioValue } from "../resolved.ts";
-import type { Result } from "../result.ts";
-import { mergedSpans, type Span } from "../span.ts";
-import { eventAt, type Moment, moment, startOf } from "./moment.ts";
+import { REPORTED_SHARE_MIN } from "../../loss-windows.ts";
+import { capitaliseSentence, maxAt, msg, withText } from "../../message.ts";
+import { countText } from "../../number-text.ts";
+import { scenarioValue } from "../../resolved.ts";
+import type { Result } from "../../result.ts";
+import { mergedSpans, type Span } from "../../span.ts";
+import type { Moment } from "../finding.ts";
+import { eventAt, moment, startOf } from "./moment.ts";
 
 /** Services that lost servers to health checks while the remaining ones were too busy. */
 export function leftOut(result: Result): Moment[] {

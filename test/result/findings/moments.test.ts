@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { plainText } from "../../src/result/message.ts";
-import type { Incident, Result } from "../../src/result/result.ts";
-import { whatHappened } from "../../src/result/what-happened.ts";
-import { sampleResult } from "./sample-result.ts";
+import { momentsOf } from "../../../src/result/findings/findings.ts";
+import { plainText } from "../../../src/result/message.ts";
+import type { Incident, Result } from "../../../src/result/result.ts";
+import { sampleResult } from "../sample-result.ts";
 
 const SECONDS = 300;
 
@@ -31,7 +31,7 @@ function night(answered: (second: number) => number, attempts = (_second: number
 }
 
 const eventsIn = (result: Result) =>
-  whatHappened(result).map(({ atMs, text, detail }) =>
+  momentsOf(result).map(({ atMs, text, detail }) =>
     plainText([`${atMs / 1000} `, ...text, ...(detail.length === 0 ? [] : ["; ", ...detail])]),
   );
 
@@ -105,7 +105,7 @@ test("An action does not explain requests that were lost before it.", () => {
   const result = night(() => 0.9);
   const action = { kind: "action", part: "web", text: "6 servers", atMs: 6000 } as const;
   const events = (atMs: number) => eventsIn({ ...result, timeline: [{ ...action, atMs }] });
-  expect(events(6000)[0]).toMatch(/^0 .* of all requests were lost/);
+  expect(events(6000)[0]).toMatch(/^0 .* of the requests were lost/);
   expect(events(0)[0]).toBe("0 By hand: web, 6 servers");
 });
 

@@ -1,8 +1,9 @@
-import { databaseWords } from "../first/words.ts";
+import { databaseWords } from "../../first/words.ts";
+import type { Window } from "../../loss-windows.ts";
 import {
   capitaliseSentence,
   constant,
-  type FormattedNumber,
+  dividedBy,
   joined,
   plainText,
   plus,
@@ -11,25 +12,10 @@ import {
   sumAt,
   times,
   withTimeText,
-} from "../message.ts";
-import type { Result } from "../result.ts";
-import type { Span } from "../span.ts";
-import { hasPackets } from "../steps.ts";
-
-/** An event in the course of the run, and its effect. */
-export interface Moment {
-  readonly atMs: number;
-  readonly at: FormattedNumber;
-  readonly text: Sentence;
-  /** Empty if there is nothing to add. */
-  readonly detail: Sentence;
-  /** The faulty or overloaded part. Absent if it is unknown, and the moment is only a symptom. */
-  readonly part?: string;
-  /** A fault, an overloaded part, a feature switched off to protect others, an operator's action, the end of the trouble, or trouble without end. */
-  readonly role: "fault" | "broke" | "saved" | "hand" | "end" | "open";
-  /** Saturated or missing parts, and when. */
-  readonly full?: { readonly text: Sentence; readonly spans: readonly Span[] };
-}
+} from "../../message.ts";
+import type { Result } from "../../result.ts";
+import { hasPackets } from "../../steps.ts";
+import type { Moment } from "../finding.ts";
 
 /** The start of a window of `series.steps` or `series.parts`. */
 export function startOf(
@@ -39,6 +25,29 @@ export function startOf(
 ): SourcedNumber {
   return plus(sumAt(result, "series", "fromMs"), times(constant(window), sumAt(result, "series", length)));
 }
+
+/** The window of `series.steps` that begins at a time. */
+export const windowAt = ({ series }: Result, atMs: number): number =>
+  Math.ceil((atMs - series.fromMs) / series.stepWindowMs);
+
+/** Requests of all steps in some windows, by outcome. */
+export function requests(
+  result: Result,
+  span: readonly [number, number],
+  ...outcomes: readonly string[]
+): SourcedNumber {
+  return outcomes.map((name) => sumAt(result, "series", "steps", "*", name, span)).reduce(plus);
+}
+
+/** The share of answered requests in some windows. */
+export const answeredIn = (result: Result, { span }: Pick<Window, "span">): SourcedNumber =>
+  dividedBy(
+    requests(result, span, "full", "degraded"),
+    requests(result, span, "full", "degraded", "refused", "failed"),
+  );
+
+/** The caller and the called service of "web > store:shanghai". */
+export const endsOf = (call: string): string[] => (call.split(":")[0] ?? "").split(" > ");
 
 /** The time of a timeline event. */
 export const eventAt = (result: Result, event: number): SourcedNumber =>
@@ -72,6 +81,7 @@ export const moment = (
   detail: Sentence = [],
   part?: string,
 ): Moment => ({
+  ...{ question: "when", kind: "moment", weight: 0 },
   atMs: at.value,
   at: withTimeText(result, at),
   text: withDatabaseWords(result, text),

@@ -1,7 +1,8 @@
-import { LOSS_SHARES } from "../losses.ts";
-import { msg, type Sentence, type SourcedNumber, sumAt } from "../message.ts";
-import type { Result, Step } from "../result.ts";
-import { stepsOf } from "../steps.ts";
+import { LOSS_SHARES } from "../../losses.ts";
+import { msg, type Sentence, type SourcedNumber, sumAt } from "../../message.ts";
+import type { Result, Step } from "../../result.ts";
+import { stepsOf } from "../../steps.ts";
+import { endsOf } from "./moment.ts";
 
 /** A place where requests fail: the families of parts there, and a sentence. */
 interface LostAt {
@@ -52,7 +53,7 @@ export function failingCall(
   const windows = [atMs, toMs].map((ms) => Math.ceil((ms - fromMs) / partWindowMs));
   const failing = Object.entries(parts.calls ?? {}).flatMap(([call, { failShare = [] }]) => {
     const share = Math.max(0, ...failShare.slice(...windows).map((value) => value ?? 0));
-    const [from = "", to = ""] = (call.split(":")[0] ?? "").split(" > ");
+    const [from = "", to = ""] = endsOf(call);
     return share > LOSS_SHARES.some ? [{ from, to, share }] : [];
   });
   const [first] = failing

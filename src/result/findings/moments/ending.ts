@@ -1,28 +1,27 @@
 import { sum } from "d3-array";
-import { approximateCountText } from "../first/people-text.ts";
-import { hasLateCredits, type LateQueue, lateQueues } from "../late-messages.ts";
-import { REPORTED_MIN, WINDOW_MS, type Window } from "../loss-windows.ts";
-import { LOSS_SHARES } from "../losses.ts";
-import { msg, sumAt, withText } from "../message.ts";
-import { countText, percentText } from "../number-text.ts";
-import type { Result } from "../result.ts";
-import { stepsOf } from "../steps.ts";
-import { unansweredForChart } from "../unanswered.ts";
-import { type Moment, moment, startOf } from "./moment.ts";
-import { answeredIn, requests } from "./window-requests.ts";
+import { approximateCountText } from "../../first/people-text.ts";
+import { hasLateCredits, type LateQueue, lateQueues } from "../../late-messages.ts";
+import { REPORTED_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
+import { LOSS_SHARES } from "../../losses.ts";
+import { msg, sumAt, withText, withTimeText } from "../../message.ts";
+import { countText, percentText } from "../../number-text.ts";
+import type { Result } from "../../result.ts";
+import { stepsOf } from "../../steps.ts";
+import { unansweredForChart } from "../../unanswered.ts";
+import type { Moment } from "../finding.ts";
+import { count, isAfterTraffic } from "../finding-text.ts";
+import { lostBetween, type Trouble } from "./losses.ts";
+import { answeredIn, moment, requests, startOf, windowAt } from "./moment.ts";
 
 /** The end of the trouble: for requests, for payments, and for each of the scenario's own queues. */
-export function end(result: Result, windows: readonly Window[], troubled: readonly Window[]): Moment[] {
-  const ends = [
-    ...requestsEnd(result, windows, troubled),
-    ...moneyEnd(result),
-    ...lateQueues(result).map((queue) => queueEnd(result, queue)),
-  ];
-  return ends.sort((a, b) => a.atMs - b.atMs);
-}
+export const ends = (result: Result, windows: readonly Window[], trouble: Trouble): Moment[] => [
+  ...requestsEnd(result, windows, trouble),
+  ...moneyEnd(result),
+  ...lateQueues(result).map((queue) => queueEnd(result, queue)),
+];
 
-function requestsEnd(result: Result, windows: readonly Window[], troubled: readonly Window[]): Moment[] {
-  const { clock, series } = result;
+function requestsEnd(result: Result, windows: readonly Window[], { troubled, lost }: Trouble): Moment[] {
+  const { clock } = result;
   const last = troubled.at(-1);
   if (last === undefined) return [];
   const end = endOfLosses(result, last);
@@ -35,18 +34,33 @@ function requestsEnd(result: Result, windows: readonly Window[], troubled: reado
   const stillWaiting = [moment(result, sumAt(result, "clock", "endedMs"), "open", text)];
   // Waiting requests count as lost in the last window, although none of them has failed.
   if (isWaiting && 2 * waiting.value >= last.lost) return stillWaiting;
-  if (troubled.some(hasTrafficEnd) && !isOver)
+  const isLater = lost !== undefined && isAfterTraffic(result, lost);
+  const crowd = sumAt(result, "series", "steps", "*", "inFlight", windowAt(result, clock.toMs) - 1);
+  // Some requests are in flight at any time.
+  if (isLater && Math.abs(crowd.value - lost.count.value) <= lost.count.value / 2) {
+    const waits = msg`The traffic ends while ${count(crowd)} requests still wait for an answer`;
+    return [moment(result, sumAt(result, "clock", "toMs"), "open", waits)];
+  }
+  if (!isLater && (lost?.isOpenEnded === true || (troubled.some(hasTrafficEnd) && !isOver)))
     return [
       moment(result, sumAt(result, "clock", "toMs"), "open", ["The traffic ends while requests still fail"]),
     ];
   if (isWaiting) return stillWaiting;
-  const trafficEnd = Math.ceil((clock.toMs - series.fromMs) / series.stepWindowMs);
+  const trafficEnd = windowAt(result, clock.toMs);
   const next = windows[windows.indexOf(last) + 1];
   const after = isOver ? { span: [end, trafficEnd] as const } : next;
   if (after === undefined || requests(result, after.span, "full", "degraded").value === 0)
     return [moment(result, at, "end", ["No more requests are rejected"])];
   const share = answeredIn(result, after);
   const isNearlyAll = share.value >= LOSS_SHARES.nearlyAll;
+  // The first finding leaves out the few losses after an outage.
+  const main = lost?.spells.at(-1)?.toMs ?? at;
+  const since = lostBetween(result, main.value, at.value);
+  if (isNearlyAll && at.value - main.value > WINDOW_MS && since.value > 0) {
+    if (goesOnFailing(result, [end, trafficEnd])) return [];
+    const tail = msg`${count(since)} more went unanswered since ${withTimeText(result, main)}`;
+    return [moment(result, at, "end", msg`Nearly all requests are answered; ${tail}`)];
+  }
   const wasDown = troubled.some((window) => answeredIn(result, window).value < 1 - LOSS_SHARES.most);
   if (!wasDown) {
     if (isNearlyAll && goesOnFailing(result, [end, trafficEnd])) return [];

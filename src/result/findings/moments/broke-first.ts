@@ -1,6 +1,6 @@
-import type { Result } from "../result.ts";
+import type { Result } from "../../result.ts";
+import type { Moment } from "../finding.ts";
 import { mostLostAt } from "./lost-at.ts";
-import type { Moment } from "./moment.ts";
 
 /**
  * The first fault or overloaded part where most requests were lost; if there is none, the first of the run. Symptoms come last.

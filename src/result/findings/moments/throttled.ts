@@ -1,9 +1,10 @@
-import { listText } from "../listed.ts";
-import { LOSS_SHARES, lossShareText } from "../losses.ts";
-import { constant, maxAt, msg, withText } from "../message.ts";
-import { durationText } from "../number-text.ts";
-import type { Result } from "../result.ts";
-import { type Moment, moment, startOf } from "./moment.ts";
+import { listText } from "../../listed.ts";
+import { LOSS_SHARES, lossShareText } from "../../losses.ts";
+import { constant, maxAt, msg, withText } from "../../message.ts";
+import { durationText } from "../../number-text.ts";
+import type { Result } from "../../result.ts";
+import type { Moment } from "../finding.ts";
+import { moment, startOf } from "./moment.ts";
 
 /** Throttling is reported from this share of throttled periods on. With less, hardly 1 request in 100 waits for the next period. */
 const THROTTLED_MIN = 0.05;
@@ -20,7 +21,7 @@ export function throttledServices({ series }: Result): string[] {
 }
 
 const upToText = (share: number): string =>
-  share >= LOSS_SHARES.nearlyAll ? "nearly all" : `up to ${lossShareText(share)} of all`;
+  share >= LOSS_SHARES.nearlyAll ? "nearly all" : `${lossShareText(share).replace("about", "up to")} of all`;
 
 /** When servers were first throttled in many periods of their CPU limit. */
 export function throttled(result: Result): Moment[] {

@@ -1,22 +1,24 @@
-import { databaseWords } from "../first/words.ts";
-import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../loss-windows.ts";
-import { lossShareText } from "../losses.ts";
-import { countAt, dividedBy, maxAt, msg, type Sentence, sumAt, withText } from "../message.ts";
-import { countText, percentText } from "../number-text.ts";
+import { databaseWords } from "../../first/words.ts";
+import { listText } from "../../listed.ts";
+import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
+import { lossShareText } from "../../losses.ts";
+import { countAt, dividedBy, maxAt, msg, type Sentence, sumAt, withText } from "../../message.ts";
+import { countText, percentText } from "../../number-text.ts";
 import {
   blockingCallees,
   callerOf,
   fullShards,
   isPoolFull,
   saturatedBottlenecks,
-} from "../parts/bottlenecks.ts";
-import { pairText } from "../parts/kinds.ts";
-import { allowedLagMs, FULL, type PartLoad, partLoads, wasSaturated } from "../parts/part-loads.ts";
-import { scenarioValue } from "../resolved.ts";
-import type { Result } from "../result.ts";
-import { timesText } from "../sizes-text.ts";
-import { mergedSpans, type Span } from "../span.ts";
-import { type Moment, moment, sinceFault, startOf } from "./moment.ts";
+} from "../../parts/bottlenecks.ts";
+import { pairText } from "../../parts/kinds.ts";
+import { allowedLagMs, FULL, type PartLoad, partLoads, wasSaturated } from "../../parts/part-loads.ts";
+import { scenarioValue } from "../../resolved.ts";
+import type { Result } from "../../result.ts";
+import { timesText } from "../../sizes-text.ts";
+import { mergedSpans, type Span } from "../../span.ts";
+import type { Moment } from "../finding.ts";
+import { moment, sinceFault, startOf } from "./moment.ts";
 
 /** An increase in load by this factor within a window explains an overload. */
 const GROWS = 1.25;
@@ -92,7 +94,7 @@ function overloadsOf(
   }
   if (!lateQueues.includes(part)) return [];
   const isWorse = (window: number) => !catchesUp(result, load, window);
-  return since(first(late, 1, isWorse), "oldestAgeMs", allowedLagMs(result, part));
+  return since(first(late, 1, isWorse), "oldestAgeMs", allowedLagMs(result, part).value);
 }
 
 /** Whether a fault of the part, or of a part that it calls, explains the window: during the fault, and shortly after. */
@@ -132,6 +134,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const { series } = result;
   const { kind, part } = load;
   const { family, one, many, what, used = "busy" } = kind;
+  const isRate = /^(commits|reads)| a second$/.test(what ?? "");
   const span = [window, window + Math.ceil(TOGETHER_MS / series.partWindowMs)] as const;
   const together = countAt(result, ["series", "parts", family, "*", metric, span], [">", above]);
   const all = countAt(result, ["series", "parts", family, "*", metric]);
@@ -145,7 +148,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
         ? msg`messages that always fail hold up the others`
         : msg`its ${what ?? "work"} cannot keep up`
       : metric === load.metric
-        ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${what} ${used}`}${growth(result, load, window)}`
+        ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} in use` : `${what} ${used}`}`}${growth(result, load, window)}`
         : msg`${withText(maxAt(result, "series", "parts", family, part, metric, span), atMost)} of them${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
@@ -225,17 +228,19 @@ function bottleneckOfOthers(
     return msg`: they wait for a connection ${{ name: pairText(pool) }}`;
   const [first] = bottlenecks;
   if (first === undefined || bottlenecks.length > 1 || many < 2) return [];
-  const isCalled = partLoads(result).some(
-    ({ kind, name }) =>
-      kind.family === family &&
-      blockingCallees(result, callerOf(kind, name), span).some(({ to }) => to === first),
+  const callers = partLoads(result).flatMap(({ kind, name }) =>
+    kind.family === family &&
+    blockingCallees(result, callerOf(kind, name), span).some(({ to }) => to === first)
+      ? [name]
+      : [],
   );
-  if (!isCalled) {
+  const waiting = [...new Set(callers)];
+  if (waiting.length === 0) {
     const waited = blockingCallees(result, first, span);
     if (waited.length === 0) return [];
     return msg`: ${{ name: first }} waits for ${wayText(waited)}`;
   }
-  return msg`: ${many === 2 ? "the other" : "the others"} ${many === 2 ? "waits" : "wait"} for ${{ name: first }}`;
+  return msg`: ${{ name: listText(waiting) }} ${waiting.length === 1 ? "waits" : "wait"} for ${{ name: first }}`;
 }
 
 /** What most threads of a service wait for: it is saturated because the part it calls is slow. */

@@ -1,0 +1,49 @@
+import { listText } from "../../result/listed.ts";
+import type { Result } from "../../result/result.ts";
+import { isActiveFault } from "../../scenario/names.ts";
+import type { Fault } from "../../scenario/scenario.ts";
+import type { TrialOutcome } from "../outcome.ts";
+import { whollyHit } from "../setting-changes/trouble.ts";
+import { segmentOf } from "../suspects.ts";
+import type { CureSearch, Found } from "./cure-list.ts";
+
+/**
+ * Prepares the advice for parts that fail as a whole. It runs the scenario without faults at once, while there are runs left. The returned
+ * function names the parts whose faults alone miss goals that are met without faults.
+ */
+export async function standbyAdvice(
+  search: CureSearch,
+  result: Result,
+): Promise<(goals: readonly string[]) => Promise<Found[]>> {
+  const { scenario, list } = search;
+  const hit = whollyHit(scenario, result);
+  const faultless = hit.size === 0 ? undefined : await withOnly(search, []);
+  return async (goals) => {
+    const ofFaults = goals.filter((goal) => faultless?.stateOf(goal) === "kept");
+    const parts: string[] = [];
+    for (const [part, faults] of ofFaults.length === 0 ? [] : hit) {
+      const alone = await withOnly(search, faults);
+      if (ofFaults.some((goal) => alone?.stateOf(goal) === "missed")) parts.push(part);
+    }
+    const { own } = list;
+    const cure = {
+      goals: [],
+      set: [],
+      unanswered: own.people("unanswered"),
+      more: [],
+      standby: listText(parts),
+    };
+    return parts.length === 0 ? [] : [{ cure, outcome: own, place: 0 }];
+  };
+}
+
+/** The run without all other faults; undefined if no more runs are allowed. */
+function withOnly(
+  { trials, scenario, list }: CureSearch,
+  kept: readonly Fault[],
+): Promise<TrialOutcome | undefined> {
+  const sets = scenario.faults.flatMap((fault, place) =>
+    isActiveFault(fault) && !kept.includes(fault) ? [`faults.${segmentOf(scenario, place)}.off=true`] : [],
+  );
+  return trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: 1 });
+}

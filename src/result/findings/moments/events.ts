@@ -1,0 +1,109 @@
+import { groups } from "d3-array";
+import { hasLateCredits, lateText } from "../../late-messages.ts";
+import type { Window } from "../../loss-windows.ts";
+import { countAt, minus, msg, sumAt, withText } from "../../message.ts";
+import { countText, durationText } from "../../number-text.ts";
+import type { Result } from "../../result.ts";
+import type { Moment } from "../finding.ts";
+import { eventAt, moment } from "./moment.ts";
+
+type Event = Result["timeline"][number];
+
+/** The first event of each group among the events of some kinds, with its time. */
+function firstEvents(result: Result, kinds: readonly string[], groupOf: (event: Event) => string) {
+  const all = result.timeline.flatMap((event, i) =>
+    kinds.includes(event.kind) ? [{ ...event, at: eventAt(result, i) }] : [],
+  );
+  return groups(all, groupOf).flatMap(([, some]) => some.slice(0, 1));
+}
+
+/** Operators' actions. The first one that limits admission also shows how many requests that rejected. */
+export function byHand(result: Result): Moment[] {
+  const keptOut = sumAt(result, "totals", "*", "refused", "admission");
+  const door = result.timeline.findIndex(({ kind, part }) => kind === "action" && part === "access servers");
+  return result.timeline.flatMap(({ kind, untilMs = null, part, text }, i) => {
+    if (kind !== "action") return [];
+    const at = eventAt(result, i);
+    const lasts =
+      untilMs === null || untilMs > result.clock.endedMs
+        ? []
+        : msg` for ${withText(minus(sumAt(result, "timeline", i, "untilMs"), at), durationText)}`;
+    const others =
+      i === door && keptOut.value > 0 ? msg`; ${withText(keptOut, countText)} were rejected` : [];
+    return [moment(result, at, "hand", msg`By hand: ${{ name: part }}, ${{ name: text }}${lasts}${others}`)];
+  });
+}
+
+/** Scaling events: the first start and stop of each service's servers, and the first ones after requests were lost. */
+export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
+  const groupOf = ({ atMs, part, text }: Event) =>
+    `${part} ${text.split(" ")[0]} ${trouble !== undefined && atMs >= trouble.atMs}`;
+  return firstEvents(result, ["scale"], groupOf).map(({ at, part, text }) =>
+    moment(result, at, "hand", msg`Scaling rule: ${{ name: part }} ${{ name: text }}`),
+  );
+}
+
+/** When servers of a service first had no connection to another one, because that refused more. */
+export const refusedConnections = (result: Result): Moment[] =>
+  firstEvents(result, ["connections"], ({ part }) => part).map(({ at, part, text }) =>
+    moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}`, [], part),
+  );
+
+/** Route switches, circuit breakers and similar events without a fault, each kind once. */
+export const overloads = (result: Result): Moment[] =>
+  firstEvents(result, ["overload", "switch", "breaker", "cap"], ({ kind }) => kind).map(
+    ({ at, part, text }) => moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part),
+  );
+
+export function givenUp(result: Result): Moment[] {
+  const { timeline, ladder = [] } = result;
+  const first = timeline.findIndex(({ kind }) => kind === "rung");
+  const part = timeline[first]?.part;
+  if (part === undefined) return [];
+  const taken = ladder.flatMap(({ rung, parts }, i) => (parts > 0 ? [{ rung, parts, i }] : []));
+  const [widest] = taken.toSorted((a, b) => b.parts - a.parts);
+  const who =
+    widest === undefined || widest.parts === 1
+      ? msg`${{ name: part }}`
+      : msg`Up to ${withText(sumAt(result, "ladder", widest.i, "parts"), countText)} parts`;
+  const names = taken.length === 0 ? [] : [{ name: taken.map(({ rung }) => rung).join(", ") }];
+  const text = msg`${who} switched off features to reduce load`;
+  return [moment(result, eventAt(result, first), "saved", text, names, part)];
+}
+
+/** Masked sets without a fault. */
+export function masks(result: Result): Moment[] {
+  const { timeline, series, incidents = [] } = result;
+  const struck = new Set(incidents.flatMap(({ part }) => [part, part.replace(/\/.*$/, "")]));
+  const first = timeline.findIndex(
+    ({ kind, part }) => kind === "mask" && !struck.has(part) && part in (series.parts.sets ?? {}),
+  );
+  const part = timeline[first]?.part;
+  if (part === undefined) return [];
+  const masked = countAt(result, ["series", "parts", "sets", "*", "maskedShare"], [">", 0]);
+  const text =
+    masked.value < 2
+      ? msg`${{ name: part }} is masked`
+      : msg`${withText(masked, countText)} sets are masked, ${{ name: part }} first`;
+  return [
+    moment(
+      result,
+      eventAt(result, first),
+      "broke",
+      text,
+      [`${masked.value < 2 ? "it gets" : "they get"} no new orders`],
+      part,
+    ),
+  ];
+}
+
+/** Late credits without a fault of their queue. */
+export function money(result: Result): Moment[] {
+  const wrong = result.timeline.findIndex(({ kind }) => kind === "moneyWrong");
+  const isOwned = (result.incidents ?? []).some(({ touched }) => (touched.creditsLate ?? 0) > 0);
+  if (!hasLateCredits(result) || isOwned) return [];
+  // For credits that were late before `fromMs` there is no event.
+  const at = wrong < 0 ? sumAt(result, "clock", "fromMs") : eventAt(result, wrong);
+  const text = wrong < 0 ? msg`Credits are late from the beginning` : msg`Credits fall behind`;
+  return [moment(result, at, "broke", text, lateText(result), "wallet")];
+}

@@ -1,0 +1,97 @@
+import { busyWindows, REPORTED_MIN, WINDOW_MS, type Window, windowsWithLosses } from "../../loss-windows.ts";
+import { lossShareText } from "../../losses.ts";
+import { constant, minus, msg, type SourcedNumber, withText, withTimeText } from "../../message.ts";
+import { countText } from "../../number-text.ts";
+import type { Result } from "../../result.ts";
+import { stepsOf } from "../../steps.ts";
+import { unansweredForChart } from "../../unanswered.ts";
+import type { FindingOf, Moment } from "../finding.ts";
+import { count } from "../finding-text.ts";
+import { requestFindings } from "../harms.ts";
+import { failingCall, mostLostAt } from "./lost-at.ts";
+import { answeredIn, moment, requests, sinceFault, startOf, windowAt } from "./moment.ts";
+
+/** When requests went unanswered. Moments take these times from the first finding, so that both agree. */
+export interface Trouble {
+  /** Windows with enough losses to report, and all windows with losses in the times of `lost`. */
+  readonly troubled: readonly Window[];
+  readonly lost: FindingOf<"unanswered"> | undefined;
+}
+
+export function troubleOf(result: Result, windows: readonly Window[]): Trouble {
+  const reported = new Set(windowsWithLosses(result, windows));
+  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const isInSpell = ({ atMs, toMs }: Window) =>
+    lost?.spells.some((spell) => atMs < spell.toMs.value && toMs > spell.fromMs.value) === true;
+  const isTroubled = (window: Window) => reported.has(window) || (window.lost > 0 && isInSpell(window));
+  return { troubled: reported.size === 0 ? [] : windows.filter(isTroubled), lost };
+}
+
+/** Requests that were refused or failed between two times. */
+export const lostBetween = (result: Result, fromMs: number, toMs: number): SourcedNumber =>
+  requests(result, [windowAt(result, fromMs), windowAt(result, toMs)], "refused", "failed");
+
+/** Below this share of answered requests, the system is down. */
+const ANSWERED_MIN = 0.01;
+
+/** When answers stopped although there was much traffic. */
+export function silence(result: Result, windows: readonly Window[]): Moment[] {
+  const first = busyWindows(windows).find(({ offered, answered }) => answered < ANSWERED_MIN * offered);
+  if (first === undefined) return [];
+  const answered = withText(requests(result, first.span, "full", "degraded"), countText);
+  const offered = withText(requests(result, first.span, "offered"), countText);
+  const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
+  const detail = msg`${answered} answers to ${offered} requests in ten seconds`;
+  return [
+    moment(
+      result,
+      at,
+      "broke",
+      msg`Fewer than ${withText(constant(ANSWERED_MIN), () => "1 in 100")} requests are answered`,
+      detail,
+    ),
+  ];
+}
+
+/** Whether enough requests were lost in a window before a fault or an action, so that it does not explain them. */
+function isAlready(result: Result, { span: [from] }: Window, atMs: number): boolean {
+  const { fromMs, stepWindowMs } = result.series;
+  const until = Math.floor((atMs - fromMs) / stepWindowMs);
+  const lost = stepsOf(result).flatMap((step) =>
+    unansweredForChart(result, step).slice(from, Math.max(from, until)),
+  );
+  return lost.reduce((sum, count) => sum + count, 0) >= REPORTED_MIN * result.scale.k;
+}
+
+/** The first lost requests, if no earlier moment may explain them: with the place where they failed. */
+export function firstLosses(
+  result: Result,
+  { troubled, lost }: Trouble,
+  others: readonly Moment[],
+): Moment[] {
+  const [first] = troubled;
+  if (first === undefined) return [];
+  // Requests sent just before a part became overloaded count in the same window.
+  const isEarlier = ({ atMs, role }: Moment) =>
+    role !== "saved" &&
+    atMs <= first.toMs + WINDOW_MS &&
+    !(role !== "broke" && isAlready(result, first, atMs));
+  if (others.some(isEarlier)) return [];
+  const start = startOf(result, "stepWindowMs", first.span[0]);
+  const main = lost?.spells[0]?.fromMs ?? start;
+  const early = lostBetween(result, start.value, main.value);
+  if (main.value >= first.toMs && early.value > 0) {
+    const text = msg`The first requests go unanswered: ${count(early)} until ${withTimeText(result, main)}`;
+    return [moment(result, start, "broke", text)];
+  }
+  const [worst] = troubled
+    .map((window) => minus(constant(1), answeredIn(result, window)))
+    .filter(({ value }) => value > 0)
+    .sort((a, b) => b.value - a.value);
+  const text = failingCall(result, first) ?? mostLostAt(result)?.text ?? ["Some requests go unanswered"];
+  const many =
+    worst && msg`${withText(worst, lossShareText)} of the requests were lost in the worst ten seconds`;
+  return [
+    moment(result, main.value < first.toMs && main.value > start.value ? main : start, "broke", text, many),
+  ];
+}

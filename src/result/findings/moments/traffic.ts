@@ -1,0 +1,85 @@
+import { requestNoun } from "../../first/words.ts";
+import { busyWindows, REPORTED_MIN, WINDOW_MS, type Window, windowsOf } from "../../loss-windows.ts";
+import { capitaliseSentence, dividedBy, msg, sumAt, withText } from "../../message.ts";
+import { factorText } from "../../number-text.ts";
+import { scenarioValue } from "../../resolved.ts";
+import type { Result } from "../../result.ts";
+import { isSignificant } from "../../significance.ts";
+import { hasPackets, stepsOf } from "../../steps.ts";
+import type { Moment } from "../finding.ts";
+import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
+
+/** From this many attempts for each request on, retries are reported. */
+const RETRIES_MIN = 1.5;
+/** A surge is an increase by at least this factor within 10 s. */
+const SURGE_MIN = 1.5;
+
+/** Steps whose traffic began or surged just before requests were lost. */
+export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
+  if (trouble === undefined || hasPackets(result)) return [];
+  return stepsOf(result).flatMap((step) => {
+    const windows = windowsOf(result, [step]);
+    const w = windows.findIndex(({ offered, atMs }, i) => {
+      const before = windows[i - 1]?.offered ?? offered;
+      const isNear = atMs <= trouble.atMs && atMs > trouble.atMs - SURGE_MS;
+      const isFirst = windows.slice(0, i).every((earlier) => earlier.offered === 0);
+      // After a long time without requests, even a few are no chance.
+      const more = isFirst ? i * offered : offered - before;
+      const isMany = more >= REPORTED_MIN * result.scale.k && isSignificant(offered, before, result.scale.k);
+      return isNear && isMany && offered >= SURGE_MIN * before;
+    });
+    const [before, now] = [windows[w - 1], windows[w]];
+    if (before === undefined || now === undefined) return [];
+    const many = requestNoun(result, step);
+    const text =
+      before.offered === 0 ? msg`${many} begin` : msg`far more ${many} arrive than ten seconds before`;
+    return [moment(result, startOf(result, "stepWindowMs", now.span[0]), "fault", capitaliseSentence(text))];
+  });
+}
+
+/** A surge explains losses within this time. */
+const SURGE_MS = 60_000;
+
+export function retries(result: Result, windows: readonly Window[]): Moment[] {
+  const ratio = ({ offered, attempts }: Window) => attempts / offered;
+  const busy = busyWindows(windows);
+  const first = busy.find((window) => ratio(window) >= RETRIES_MIN);
+  if (first === undefined) return [];
+  const most = busy.reduce((a, b) => (ratio(b) > ratio(a) ? b : a));
+  const highest = dividedBy(requests(result, most.span, "attempts"), requests(result, most.span, "offered"));
+  // After long pauses, requests are sent again when few new ones begin.
+  const mean = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
+  const load = mean.value > highest.value ? mean : highest;
+  const who = hasPackets(result) ? "Phones" : "Clients";
+  const many = msg`up to ${withText(load, (value) => factorText(value, 2))} attempts for each new request`;
+  const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
+  return [moment(result, at, "broke", [`${who} retry`], many)];
+}
+
+/** The service whose retries put most load on another service, and may keep it down. */
+export function callsAgain(result: Result): Moment[] {
+  const { parts, partWindowMs } = result.series;
+  const [most] = Object.entries(parts.calls ?? {})
+    .flatMap(([call, { tries = [], callsRps = [] }]) => {
+      const [from = "", to = ""] = endsOf(call);
+      const retries = scenarioValue(result, "services", from, "calls", to, "retries");
+      // When few calls begin, the attempts of earlier ones exceed what each call may make.
+      const most = typeof retries === "number" ? retries + 1 : Number.POSITIVE_INFINITY;
+      const often = tries.flatMap((value, window) => {
+        const calls = ((callsRps[window] ?? 0) * partWindowMs) / 1000;
+        const isOften =
+          (value ?? 0) >= RETRIES_MIN && (value ?? 0) <= most && calls >= REPORTED_MIN * result.scale.k;
+        return isOften ? [{ call, window, tries: value ?? 0, asked: calls * (value ?? 0) }] : [];
+      });
+      const [worst] = often.toSorted((a, b) => b.tries - a.tries);
+      return worst === undefined ? [] : [{ ...worst, first: often[0]?.window ?? worst.window }];
+    })
+    .sort((a, b) => b.asked - a.asked);
+  if (most === undefined) return [];
+  const [from = "", to = ""] = endsOf(most.call);
+  const tries = sumAt(result, "series", "parts", "calls", most.call, "tries", most.window);
+  const many = msg`up to ${withText(tries, (value) => factorText(value, 2))} attempts for each call on average`;
+  const text = msg`${{ name: from }} retries calls to ${{ name: to }}`;
+  const at = sinceFault(result, startOf(result, "partWindowMs", most.first), partWindowMs);
+  return [moment(result, at, "broke", text, many)];
+}

@@ -1,0 +1,106 @@
+import { expect, test } from "vitest";
+import { scenarioOf } from "../../laws/small-night.ts";
+import { explained, refuted } from "./claims-of.ts";
+
+/** All sentences about a small system, as `hongbao run` finds them. None of them may be refuted. */
+async function sentencesOf(text: string): Promise<string[]> {
+  const read = (set: readonly string[]) =>
+    scenarioOf(
+      `version: 1\nname: small\ndefaults: neutral\nrun: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}\n${text}`,
+      set,
+    );
+  const own = await explained(read, true);
+  expect(await refuted(own, read)).toEqual([]);
+  return own.findings.map((finding: { text: string }) => finding.text);
+}
+
+const matching = (pattern: RegExp) => expect.stringMatching(pattern);
+
+const PAYMENTS = (faults: string, goal = "figure: availability, min: 99.9%") => `
+client: {retries: 0}
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 40/s}]}, look: {background: [{from: 0s, to: 60s, rate: 100/s}]}}
+requests: {pay: {does: [call: bank, call: card, call: sms]}, look: {does: [call: photos]}}
+partners: {bank: {serviceTime: 20ms}, card: {serviceTime: 20ms}, sms: {serviceTime: 20ms}, photos: {serviceTime: 20ms}}
+faults: [${faults}]
+budgets: [{id: up, ${goal}}]
+`;
+const gray = (partner: string, how: string, at: number, lasts = 20) =>
+  `{kind: grayPartner, partner: ${partner}, ${how}, at: ${at}s, for: ${lasts}s}`;
+
+test("Of three faults, only the two that are each enough are the cause, and need a standby.", async () => {
+  const all = await sentencesOf(
+    PAYMENTS(
+      [
+        gray("sms", "delay: 10ms", 19),
+        gray("bank", "failures: 100%", 20),
+        gray("card", "failures: 100%", 20, 21),
+      ].join(),
+    ),
+  );
+  expect(all).toContain(
+    "Cause: the failing partner bank and the failing partner card, each enough alone. Without them, all requests would have been answered.",
+  );
+  expect(all).toContain("No change that was tried is enough. Add a standby for bank and card.");
+  expect(all).toContainEqual(matching(/^Hardly a cause: without the slow partner sms, /));
+});
+
+test("Two faults that each miss a latency goal are found, although no request is lost.", async () => {
+  const faults = [gray("bank", "delay: 2s", 10, 10), gray("card", "delay: 2s", 40, 10)].join();
+  expect(await sentencesOf(PAYMENTS(faults, "figure: latency, step: pay, quantile: 95%, max: 1s"))).toContain(
+    "Cause: the slow partner bank and the slow partner card, each enough alone. Without them, the goal “up” would have been met.",
+  );
+});
+
+test("Two outages of different requests have a share each.", async () => {
+  const [first] = await sentencesOf(
+    PAYMENTS([gray("bank", "failures: 100%", 5, 10), gray("photos", "failures: 50%", 40, 10)].join()),
+  );
+  expect(first).toMatch(
+    /^From \S+ to \S+, (nearly all|9 in 10) pay requests went unanswered\. From \S+ to \S+, 1 in 2 look requests went unanswered\. In the whole run: /,
+  );
+});
+
+test("A part that fails now and then needs no standby.", async () => {
+  const all = await sentencesOf(PAYMENTS(gray("photos", "failures: 5%", 20)));
+  expect(all).toContainEqual(matching(/^12:00:20 photos: 5% of the calls fail for 20 s/));
+  expect(all.filter((text) => text.includes("standby"))).toEqual([]);
+});
+
+test("If a pool and its database are both too small, both are the cause, and the caller gets no more servers.", async () => {
+  const all = await sentencesOf(`
+traffic: {list: {background: [{from: 0s, to: 60s, rate: 120/s}]}}
+requests: {list: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 50, does: [logic: 3ms, call: db], calls: {db: {pool: 2, whenFull: wait, timeout: 2s}}}
+  db: {servers: 1, threads: 4, does: [wait: 40ms]}
+budgets: [{id: up, figure: availability, min: 99.9%}]
+`);
+  expect(all).toContainEqual(
+    matching(
+      /^Cause: too few threads of each server of db, and too few connections from each server of api to db\. /,
+    ),
+  );
+  expect(all).toContainEqual(
+    matching(
+      /^What would help: \d+ connections from each server of api to db instead of 2, and 2 servers of db /,
+    ),
+  );
+  expect(all).toContainEqual(matching(/ Both services are saturated: api waits for db$/));
+});
+
+test("An outage that outlasts its fault says so, and advice says which goal it still misses.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 2, timeout: {wifi: 1s, cellular: 1s}}
+traffic: {get: {background: [{from: 0s, to: 60s, rate: 80/s}]}}
+requests: {get: {does: [call: store]}}
+services: {store: {servers: 1, threads: 4, cores: 1, queue: 1000, does: [logic: 10ms]}}
+faults: [{kind: grayService, service: store, slower: 5, at: 10s, for: 5s}]
+budgets: [{id: up, figure: availability, min: 99.9%}]
+`);
+  expect(all[0]).toMatch(/^From \S+ to the end, /);
+  expect(all).toContainEqual(
+    matching(/^Cause: store was slow\. .* The fault ended at 12:00:15, but the system did not recover\.$/),
+  );
+  expect(all).toContainEqual(matching(/^What would help: a queue of .* This still misses the goal “up”\./));
+  expect(all.at(-1)).toBe("12:01:00 The traffic ends while requests still fail");
+});

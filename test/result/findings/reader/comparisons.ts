@@ -1,0 +1,266 @@
+import {
+  answeredOf,
+  between,
+  COUNT,
+  checked,
+  type Entry,
+  type Form,
+  type Goal,
+  idsIn,
+  isNear,
+  type Json,
+  kindsIn,
+  lateOf,
+  lostOf,
+  msAt,
+  numberIn,
+  type Simulate,
+  slowOf,
+  TIME,
+  type Verdict,
+} from "./figures.ts";
+
+/** A finding about two runs, while its sentences are read. */
+export interface Compared {
+  readonly own: Json;
+  readonly changed: Json;
+  readonly set: readonly string[];
+  readonly text: string;
+  readonly simulate: Simulate;
+}
+
+const GOALS = "the goals? (.+)";
+const VERBS = "(gone unanswered|been answered|taken over 10 s|been late)";
+
+/** What a finding counts, by its first sentence with a count. */
+function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
+  const [, count = "", who = "requests", verb = "gone unanswered"] =
+    new RegExp(String.raw`(all|no|\d|illion) ([^\d.]+?) would have ${VERBS}`).exec(text) ?? [];
+  return countOf(own, who.replace(/^[mb]illion /, ""), count === "all" ? "gone unanswered" : verb);
+}
+
+function countOf(own: Json, who: string, verb: string): (run: Json) => number {
+  if (verb === "been late") return lateOf;
+  const kinds = /^answers?$/.test(who) ? undefined : kindsIn(own, who);
+  if (verb === "taken over 10 s") return (run) => slowOf(run, 10_000, kinds);
+  return (run) => (verb === "been answered" ? answeredOf : lostOf)(run, kinds);
+}
+
+/** A run at a coarser scale only estimates a count: to this share of the count in the unchanged run. */
+const ESTIMATED = 0.1;
+
+const triedIn = ({ own, set }: Pick<Compared, "own" | "set">) =>
+  [...(own.reruns ?? []), ...(own.cures ?? [])].find((one) => one.set.join() === set.join());
+
+function areCounts(compared: Compared, count: (run: Json) => number, now: string, was: string): Verdict {
+  const [before, after] = [count(compared.own), count(compared.changed)];
+  const isEstimate = (triedIn(compared)?.k ?? 0) > compared.own.scale.k;
+  const isSo = isEstimate ? Math.abs(numberIn(now) - after) <= ESTIMATED * before : isNear(now, after);
+  if (isEstimate && numberIn(now) > 0 && !compared.text.includes(`about ${now} `))
+    return "an estimate is told as a count";
+  return (isSo && isNear(was, before)) || `${after} instead of ${before}`;
+}
+
+const isWithin = ({ value, max, min }: Goal): boolean =>
+  value !== null && value <= (max ?? value) && value >= (min ?? value);
+
+function areGoals({ changed }: Compared, list: string, isSo: (goal: Goal) => boolean): Verdict {
+  const other = (changed.goals ?? []).filter((goal) => idsIn(list).ids.includes(goal.id) && !isSo(goal));
+  return (
+    other.length === 0 || other.map(({ id, value, isKept }) => `${id} is ${value}, kept: ${isKept}`).join()
+  );
+}
+
+const OUTCOMES: readonly Form<Compared>[] = [
+  [
+    "all (.+) would have been answered",
+    (compared, who) =>
+      areCounts(
+        compared,
+        countOf(compared.own, who, ""),
+        "0",
+        String(lostOf(compared.own, kindsIn(compared.own, who))),
+      ),
+  ],
+  [
+    "no messages would have been late",
+    (compared) => areCounts(compared, lateOf, "0", String(lateOf(compared.own))),
+  ],
+  [
+    "as many requests would have gone unanswered",
+    ({ own, changed }) => lostOf(own) === lostOf(changed) || `${lostOf(changed)} are lost`,
+  ],
+  [
+    `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS} instead of ${COUNT}`,
+    (compared, now, who, verb, was) => {
+      const isBetter = (verb === "been answered") === numberIn(now) > numberIn(was);
+      if (!isBetter && compared.text.startsWith("Cause")) return "it is no better";
+      return areCounts(compared, countOf(compared.own, who, verb), now, was);
+    },
+  ],
+  [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isWithin)],
+  [
+    `${GOALS} would have been missed, too`,
+    (compared, list) => areGoals(compared, list, (goal) => !isWithin(goal)),
+  ],
+];
+
+/** The fault that a change leaves out. */
+function faultOf({ scenario }: Json, change: string): Entry | undefined {
+  const { faults = [] } = scenario.resolved;
+  const [, which] = /^faults\.([^.]+)\.off=true$/.exec(change) ?? [];
+  return which === undefined
+    ? undefined
+    : (faults[Number(which)] ?? faults.find(({ kind }) => kind === which));
+}
+
+/** Names of the scenario's own parts that a fault hits. Words for the gala's parts are no names. */
+const partsOf = (own: Json, fault: Entry = {}): string[] =>
+  ["partner", "service", "from", "to", "queue", "carrier", "idc", "line"]
+    .flatMap((key) => fault[key] ?? [])
+    .map((part) => String(own.scenario.resolved.words?.[String(part)] ?? part));
+
+/** Whether the text of a cause names a part of each fault that its run leaves out, or the fault's own name. */
+function namesFaults({ own, set }: Compared, text: string): Verdict {
+  const isNamed = (change: string) => {
+    const fault = faultOf(own, change);
+    const parts = partsOf(own, fault);
+    return parts.length === 0 || [...parts, String(fault?.name)].some((part) => text.includes(part));
+  };
+  return set.every(isNamed) || `it names another part than ${set.join(" ")}`;
+}
+
+/** Puts each change of a cause back alone. Faults of one kind or name that begin and end together are one change. */
+async function isEachEnough(compared: Compared): Promise<Verdict> {
+  const { own, changed, set, simulate } = compared;
+  const groupOf = (change: string) => {
+    const fault = faultOf(own, change);
+    return fault === undefined ? change : JSON.stringify([fault.name ?? fault.kind, fault.at, fault.for]);
+  };
+  const count = measureIn(compared);
+  const met = (own.goals ?? []).filter(
+    ({ id, isKept }) => isKept === false && compared.text.includes(`“${id}”`),
+  );
+  for (const group of new Set(set.map(groupOf))) {
+    const alone = await simulate(set.filter((change) => groupOf(change) !== group));
+    const isEnough = compared.text.includes(" would have been met.")
+      ? met.every(({ id }) => alone.goals?.find((goal) => goal.id === id)?.isKept !== true)
+      : (count(alone) - count(changed)) / (count(own) - count(changed)) > 0.5;
+    if (!isEnough) return `${group} is not enough`;
+  }
+  return true;
+}
+
+/** The effect of the change with each other seed with which it was tried. */
+async function withOtherSeeds(compared: Compared): Promise<{ before: number; after: number }[]> {
+  const { set, simulate, own } = compared;
+  const count = measureIn(compared);
+  const { others = [], k = own.scale.k } = triedIn(compared) ?? {};
+  const found = [];
+  for (const { seed } of others)
+    found.push({
+      before: count(await simulate([], { seed, k })),
+      after: count(await simulate(set, { seed, k })),
+    });
+  return found;
+}
+
+/** Whether each other seed has at least half of the effect, within rounding. */
+export async function isConfirmed(compared: Compared): Promise<Verdict> {
+  const count = measureIn(compared);
+  const effect = count(compared.own) - count(compared.changed);
+  const effects = (await withOtherSeeds(compared)).map(({ before, after }) => before - after);
+  return (
+    effects.every((other) => other / effect >= 0.45) ||
+    `an effect of ${effects.join(" and ")} with other seeds, and of ${effect}`
+  );
+}
+
+/** Sentences of a cause or a remedy. */
+export const COMPARISONS: readonly Form<Compared>[] = [
+  [
+    "Cause: (.+), each enough alone",
+    (compared, what) =>
+      namesFaults(compared, what) === true ? isEachEnough(compared) : namesFaults(compared, what),
+  ],
+  ["Cause: (.+)", namesFaults],
+  [
+    `(?:But|And|Then) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
+    ({ own, changed }, who, verb, now, was) => {
+      const count = countOf(own, who, verb);
+      return (
+        (isNear(now, count(changed)) && isNear(was, count(own)) && count(changed) > count(own)) ||
+        `${count(changed)} instead of ${count(own)}`
+      );
+    },
+  ],
+  ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
+  [
+    String.raw`(?:With|Without|Hardly a cause: without) .+?, ((?:all|no|as many|about|the goals?|\d[\d.,]*) (?:(?!: ).)*would have .+)`,
+    (compared, outcome) => checked(OUTCOMES, compared, outcome),
+  ],
+  [
+    `This (?:would have met|only just meets) ${GOALS}`,
+    (compared, list) => areGoals(compared, list, isWithin),
+  ],
+  [`This meets ${GOALS}`, (compared, list) => areGoals(compared, list, ({ isKept }) => isKept === true)],
+  [
+    `This still misses ${GOALS}`,
+    (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== true),
+  ],
+  [
+    `This depends on chance: with other random numbers, (?:it made no difference|it was ${COUNT} instead of ${COUNT})`,
+    async (compared, now, was) => {
+      const all = await withOtherSeeds(compared);
+      const isSaid = ({ before, after }: (typeof all)[number]) =>
+        now === "" ? before === after : isNear(now, after) && isNear(was, before);
+      return all.some(isSaid) || JSON.stringify(all);
+    },
+  ],
+  [
+    "It did harm only together with .+",
+    async (compared) => {
+      const { own, changed, simulate } = compared;
+      const count = measureIn(compared);
+      const { set = [] } = own.findings?.find(({ text }) => text.startsWith("Cause: ")) ?? {};
+      const left = [count(changed), count(await simulate(set))];
+      return (
+        (set.join() !== compared.set.join() && left.every((harm) => harm <= 0.1 * count(own))) ||
+        `${left} are left`
+      );
+    },
+  ],
+  [
+    `The fault ended at ${TIME}, but the system did not recover`,
+    ({ own }, time) => {
+      const isEnd = own.incidents?.some(
+        ({ untilMs }) => untilMs !== null && Math.abs(untilMs - msAt(own, time)) < 1000,
+      );
+      const last = between(own, own.clock.toMs - 10_000, own.clock.toMs);
+      return (isEnd === true && last.share > 0.01) || `${last.share} are lost at the end`;
+    },
+  ],
+  [
+    `It costs ${COUNT} .+ more`,
+    ({ own, changed }, amount) =>
+      isNear(amount, (changed.costs?.total ?? 0) - (own.costs?.total ?? 0)) ||
+      `${changed.costs?.total} instead of ${own.costs?.total}`,
+  ],
+  // These sentences have no figures of the two runs.
+  [
+    "What would help: .+|Only if .+|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    () => true,
+  ],
+];
+
+/** Each part that needs a standby misses a goal without the faults of all other parts. */
+export async function needsStandby(own: Json, list: string, simulate: Simulate): Promise<Verdict> {
+  const { faults = [] } = own.scenario.resolved;
+  for (const part of list === "every database" ? [] : idsIn(list).ids) {
+    const alone = await simulate(
+      faults.flatMap((fault, i) => (partsOf(own, fault).includes(part) ? [] : [`faults.${i}.off=true`])),
+    );
+    if (lostOf(alone) === 0 && alone.goals?.every(isWithin)) return `the faults of ${part} do no harm`;
+  }
+  return true;
+}

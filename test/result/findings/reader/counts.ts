@@ -1,0 +1,198 @@
+import {
+  answeredOf,
+  between,
+  COUNT,
+  DURATION,
+  degradedOf,
+  type Form,
+  idsIn,
+  isNear,
+  type Json,
+  kindsIn,
+  lateOf,
+  lostOf,
+  msAt,
+  msIn,
+  numberIn,
+  offeredOf,
+  shareIn,
+  slowOf,
+  sum,
+  TIME,
+  type Verdict,
+} from "./figures.ts";
+
+/** Orders of magnitude, which stand for counts that a coarse scale does not know better. */
+const MAGNITUDES = [
+  "dozens",
+  "hundreds",
+  "thousands",
+  "tens of thousands",
+  "hundreds of thousands",
+  "millions",
+  "tens of millions",
+  "hundreds of millions",
+];
+const PART = String.raw`((?:[Aa]bout )?[\d.,]+(?: (?:million|billion))?|\D+? out) of ${COUNT}`;
+const SHARE = String.raw`(nearly all|\d+ in [\d,]+)`;
+const GOALS = "(?:Goal|Expectation)s?";
+
+/** Whether a text tells a part of a whole. An order of magnitude may stand only for a small share, counted at a coarse scale. */
+function isPart(
+  { scale }: Json,
+  [part, whole]: readonly [string, string],
+  value: number,
+  of: number,
+): Verdict {
+  const text = part.toLowerCase().replace(/ out$/, "");
+  const power = 1 + MAGNITUDES.indexOf(text);
+  const isRough = power > 0 || text.startsWith("about ");
+  const isSo =
+    power > 0
+      ? Math.floor(Math.log10(value)) === power
+      : isRough
+        ? Math.abs(numberIn(text) - value) <= 0.1 * value
+        : isNear(text, value);
+  const mayBeRough = scale.k > 1 && (value < 0.03 * of || value < 100 * scale.k);
+  return (isSo && isNear(whole, of) && (!isRough || mayBeRough)) || `${value} of ${of}`;
+}
+
+const isPartOfAll = (own: Json, part: string, whole: string) =>
+  isPart(own, [part, whole], lostOf(own), offeredOf(own));
+
+/** Requests in "10:02:00 to 10:04:00 and from 10:08:00 to the end". */
+function inTimes(own: Json, when: string, kinds?: string[]) {
+  const at = (time = "") => (time === "the end" ? Number.POSITIVE_INFINITY : msAt(own, time));
+  const spells = when.split(" and from ").map((spell) => spell.split(" to ").map(at) as [number, number]);
+  const counts = spells.map(([from, to]) => between(own, from, to, kinds));
+  const [lost, answered] = [sum(counts.map((one) => one.lost)), sum(counts.map((one) => one.answered))];
+  // A time is too early, or too late, if nothing was lost in its first or last tenth.
+  const isLoose = spells.some(([from, to]) => {
+    const until = Math.min(to, own.clock.toMs);
+    const tenth = Math.max(own.series.stepWindowMs, (until - from) / 10);
+    return (
+      between(own, from, from + tenth, kinds).lost === 0 || between(own, until - tenth, to, kinds).lost === 0
+    );
+  });
+  return { lost, share: lost / (lost + answered), shares: counts.map(({ share }) => share), isLoose };
+}
+
+const isShare = (said: string, share: number): boolean =>
+  Math.abs(shareIn(said) - share) <= (share < 0.1 ? 0.2 * share : Math.max(0.06, 0.1 * share));
+
+function areGoals(own: Json, list: string, isKept: boolean | null): Verdict {
+  const all = (own.goals ?? []).flatMap((goal) => (goal.isKept === isKept ? [goal.id] : []));
+  const { ids, count } = idsIn(list);
+  return (all.length === count && ids.every((id) => all.includes(id))) || all.join();
+}
+
+const SPELL = `(?:From|On and off from) ([^,]+), ${SHARE} (.+?) went unanswered`;
+
+/** The times that a finding names hold nearly all losses of the kinds that it names. */
+export function areTimesWhole(own: Json, text: string): Verdict {
+  const spells = [...text.matchAll(new RegExp(SPELL, "g"))];
+  const kinds = [...new Set(spells.flatMap(([, , , who = ""]) => kindsIn(own, who)))];
+  const part = sum(spells.map(([, when = ""]) => inTimes(own, when, kinds).lost)) / lostOf(own, kinds);
+  return (
+    spells.length === 0 ||
+    part >= (spells.length === 1 ? 0.9 : 0.8) ||
+    `only ${part} of the losses are in this time`
+  );
+}
+
+/** Sentences that follow from the figures of the run alone. */
+export const COUNTS: readonly Form<Json>[] = [
+  [
+    SPELL,
+    (own, when, said, who) => {
+      const { share, shares, isLoose } = inTimes(own, when, kindsIn(own, who));
+      if (isLoose) return "nothing is lost at its start or end";
+      return (
+        (isShare(said, share) && Math.max(...shares) < 2 * Math.min(...shares)) || `the shares are ${shares}`
+      );
+    },
+  ],
+  [`In the whole run: ${PART}(?: requests of all kinds)?`, isPartOfAll],
+  [
+    `Fewer than ${COUNT} of ${COUNT} requests went unanswered`,
+    (own, most, all) => (lostOf(own) < numberIn(most) && isNear(all, offeredOf(own))) || `${lostOf(own)}`,
+  ],
+  [`${PART} requests went unanswered`, isPartOfAll],
+  [
+    `${PART} requests went unanswered, nearly all (?:on and off )?from (.+)`,
+    (own, part, whole, when) =>
+      inTimes(own, when).lost < 0.9 * lostOf(own)
+        ? "many are lost at other times"
+        : isPartOfAll(own, part, whole),
+  ],
+  [
+    `${PART} requests went unanswered, (?:nearly all|mostly (.+) that failed) after the traffic had ended at ${TIME}`,
+    (own, part, whole, who, end) => {
+      const { lost } = between(
+        own,
+        msAt(own, end),
+        Number.POSITIVE_INFINITY,
+        kindsIn(own, who || "requests"),
+      );
+      return msAt(own, end) === own.clock.toMs && 2 * lost > lostOf(own)
+        ? isPartOfAll(own, part, whole)
+        : `${lost} then`;
+    },
+  ],
+  [
+    `All ${COUNT} requests were answered`,
+    (own, all) => (lostOf(own) === 0 && isNear(all, offeredOf(own))) || `${lostOf(own)} were not`,
+  ],
+  [
+    `${COUNT} of ${COUNT} (?:answered )?(.+) took over ${DURATION}`,
+    (own, slow, all, who, limit) => {
+      const kinds = kindsIn(own, who);
+      const counts = [slowOf(own, msIn(limit), kinds), slowOf(own, msIn(limit), kinds, "service")];
+      return (
+        (counts.some((count) => isNear(slow, count)) && isNear(all, answeredOf(own, kinds))) ||
+        `${counts} of ${answeredOf(own, kinds)}`
+      );
+    },
+  ],
+  [
+    `${PART} (?:payments|messages of (.+)) were not handled within ${DURATION}`,
+    (own, part, whole, queue) => {
+      const { late = 0, missing = 0, owed = 0 } = own.books?.[queue || "wallet"] ?? {};
+      return isPart(own, [part, whole], queue === "" ? lateOf(own) : late + missing, owed);
+    },
+  ],
+  [
+    `${COUNT} of ${COUNT} (.+?) were answered .+`,
+    (own, some, all, who) =>
+      isPart(own, [some, all], degradedOf(own, kindsIn(own, who)), answeredOf(own, kindsIn(own, who))),
+  ],
+  [
+    `In the minute from ${TIME} on, ${SHARE} (.+) went unanswered`,
+    (own, from, said, who) => {
+      const { share } = between(own, msAt(own, from), msAt(own, from) + 60_000, kindsIn(own, who));
+      return isShare(said, share) || `the share is ${share}`;
+    },
+  ],
+  [String.raw`${GOALS} missed: (.+?)(?: \(\d+ of \d+\))?`, (own, list) => areGoals(own, list, false)],
+  [String.raw`(?:${GOALS} u|U)ndecided: (.+?)(?: \(\d+ of \d+\))?`, (own, list) => areGoals(own, list, null)],
+  [
+    String.raw`(?:The (?:goal|expectation) was|(?:Both|All \d+) (?:goal|expectation)s were) met, at up to .+ a second`,
+    (own) => own.goals?.every(({ isKept }) => isKept === true) || "not all were met",
+  ],
+  [
+    `At the time of .+, ${COUNT} .+`,
+    (own, count) => {
+      const harms = (own.incidents ?? []).map(({ harm }) => harm?.count ?? 0);
+      return (
+        (numberIn(count) <= 1.051 * sum(harms) && numberIn(count) >= 0.949 * Math.min(...harms)) || `${harms}`
+      );
+    },
+  ],
+  // These sentences repeat members of the result, or tell what was tried.
+  [
+    "(?:At the end |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But .+: |Tried: ).+",
+    () => true,
+  ],
+  [String.raw`No (?:cause|fix) was found in \d+ runs? with changes`, () => true],
+  ["Other random numbers (?:confirm (?:this|the cause)|were not tried)", () => true],
+];

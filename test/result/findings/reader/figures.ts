@@ -1,0 +1,225 @@
+/** Works out figures from `result.json`, and reads those of sentences. No file in this folder uses code of the simulator. */
+
+type Counts = Readonly<Record<string, number>>;
+type Values = readonly (number | null)[];
+export type Entry = Readonly<Record<string, unknown>>;
+
+/** The members of `result.json` that are read. */
+export interface Json {
+  readonly scale: { readonly k: number };
+  readonly clock: {
+    readonly start: string;
+    readonly fromMs: number;
+    readonly toMs: number;
+    readonly endedMs: number;
+  };
+  readonly totals: Readonly<
+    Record<
+      string,
+      { readonly offered: number; readonly answered: { readonly full: number; readonly degraded: number } }
+    >
+  >;
+  readonly histograms: Readonly<
+    Record<
+      string,
+      Readonly<Record<"client" | "service", { readonly bins: readonly number[]; readonly above: number }>>
+    >
+  >;
+  readonly series: {
+    readonly fromMs: number;
+    readonly stepWindowMs: number;
+    readonly partWindowMs: number;
+    readonly steps: Readonly<Record<string, Readonly<Record<Outcome, readonly number[]>>>>;
+    readonly parts: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, Values>>>>>>;
+  };
+  readonly goals?: readonly Goal[];
+  readonly incidents?: readonly {
+    readonly part: string;
+    readonly atMs: number;
+    readonly untilMs: number | null;
+    readonly harm?: { readonly count: number };
+  }[];
+  readonly findings?: readonly Claim[];
+  readonly reruns?: readonly Tried[];
+  readonly cures?: readonly Tried[];
+  readonly books?: Readonly<
+    Record<string, { readonly late: number; readonly missing: number; readonly owed: number }>
+  >;
+  readonly money: { readonly lateCredits: number; readonly missingCredits: number };
+  readonly costs?: { readonly total: number };
+  readonly scenario: { readonly resolved: { readonly faults?: readonly Entry[]; readonly words?: Entry } };
+}
+
+type Outcome = "offered" | "attempts" | "full" | "degraded" | "refused" | "failed" | "inFlight";
+
+export interface Goal {
+  readonly id: string;
+  readonly isKept: boolean | null;
+  readonly value: number | null;
+  readonly max: number | null;
+  readonly min: number | null;
+}
+
+/** A finding, with the change whose run proves it. */
+export interface Claim {
+  readonly question?: string;
+  readonly text: string;
+  readonly set?: readonly string[];
+}
+
+/** A change that was tried, also with other seeds. */
+interface Tried {
+  readonly set: readonly string[];
+  readonly k?: number;
+  readonly unanswered: Counts | number;
+  readonly others?: readonly { readonly seed: string }[];
+}
+
+/** Runs the system with changes, as `--set` takes them, and perhaps another seed or scale, and returns its `result.json`. */
+export type Simulate = (
+  set: readonly string[],
+  other?: { readonly seed: string; readonly k: number },
+) => Promise<Json>;
+
+/** A form of sentence, and its check. The check returns what is wrong, or `true` if the sentence holds. */
+export type Form<Context> = readonly [
+  pattern: string,
+  check: (context: Context, ...parts: string[]) => Verdict | Promise<Verdict>,
+];
+export type Verdict = true | string;
+
+/** Checks a sentence by the first form that fits it. */
+export async function checked<Context>(
+  forms: readonly Form<Context>[],
+  context: Context,
+  sentence: string,
+): Promise<Verdict> {
+  for (const [pattern, check] of forms) {
+    const found = new RegExp(`^${pattern}$`).exec(sentence);
+    if (found !== null) return check(context, ...found.slice(1).map((part = "") => part));
+  }
+  return `no form of sentence: ${sentence}`;
+}
+
+export const COUNT = String.raw`([\d.,]+(?: (?:million|billion))?)`;
+export const TIME = String.raw`(\d\d:\d\d:\d\d)`;
+export const DURATION = String.raw`((?:[\d.]+ (?:ms|s|min|h) ?)+?)`;
+
+export const numberIn = (text: string): number =>
+  Number(text.replace(/[^\d.]/g, "")) * (text.endsWith("billion") ? 1e9 : text.endsWith("million") ? 1e6 : 1);
+
+/** Texts have two digits, or all. */
+export const isNear = (text: string, value: number): boolean =>
+  Math.abs(numberIn(text) - value) <= Math.max(0.5, 0.051 * value);
+
+export const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
+
+const UNITS_MS: Counts = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 };
+export const msIn = (duration: string): number =>
+  sum(
+    [...duration.matchAll(/([\d.]+) (\w+)/g)].map(
+      ([, number, unit = ""]) => Number(number) * (UNITS_MS[unit] ?? Number.NaN),
+    ),
+  );
+
+const DAY_MS = 86_400_000;
+
+/** A time of day in milliseconds of the run. Runs may pass midnight. */
+export function msAt({ clock }: Json, time: string): number {
+  const ms = Date.parse(`${clock.start.slice(0, 10)}T${time}Z`) - Date.parse(`${clock.start}Z`);
+  return ms + DAY_MS * Math.round(((clock.fromMs + clock.endedMs) / 2 - ms) / DAY_MS);
+}
+
+/** "9 in 10", "nearly all" */
+export function shareIn(text: string): number {
+  const [, part, whole] = /^(\d+) in ([\d,]+)$/.exec(text) ?? [];
+  return whole === undefined ? (text === "nearly all" ? 1 : Number.NaN) : Number(part) / numberIn(whole);
+}
+
+const GALA: Entry = {
+  shake: "shakes",
+  send: "packets to send",
+  share: "packets to share",
+  grab: "grabs",
+  open: "openings",
+};
+
+/** The kinds that "browse and buy requests" names; all for "requests". */
+export function kindsIn({ totals, scenario }: Json, text: string): string[] {
+  const listed = `, ${text.replace(/ requests?\b/g, "").replace(/ and /g, ", ")}, `;
+  const named = Object.keys(totals).filter((step) => {
+    const own = scenario.resolved.words?.[step];
+    return [step, GALA[step], own, (own as Entry | undefined)?.many].some((word) =>
+      [word, String(word).slice(0, -1)].some((form) => listed.includes(`, ${form}, `)),
+    );
+  });
+  return /^requests?$/.test(text) ? Object.keys(totals) : named;
+}
+
+const sumOver = (
+  run: Json,
+  kinds: readonly string[] | undefined,
+  count: (totals: Json["totals"][string]) => number,
+): number =>
+  sum(
+    Object.entries(run.totals).map(([step, totals]) => (kinds?.includes(step) === false ? 0 : count(totals))),
+  );
+
+export const offeredOf = (run: Json, kinds?: readonly string[]): number =>
+  sumOver(run, kinds, ({ offered }) => offered);
+export const answeredOf = (run: Json, kinds?: readonly string[]): number =>
+  sumOver(run, kinds, ({ answered }) => answered.full + answered.degraded);
+export const degradedOf = (run: Json, kinds?: readonly string[]): number =>
+  sumOver(run, kinds, ({ answered }) => answered.degraded);
+/** Requests that were sent and not answered: the balance, not the counters of failures. */
+export const lostOf = (run: Json, kinds?: readonly string[]): number =>
+  offeredOf(run, kinds) - answeredOf(run, kinds);
+
+/** Late and missing messages; in the gala only payments. */
+export const lateOf = ({ books = {}, money, totals }: Json): number =>
+  (totals.shake?.offered ?? 0) + (totals.grab?.offered ?? 0) > 0
+    ? money.lateCredits + money.missingCredits
+    : sum(Object.values(books).map((book) => book.late + book.missing));
+
+/** Answers that took longer than a limit. Histograms have 128 bins in each octave, from 2 to the power of -10 on. */
+export function slowOf(
+  run: Json,
+  limitMs: number,
+  kinds = Object.keys(run.totals),
+  clock: "client" | "service" = "client",
+): number {
+  const counts = kinds.flatMap((step) => {
+    const { bins = [], above = 0 } = run.histograms[step]?.[clock] ?? {};
+    const isSlow = (bin: number) => 2 ** (Math.floor(bin / 128) - 10) * (1 + (bin % 128) / 128) >= limitMs;
+    return [above, ...bins.filter((_, i) => i % 2 === 1 && isSlow(bins[i - 1] ?? 0))];
+  });
+  return run.scale.k * sum(counts);
+}
+
+/** Counts of a time. Requests that still wait when the run ends are lost in its last window. */
+export function between(run: Json, fromMs: number, toMs: number, kinds = Object.keys(run.totals)) {
+  const { series } = run;
+  const [from, to] = [fromMs, toMs].map((ms) =>
+    Math.max(0, Math.ceil((ms - series.fromMs) / series.stepWindowMs)),
+  ) as [number, number];
+  const all = kinds.flatMap((step) => series.steps[step] ?? []);
+  const count = (...outcomes: Outcome[]) =>
+    sum(all.flatMap((step) => outcomes.flatMap((outcome) => step[outcome].slice(from, to))));
+  const waiting = sum(all.map(({ inFlight }) => (to >= inFlight.length ? (inFlight.at(-1) ?? 0) : 0)));
+  const [lost, answered] = [count("refused", "failed") + waiting, count("full", "degraded")];
+  return {
+    lost,
+    waiting,
+    answered,
+    share: lost / (lost + answered),
+    offered: count("offered"),
+    attempts: count("attempts"),
+  };
+}
+
+/** The ids in "a, b and 3 more", with or without quotes, and the number of all. */
+export function idsIn(list: string): { ids: string[]; count: number } {
+  const [, named = list, more = "0"] = /^(.+) and (\d+) more$/.exec(list) ?? [];
+  const ids = named.replace(/[“”]/g, "").split(/, | and /);
+  return { ids, count: ids.length + Number(more) };
+}

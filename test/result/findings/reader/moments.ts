@@ -1,0 +1,112 @@
+import {
+  between,
+  COUNT,
+  DURATION,
+  type Form,
+  isNear,
+  type Json,
+  msAt,
+  msIn,
+  TIME,
+  type Verdict,
+} from "./figures.ts";
+
+/** A moment of a run, while its sentence is read. */
+export interface Moment {
+  readonly own: Json;
+  readonly atMs: number;
+}
+
+const WINDOW_MS = 10_000;
+
+/** The start of the ten seconds that contain a time. */
+const windowOf = ({ series }: Json, atMs: number): number => atMs - ((atMs - series.fromMs) % WINDOW_MS);
+
+/** Whether a metric of a part with this name is above a value in the window of the moment. */
+function isAbove({ own, atMs }: Moment, name: string, metric: RegExp, least: number): Verdict {
+  const { parts, fromMs, partWindowMs } = own.series;
+  const [from, to] = [atMs, atMs + 1000].map((ms) => Math.floor((ms - fromMs) / partWindowMs)) as [
+    number,
+    number,
+  ];
+  const values = Object.values(parts)
+    .flatMap((family) => Object.entries(family))
+    .filter(([part]) => part.split(":")[0] === name)
+    .flatMap(([, metrics]) =>
+      Object.entries(metrics).flatMap(([key, all]) => (metric.test(key) ? all.slice(from, to + 1) : [])),
+    );
+  return values.length === 0 || values.some((value) => (value ?? 0) > least) || `${values}`;
+}
+
+/** After the end of a trouble, nearly all requests are answered, and the first finding names no later loss. */
+function isOver({ own, atMs }: Moment): Verdict {
+  const { text = "" } = own.findings?.find((finding) => / went unanswered/.test(finding.text)) ?? {};
+  const until = [...text.matchAll(new RegExp(` to (?:the end|${TIME})`, "g"))].at(-1);
+  if (until !== undefined && (until[1] === undefined || msAt(own, until[1]) > atMs)) return `but: ${text}`;
+  const { share } = between(own, atMs, Math.min(own.clock.toMs, atMs + WINDOW_MS));
+  return !(share > 0.02) || `${share} are lost afterwards`;
+}
+
+function isFault({ own, atMs }: Moment, lasted: string): Verdict {
+  const faults = (own.incidents ?? []).filter((one) => Math.abs(one.atMs - atMs) < 1000);
+  const isSaid = ({ atMs: from, untilMs }: (typeof faults)[number]) =>
+    Math.abs((untilMs ?? 0) - from - msIn(lasted)) <= 0.02 * msIn(lasted);
+  return faults.some(isSaid) || "no fault begins then and lasts as long";
+}
+
+/** Moments after their time. */
+export const MOMENTS: readonly Form<Moment>[] = [
+  [
+    "Fewer than 1 in 100 requests are answered; .+",
+    ({ own, atMs }) => {
+      const from = windowOf(own, atMs + 999);
+      const { answered, offered } = between(own, from, from + WINDOW_MS);
+      return answered < 0.01 * offered || `${answered} of ${offered}`;
+    },
+  ],
+  [
+    "(?:Clients|Phones) retry; .*up to ([\\d.]+) attempts for each new request",
+    ({ own, atMs }, most) => {
+      const from = windowOf(own, atMs + 999);
+      const { attempts, offered } = between(own, from, from + WINDOW_MS);
+      return (
+        (attempts >= 1.5 * offered && attempts <= 1.05 * Number(most) * offered) ||
+        `${attempts} for ${offered}`
+      );
+    },
+  ],
+  [String.raw`(\S+) is saturated.*`, (moment, name) => isAbove(moment, name, /tilisation$/, 0.98)],
+  [
+    String.raw`(\S+) is rejecting requests.*`,
+    (moment, name) => isAbove(moment, name, /^(?:refused|reject|limited)Share$/, 0),
+  ],
+  [
+    String.raw`(\S+) retries calls to ([^;\s]+);.*`,
+    (moment, from, to) => isAbove(moment, `${from} > ${to}`, /^tries$/, 1.49),
+  ],
+  [
+    `The first requests go unanswered: ${COUNT} until ${TIME}`,
+    ({ own, atMs }, count, until) =>
+      isNear(count, between(own, atMs, msAt(own, until)).lost) || "another count",
+  ],
+  [
+    `Nearly all requests are answered; ${COUNT} more went unanswered since ${TIME}`,
+    (moment, count, since) => {
+      const { lost, waiting } = between(moment.own, msAt(moment.own, since), moment.atMs);
+      return isNear(count, lost - waiting) ? isOver(moment) : `${lost} since then`;
+    },
+  ],
+  ["Nearly all requests are answered|Requests are answered again", isOver],
+  [
+    "The traffic ends while requests still fail",
+    ({ own, atMs }) =>
+      (Math.abs(atMs - own.clock.toMs) < 1000 &&
+        between(own, atMs - WINDOW_MS, Number.POSITIVE_INFINITY).lost > 0) ||
+      "none fail then",
+  ],
+  // Actions and deployments have durations of their own.
+  ["(?:By hand|Scaling rule): .+|.+: (?:rolling update|restarted in).*", () => true],
+  [`[^;]+: [^;]+ for ${DURATION}(?:;.*)?`, isFault],
+  // Other moments repeat events of the result.
+  [".+", ({ own, atMs }) => atMs <= own.clock.endedMs || "after the run"],
+];

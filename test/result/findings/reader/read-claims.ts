@@ -1,0 +1,54 @@
+/**
+ * Reads the sentences of a run back, and works their figures out anew: from `result.json`, or from a run with the change that the sentence is
+ * about. It uses no code of the simulator, so a wrong word or sum there cannot hide here.
+ */
+import { COMPARISONS, isConfirmed, needsStandby } from "./comparisons.ts";
+import { areTimesWhole, COUNTS } from "./counts.ts";
+import { type Claim, checked, type Form, type Json, msAt, type Simulate, type Verdict } from "./figures.ts";
+import { MOMENTS } from "./moments.ts";
+
+/** What is wrong with the sentences of a run; empty if all are true. */
+export async function falseClaims(own: Json, simulate: Simulate): Promise<string[]> {
+  const wrong: string[] = [];
+  for (const claim of own.findings ?? []) {
+    const why = (await verdictsOn(own, claim, simulate)).find((verdict) => verdict !== true);
+    if (why !== undefined) wrong.push(`${claim.text} (${why})`);
+  }
+  return wrong;
+}
+
+async function verdictsOn(
+  own: Json,
+  { question, text, set = [] }: Claim,
+  simulate: Simulate,
+): Promise<Verdict[]> {
+  if (question === "when")
+    return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
+  const [, standby] = /^No change that was tried is enough\. Add a standby for (.+)\.$/.exec(text) ?? [];
+  if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
+  if (!/^(?:Cause|Hardly a cause|What would help): /.test(text))
+    return [areTimesWhole(own, text), ...(await eachSentence(COUNTS, own, text))];
+  if (set.length === 0) return ["no run proves it"];
+  const compared = { own, changed: await simulate(set), set, text, simulate };
+  const isSure =
+    own.findings?.some((other) => other.text.startsWith("Other random numbers confirm")) === true;
+  const hasCounts = / instead of [\d.,]+(?: \w+illion)?\.| would have been (?:answered|late)/.test(
+    text.slice(text.indexOf(". ")),
+  );
+  const isSaidSure = isSure && hasCounts && !text.includes("This depends on chance");
+  return [
+    ...(await eachSentence(COMPARISONS, compared, text)),
+    isSaidSure ? await isConfirmed(compared) : true,
+  ];
+}
+
+async function eachSentence<Context>(
+  forms: readonly Form<Context>[],
+  context: Context,
+  text: string,
+): Promise<Verdict[]> {
+  const verdicts: Verdict[] = [];
+  for (const sentence of text.replace(/\.$/, "").split(/\. (?=[A-Z])/))
+    verdicts.push(await checked(forms, context, sentence));
+  return verdicts;
+}
