@@ -113,6 +113,7 @@ function totalOf(queues: readonly Metrics[], windows: number): Metrics {
     publishedRps,
     creditedRps: summed(queues, "creditedRps", windows),
     oldestAgeMs: combineMetric(queues, "oldestAgeMs", windows, Math.max),
+    peakAgeMs: combineMetric(queues, "peakAgeMs", windows, Math.max),
     utilisation: summed(queues, "utilisation", windows).map((sum) => sum / queues.length),
     ...(refuses && {
       placesUtilisation: combineMetric(queues, "placesUtilisation", windows, Math.max),

@@ -267,6 +267,7 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
     ofQueue.rate("publishedRps", () => queue.published);
     ofQueue.rate("creditedRps", () => centre.credits);
     ofQueue.level("oldestAgeMs", () => queue.oldestAgeMs(now()));
+    ofQueue.level("peakAgeMs", () => queue.takePeakAgeMs(now()));
     ofQueue.busy("utilisation", () => queue.consumers.busyMs(now()));
     if (!book.refusesWhenFull) continue;
     ofQueue.level("placesUtilisation", () => queue.takenShare);

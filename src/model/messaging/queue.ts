@@ -64,6 +64,8 @@ function pauseMs(options: MessageQueueOptions, n: number): number {
  * event: its effects are computed when it is taken, with the times at which they happen. README.md explains the model.
  */
 export class MessageQueue extends QueueCounts {
+  /** The highest age of the oldest message, measured before consumers take it [ms]. */
+  private peakAgeMs = -0;
   readonly k: number;
 
   private readonly options: MessageQueueOptions;
@@ -146,6 +148,13 @@ export class MessageQueue extends QueueCounts {
   /** Age of the oldest unfinished message [ms]; 0 without messages. */
   oldestAgeMs(nowMs: number): number {
     return Math.max(0, nowMs - this.oldestMs);
+  }
+
+  /** The highest age of the oldest message since the last call [ms]. */
+  takePeakAgeMs(nowMs: number): number {
+    const peakMs = Math.max(this.peakAgeMs, this.oldestAgeMs(nowMs));
+    this.peakAgeMs = 0;
+    return peakMs;
   }
 
   /** All messages published before this time are acknowledged, dead or lost [ms]. */
@@ -409,6 +418,7 @@ export class MessageQueue extends QueueCounts {
   /** Lets consumers continue with the partition of a message that is finished, or is tried again at `retryMs`. */
   private release(number: number, retryMs: number, nowMs: number): void {
     const { ring, partitions } = this;
+    this.peakAgeMs = Math.max(this.peakAgeMs, this.oldestAgeMs(nowMs));
     if (this.options.ordered === true) {
       const partition = ring.partition(number);
       partitions.hold(partition, Math.max(retryMs, nowMs));
@@ -435,6 +445,7 @@ export class MessageQueue extends QueueCounts {
     let taken = 0;
     let heldMs = 0;
     this.batches++;
+    this.peakAgeMs = Math.max(this.peakAgeMs, this.oldestAgeMs(nowMs));
     while (taken < batchMax && heldMs === 0) {
       const number = ring.head(partition);
       // A message published ahead of the clock cannot be served before its publication.

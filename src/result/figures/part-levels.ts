@@ -55,7 +55,7 @@ export const isLoaded = (family: BusyFamily): family is LoadedFamily =>
 export function queueAgeOf(queue: string): LevelOf {
   const end = `/${queue}`;
   const partOf = (series: string) => (series.endsWith(end) ? series.slice(0, -end.length) : undefined);
-  return { family: "queues", metrics: ["oldestAgeMs"], partOf };
+  return { family: "queues", metrics: ["oldestAgeMs", "peakAgeMs"], partOf };
 }
 
 /** Lag of a set's slowest replica [ms]. */
