@@ -1,6 +1,6 @@
 import type { AskResult, Tried } from "../result/ask/asked.ts";
 import type { AnswerFinding, Tested } from "../result/findings/answer-text.ts";
-import type { People } from "../result/people.ts";
+import type { CountByName } from "../result/people.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { AlertInputs } from "./alerts/alerts.ts";
 import type { GoalState } from "./goals.ts";
@@ -61,7 +61,7 @@ export function trialRecord(
   };
 }
 
-function meansOf(outcome: TrialOutcome, kind: keyof People): Record<string, number> {
+function meansOf(outcome: TrialOutcome, kind: CountByName): Record<string, number> {
   const names = new Set(outcome.replications.flatMap(({ people }) => Object.keys(people?.[kind] ?? {})));
   return Object.fromEntries([...names].map((name) => [name, Math.round(outcome.people(kind, name))]));
 }

@@ -78,18 +78,22 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     (finding) => comparisonOf(finding)?.set.join(" ") ?? [],
   );
   const trials = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS).slice(1));
-  const peopleIn = async (sets: Overrides, k: number) =>
-    new Map(
-      (await trials.runIfAffordable({ sets, k, seeds }))?.replications.flatMap(({ seed, lost, people }) =>
-        lost === undefined && people !== undefined ? [[seed, people]] : [],
+  const peopleIn = async (sets: Overrides, k: number) => {
+    const outcome = await trials.runIfAffordable({ sets, k, seeds });
+    return new Map(
+      outcome?.replications.flatMap(({ seed, lost, people }, run) =>
+        lost === undefined && people !== undefined
+          ? [[seed, { people, missed: outcome.goalsMissedIn(run) }]]
+          : [],
       ),
     );
+  };
   const tried = async <One extends Rerun | Cure>(one: One, k = own.scale.k): Promise<One> => {
     if (seeds === 0 || !shown.includes(one.set.join(" "))) return one;
     const [before, after] = [await peopleIn([], k), await peopleIn(one.set, k)];
-    const others = [...after].flatMap(([seed, people]) => {
-      const unchanged = before.get(seed);
-      return unchanged === undefined ? [] : [{ ...people, seed, unchanged }];
+    const others = [...after].flatMap(([seed, { people, missed }]) => {
+      const unchanged = before.get(seed)?.people;
+      return unchanged === undefined ? [] : [{ ...people, seed, unchanged, missed }];
     });
     return others.length === 0 ? one : { ...one, others };
   };

@@ -39,8 +39,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     outcome === undefined ? [] : [...outcome.goalsThatAre("missed"), ...outcome.goalsThatAre("edge")];
   const run = async (sets: readonly string[]) =>
     (await trials.run([{ sets, k: window.k, seeds: SEEDS }]))[0] as TrialOutcome;
-  const without = others.length === 0 ? undefined : await run([`${keyOf(place)}.off=true`]);
-  const isAlone = without !== undefined && unmetIn(without).length > 0;
+  const without = await run([`${keyOf(place)}.off=true`]);
+  const isMissedAnyway = unmetIn(without).length > 0;
+  const isAlone = isMissedAnyway && others.length > 0;
   const tries = new Map<number, TrialOutcome>();
   const isKept = async (factor: number) => {
     const lastsMs = rounded(factor * firstMs);
@@ -64,7 +65,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   return {
     tone: longestMs === null ? "bad" : "good",
     findings: [
-      ...(isAlone
+      ...(isMissedAnyway
         ? [{ kind: "limit", fails: testedAt(`even without ${faultNoun(fault).one}`, without) } as const]
         : []),
       {
@@ -74,7 +75,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
     ],
     tries: [
-      ...(without === undefined ? [] : [{ what: "without it", outcome: without }]),
+      { what: "without it", outcome: without },
       ...[...tries]
         .sort(([a], [b]) => a - b)
         .map(([lastsMs, outcome]) => ({ what: `for ${durationText(lastsMs)}`, outcome })),

@@ -84,13 +84,15 @@ export function readingsOf(
   );
 }
 
-/** A goal is undecided if it is closer to its limit than this many standard deviations between seeds. */
+/** A goal is undecided if it is closer to its limit than this many standard deviations between seeds, unless all miss it by a factor of 2 on average. */
 const CLEAR = 1.5;
 
 export function stateOf(readings: readonly Excess[]): GoalState {
   if (readings.length === 0 || !readings.every(hasFigure)) return "unseen";
   const isMissed = readings.map(({ plain }) => plain > 0);
   if (new Set(isMissed).size > 1) return "edge";
+  if (readings.every(({ log }) => log > 0) && (mean(readings, ({ log }) => log) ?? 0) > Math.LN2)
+    return "missed";
   const values = readings.map(({ plain }) => plain);
   const middle = mean(values) ?? 0;
   const spread = Math.sqrt(

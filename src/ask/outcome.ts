@@ -1,13 +1,13 @@
 import type { Replication } from "../result/figures/figure.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
-import type { People } from "../result/people.ts";
+import type { CountByName, People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Trial } from "./base-run.ts";
-import type { Excess } from "./excess.ts";
+import { type Excess, hasFigure } from "./excess.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./goals.ts";
 
 /** Runs with fewer events are tried at their own scale. */
@@ -48,6 +48,14 @@ export class TrialOutcome {
     return [...this.readings.keys()].filter((id) => this.stateOf(id) === state);
   }
 
+  /** The goals that the run at this index misses. */
+  goalsMissedIn(run: number): string[] {
+    return [...this.readings].flatMap(([id, all]) => {
+      const reading = all[run];
+      return reading !== undefined && hasFigure(reading) && reading.plain > 0 ? [id] : [];
+    });
+  }
+
   /** Goals of parts that this trial does not have count as met. */
   stateOf(id: string): GoalState {
     const readings = this.readings.get(id);
@@ -67,9 +75,14 @@ export class TrialOutcome {
   }
 
   /** A count of users' requests or messages, averaged over complete runs: of one step or queue, or of all. */
-  people(kind: keyof People, name?: string): number {
+  people(kind: CountByName, name?: string): number {
     const counts = this.countsOf(kind, name);
     return counts.reduce((sum, count) => sum + count, 0) / Math.max(1, counts.length);
+  }
+
+  /** Degraded answers, or successful requests for an item that sold out, with the first seed. */
+  totalOf(kind: "degraded" | "sold"): number {
+    return this.peopleBySeed[0]?.[kind] ?? 0;
   }
 
   /** Whether the first seed's run is identical to that of another trial at the same scale. */
@@ -79,7 +92,7 @@ export class TrialOutcome {
   }
 
   /** Whether the seeds' ranges of two trials overlap, so that their difference may be chance. */
-  overlaps(other: TrialOutcome, kind: keyof People): boolean {
+  overlaps(other: TrialOutcome, kind: CountByName): boolean {
     const [mine, others] = [this.countsOf(kind), other.countsOf(kind)];
     return Math.min(...mine) <= Math.max(...others) && Math.min(...others) <= Math.max(...mine);
   }
@@ -89,7 +102,7 @@ export class TrialOutcome {
     return this.replications.flatMap(({ lost, people }) => (lost === undefined ? (people ?? []) : []));
   }
 
-  private countsOf(kind: keyof People, name?: string): number[] {
+  private countsOf(kind: CountByName, name?: string): number[] {
     return this.peopleBySeed.map((people) => {
       const found = people[kind];
       return name === undefined
@@ -110,7 +123,7 @@ export function reducedHarms(
   before: TrialOutcome,
   after: TrialOutcome,
   shareMin = REDUCED_MIN,
-): (keyof People)[] {
+): CountByName[] {
   return HARMS.filter((harm) => {
     const was = before.people(harm);
     const least = Math.max(shareMin * was, REPORTED_MIN * before.trial.k);

@@ -2,6 +2,7 @@ import { budgetFigures } from "../check/figures-of-runs.ts";
 import { isJudged, type Limit } from "../check/limit.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { listText } from "../result/listed.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -58,11 +59,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     roomOf(trials, scenario, []),
     faults.length === 0 ? undefined : roomOf(trials, scenario, faults),
   ]);
+  const warnings = scenario.budgets.flatMap(({ id, severity }) => (severity === "warn" ? [`“${id}”`] : []));
+  const apart =
+    warnings.length === 0
+      ? []
+      : [`apart from ${listText(warnings)}, which only ${warnings.length === 1 ? "warns" : "warn"}`];
   return {
     tone: toneOf(as),
     findings: [
-      ...findingsOf(as),
-      ...(without === undefined ? [] : findingsOf(without, "without the faults")),
+      ...findingsOf(as, apart[0]),
+      ...(without === undefined ? [] : findingsOf(without, ["without the faults", ...apart].join(", and "))),
     ],
     tries: [
       { what: "as it was", outcome: as.own },

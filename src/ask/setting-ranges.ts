@@ -1,4 +1,5 @@
 import { group } from "d3-array";
+import { requestFindings } from "../result/findings/harms.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
@@ -70,6 +71,12 @@ export async function settings(
   const [own] = (await trials.run([{ sets: [], k: asked, seeds: SEEDS }])) as [TrialOutcome];
   const screen = await screenOf(trials, own);
   const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
+  // In an overload that lasts to the end, a longer queue only holds requests until the traffic stops.
+  const isLasting = requestFindings(await trials.result()).some(
+    (one) => one.kind === "unanswered" && one.isOpenEnded,
+  );
+  const mustNotGrow = (dial: NumberParameter) =>
+    isUserRetry(dial) || (isLasting && dial.path.endsWith(".queue"));
   const all = numberParametersOf(scenario).filter((dial) => SETTINGS.includes(dial.role) && isSetting(dial));
   const dials = saving === undefined || own.isQuick ? all : await settingsNearGoals(saving);
 
@@ -95,7 +102,7 @@ export async function settings(
   await tryAll(FACTORS.slice(1, -1), effective);
 
   const advisable = (dial: NumberParameter, byFactor: ReadonlyMap<number, TrialOutcome> = new Map()) =>
-    [...byFactor].flatMap(([factor, outcome]) => (factor > 1 && isUserRetry(dial) ? [] : [outcome]));
+    [...byFactor].flatMap(([factor, outcome]) => (factor > 1 && mustNotGrow(dial) ? [] : [outcome]));
   const goalsKeptIn = (outcome: TrialOutcome) =>
     screen.goals.filter((goal) => outcome.stateOf(goal) === "kept");
 
@@ -144,7 +151,7 @@ export async function settings(
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));
     if (good === undefined || good.length === factors.length) return undefined;
     const [first, last] = [factors[good.from] as number, factors[good.from + good.length - 1] as number];
-    if (first > 1 && isUserRetry(dial)) return undefined;
+    if (first > 1 && mustNotGrow(dial)) return undefined;
     const middle = Math.sqrt(first * last);
     const isIn = first <= 1 && last >= 1;
     // Only settings that meet a wanted goal with another value are of interest.

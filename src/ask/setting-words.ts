@@ -1,16 +1,16 @@
 import type { Range } from "./setting-ranges.ts";
 
-/** The range in words, for readers who do not know the keys: "a queue of 57 or more before each server of web instead of 20" */
+/** The value that was tried, and the range, in words: "a queue of 110 before each server of web instead of 20 (57 or more works)" */
 export function tunedText(range: Range): string {
   const { path, text } = range.dial;
-  const [what = `${path} of ${amountText(range)}`] = WORDS.flatMap(([key, words]) => {
+  const tried = range.better?.text ?? text;
+  const [what = `${path} of ${tried}`] = WORDS.flatMap(([key, words]) => {
     const found = key.exec(path);
-    return found === null ? [] : [words(amountText(range), found[1] ?? "", found[2] ?? "")];
+    return found === null ? [] : [words(tried, found[1] ?? "", found[2] ?? "")];
   });
-  const inWords = what
-    .replace("at most 0 retries", "no retries")
-    .replace("at most 1 retries", "at most 1 retry");
-  return `${inWords} instead of ${text}`;
+  const inWords = what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry");
+  const isOnly = (range.from?.text ?? "0") === tried && range.to?.text === tried;
+  return `${inWords} instead of ${text}${isOnly ? "" : ` (${amountText(range)} works)`}`;
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [

@@ -34,7 +34,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       }),
     {
       ...{ kind: "idle", tried: " at an eighth to 8 times the current value" },
-      all: free.map(({ path }) => path),
+      // Without a goal that could be judged, nothing is known of any effect.
+      all: screen.goals.length === 0 ? [] : free.map(({ path }) => path),
     },
     { kind: "unjudged", all: screen.unjudged },
     { kind: "undecided", all: own.goalsThatAre("edge") },

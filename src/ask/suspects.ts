@@ -1,3 +1,4 @@
+import { timeOfDay } from "../result/clock-text.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { bottlenecks } from "../result/parts/bottlenecks.ts";
 import type { Result } from "../result/result.ts";
@@ -63,7 +64,10 @@ export function faultsUnderSuspicion(
     incidents: places.map(incidentOf),
     sinceMs: faults[places[0] ?? 0]?.at ?? 0,
     name: nameOf(places.flatMap((place) => faults[place] ?? [])),
-    noun: nounOf(places.flatMap((place) => faults[place] ?? [])),
+    noun: nounOf(
+      scenario,
+      places.flatMap((place) => faults[place] ?? []),
+    ),
     sets: places.map((place) => `faults.${segmentOf(scenario, place)}.off=true`),
   }));
 }
@@ -113,9 +117,9 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
 
 /** Timeouts that end calls which would have been answered. */
 export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  shortTimeouts(scenario, result).map(({ from, to, timeout, set }) => {
+  shortTimeouts(scenario, result).map(({ from, to, timeout }) => {
     const name = `the time-out of ${durationText(timeout)} for calls from ${from} to ${to}`;
-    return { faults: [], incidents: [], name, sets: [set] };
+    return { faults: [], incidents: [], name, sets: [`services.${from}.calls.${to}.timeout=null`] };
   });
 
 /** Limits on open connections, because of which some servers had none. */
@@ -148,10 +152,12 @@ function nameOf(faults: readonly Fault[]): string {
   return `"${faultText(first)}" (${parts.length > 2 ? `${parts.length} parts` : parts.join(" and ")})`;
 }
 
-function nounOf(faults: readonly Fault[]): string {
+function nounOf({ faults: all, run }: Scenario, faults: readonly Fault[]): string {
   const [first] = faults as [Fault, ...Fault[]];
   const [{ one }, { part }] = [faultNoun(first), faultTarget(first)];
-  return faults.length > 1 ? nameOf(faults) : one.includes(part) ? one : `${one} (${part})`;
+  const noun = faults.length > 1 ? nameOf(faults) : one.includes(part) ? one : `${one} (${part})`;
+  const isRepeated = all.some((other) => other.at !== first.at && faultNoun(other).one === one);
+  return isRepeated ? `${noun} at ${timeOfDay(run.from, first.at)}` : noun;
 }
 
 /** How `--set` refers to a fault: by its kind if that is unique, else by its index. */

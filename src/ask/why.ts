@@ -65,7 +65,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
   return {
     tone: "bad",
-    findings: [...findingsOn("why", { ...result, reruns }), { kind: "unmet", all: open }, edge],
+    findings: [...findingsOn("why", { ...result, reruns }), { kind: "unexplained", all: open }, edge],
     tries,
     more: {
       causes: {

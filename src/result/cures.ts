@@ -30,6 +30,8 @@ export const cureSchema = z.strictObject({
   unansweredBy: z.record(z.string(), z.number().nonnegative()).optional(),
   /** Answers slower than 10 s, by step; absent in older results. */
   waitedBy: z.record(z.string(), z.number().nonnegative()).optional(),
+  /** Number of answers that lack something; absent without any, and in older results. */
+  degraded: z.number().nonnegative().optional(),
   /** Number of messages that are still late, if late messages were the problem. */
   late: z.number().nonnegative().optional(),
   /** How users fared with other seeds. */

@@ -1,5 +1,6 @@
+import { sum } from "d3-array";
 import { LONG_MS } from "./loss-windows.ts";
-import { pathText, type SourcedNumber } from "./message.ts";
+import { pathText, type SourcedNumber, sumAt } from "./message.ts";
 import type { People } from "./people.ts";
 import type { HistogramJson, Result, Step } from "./result.ts";
 import { stepsOf } from "./steps.ts";
@@ -10,7 +11,13 @@ export function peopleOf(result: Result): People {
   const byStep = (countOf: (step: (typeof steps)[number]) => number) =>
     positive(steps.map((step) => [step, countOf(step)] as const));
   const queues = Object.entries(books).map(([name, { late, missing }]) => [name, late + missing] as const);
+  const degraded = sumAt(result, "totals", "*", "answered", "degraded").value;
+  const sold = sum(Object.values(totals), ({ outcomes }) =>
+    (outcomes.noneLeft ?? 0) > 0 ? outcomes.done : 0,
+  );
   return {
+    ...(degraded > 0 && { degraded }),
+    ...(sold > 0 && { sold }),
     asked: byStep((step) => totals[step].offered),
     unanswered: byStep((step) => {
       const { offered, answered } = totals[step];
@@ -41,11 +48,11 @@ export const slowerThan = (
 
 /** Number of values in bins that begin at or above a limit. */
 function countFrom({ bins, above }: HistogramJson, limit: number): number {
-  let sum = above;
+  let count = above;
   for (let i = 0; i < bins.length; i += 2) {
     const [bin = 0, values = 0] = [bins[i], bins[i + 1]];
     const begins = 2 ** (Math.floor(bin / BINS) + LOWEST_EXPONENT) * (1 + (bin % BINS) / BINS);
-    if (begins >= limit) sum += values;
+    if (begins >= limit) count += values;
   }
-  return sum;
+  return count;
 }

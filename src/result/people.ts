@@ -12,14 +12,21 @@ export const peopleSchema = z.strictObject({
   waited: z.record(z.string(), count),
   /** Late and missing messages, by queue; credits under "wallet". */
   late: z.record(z.string(), count),
+  /** Answers that lacked something, and successful requests of the kinds that met a sold-out item; absent without any, and in older results. */
+  degraded: count.optional(),
+  sold: count.optional(),
 });
 
 export type People = z.infer<typeof peopleSchema>;
+/** The counts by step or queue. */
+export type CountByName = Exclude<keyof People, "degraded" | "sold">;
 
 /** How users fared in a run with a change and another seed, and in the unchanged run with that seed; older results lack the seed and the latter. */
 export const otherSeedSchema = z.strictObject({
   ...peopleSchema.shape,
   seed: z.string().optional(),
   unchanged: peopleSchema.optional(),
+  /** Ids of the goals that are missed with the change and this seed. */
+  missed: z.array(z.string()).optional(),
 });
 export type OtherSeed = z.infer<typeof otherSeedSchema>;

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { longList } from "./long-list.ts";
-import { otherSeedSchema } from "./people.ts";
+import { otherSeedSchema, peopleSchema } from "./people.ts";
 
 const count = z.number().nonnegative();
 export const counts = longList(count, (item) => Number.isFinite(item) && Number(item) >= 0);
@@ -27,6 +27,8 @@ export const rerunSchema = z.strictObject({
   waited: z.record(z.string(), count).optional(),
   /** Late and missing messages, by queue; credits under "wallet". */
   late: z.record(z.string(), count),
+  degraded: peopleSchema.shape.degraded,
+  sold: peopleSchema.shape.sold,
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** Answered, degraded and unanswered requests by step, in each `stepWindowMs` of the run. Only for charts; older results lack `degraded`. */

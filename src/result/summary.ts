@@ -64,10 +64,15 @@ export function details(
   const textsOf = (isWanted: (kind: Finding["kind"]) => boolean) =>
     explained.filter(({ kind }) => isWanted(kind)).map((finding) => plainText(findingText(result, finding)));
   const isOfSearch = (kind: Finding["kind"]) => kind === "notFound" || kind === "tried";
-  const texts = textsOf((kind) => !isOfSearch(kind) && kind !== "certainty");
+  const texts = textsOf((kind) => !isOfSearch(kind) && kind !== "certainty" && kind !== "standby");
   // How sure it is mostly fits into the last line.
   const last = [...texts.slice(-1), ...textsOf((kind) => kind === "certainty")].join(" ");
-  const found = [...texts.slice(0, -1), ...(last === "" ? [] : [last])].flatMap((text) => wrapped(text));
+  // No run confirms a standby.
+  const found = [
+    ...texts.slice(0, -1),
+    ...(last === "" ? [] : [last]),
+    ...textsOf((kind) => kind === "standby"),
+  ].flatMap((text) => wrapped(text));
   const money = hasPackets(result) ? [...moneyLines(result), ...remainingErrors(result)] : ownLines(result);
   const table = ["", ...stepTable(result), ...withoutNetwork(result), ...(money.length > 0 ? [""] : [])];
   const fixed = [begin, found, table, money, footer].reduce((sum, { length }) => sum + length, 0);

@@ -6,6 +6,7 @@ import { effectsIn } from "./idle-keys.ts";
 import { setCount } from "./names.ts";
 import { placesAt } from "./places-at.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
+import { serverCount } from "./services/work.ts";
 import type { Price } from "./units/price.ts";
 
 /** The cost of a scenario's parts; undefined if it has no prices. */
@@ -37,11 +38,17 @@ interface Part {
 function partsOf(scenario: Scenario): Part[] {
   const costs: Readonly<Record<string, Price | undefined>> = scenario.costs ?? {};
   const hasEffect = effectsIn(scenario);
+  // A service without `servers` has some, too.
+  const services = Object.entries(scenario.services ?? {}).map(([name, service]) => [
+    name,
+    { ...service, servers: serverCount(service, scenario) },
+  ]);
+  const sized = { ...scenario, services: Object.fromEntries(services) };
   const sizes = new Set(PART_KINDS.flatMap(({ larger }) => larger));
   return [...sizes].flatMap(({ keys, price }): Part[] => {
     if (price === undefined || !keys.some((path) => hasEffect(path))) return [];
     const { key, of, each = 1, inEachSet = false, isLargest = false } = price;
-    const byKey = keys.map((path) => placesAt(scenario, path));
+    const byKey = keys.map((path) => placesAt(sized, path));
     const names = new Set(byKey.flat().map(({ name }) => name));
     const total = sum(names, (part) => {
       const counts = byKey.map((places) => sum(places, ({ name, value }) => (name === part ? value : 0)));

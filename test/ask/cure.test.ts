@@ -68,7 +68,7 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   const plain = await cured(options);
   expect(keysOf(plain.found)).toEqual([["sets.count"]]);
   expect(plain.text.told.slice(-2)).toEqual([
-    "No change that was tried meets the goal “packets”.",
+    "No fix was found for the goal “packets”.",
     expect.stringMatching(/^Tried: more sets; more logic servers in each set; /),
   ]);
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
@@ -98,7 +98,7 @@ test("If the runs are used up, the answer has the best cure so far, and the kind
   const untried = ["larger sizes", "other time-outs, retries, pools and breakers"];
   expect([text.headline, ...text.told]).toEqual([
     "In a first run with 1,800 access servers instead of 600, the goal “core” is met.",
-    "No change that was tried meets the goal “packets”.",
+    "No fix was found for the goal “packets”.",
     "Tried: more access servers.",
     `Not tried, to save time: ${untried.join(" and ")}. The same command with a larger --runs goes on from there.`,
   ]);

@@ -21,7 +21,7 @@ async function answer(
   const { trials, scenario } = madeUpTrials({
     text: SHOP(fault),
     answered: ({ faults }, seed) => ({
-      core: (faults[0]?.for ?? 0) <= limitMs || !isMissedBy(seed) ? 1 : 0.9,
+      core: faults[0]?.off || (faults[0]?.for ?? 0) <= limitMs || !isMissedBy(seed) ? 1 : 0.9,
     }),
   });
   return asked("duration", { trials, scenario });
@@ -89,4 +89,10 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
     /^Without the other faults, all goals are met with up to (2\.[89]|3) s of a locked table\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
   expect(tries.slice(1).every(({ set }) => set.includes("faults.loseServers.off=true"))).toBe(true);
+});
+
+test("A goal that is missed without the only fault is not blamed on its shortest duration.", async () => {
+  const text = SHOP("{kind: lockTable, service: db, work: order, at: 20s}");
+  const { headline } = await asked("duration", madeUpTrials({ text, answered: () => ({ core: 0.9 }) }));
+  expect(headline).toBe("Even without a locked table, the goal “core” is missed.");
 });

@@ -64,7 +64,7 @@ test("A change that meets a goal but leaves more requests unanswered is no cure.
     },
   );
   expect([headline, ...told]).toEqual([
-    "No change that was tried meets the goal “core”.",
+    "No fix was found for the goal “core”.",
     expect.stringMatching(/^Tried: a minimum of 20 servers of web instead of 5; /),
   ]);
   expect(cures).toEqual([]);
@@ -101,7 +101,7 @@ test("If health checks took servers out, the cure is a limit on their share, or 
   });
   expect([spared.headline, ...spared.told]).toEqual([
     expect.stringMatching(/^What would help: health checks that a busy server of web still passes\./),
-    "No change that was tried meets the goal “core”.",
+    "No fix was found for the goal “core”.",
     expect.stringMatching(/^Tried: health checks that a busy server of web still passes; /),
   ]);
 });

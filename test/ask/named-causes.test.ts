@@ -64,7 +64,7 @@ test("A CPU limit that throttles servers is the cause of slow answers, even if t
   );
   expect(cause).toMatch(/^Cause: the CPU limit of web\. /);
   expect(chain).toMatch(
-    /^The CPU limit of web throttles its servers in up to \d+ % of all periods of 100 ms$/,
+    /^The CPU limit of web throttles its servers in up to \d+ % of the periods of 100 ms$/,
   );
 });
 
@@ -300,7 +300,7 @@ queues:
   );
   // The partition stands still from about the 50th of 1,200 messages on.
   expect(cause).toBe(
-    "Cause: the messages of events that always fail. Otherwise, no messages would have been late.",
+    "Cause: the messages of events that always fail. Otherwise, no messages would have been late or missing.",
   );
   expect(await changes()).toEqual(["queues.events.retries=0"]);
 });

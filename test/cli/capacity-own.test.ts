@@ -13,7 +13,7 @@ const SYSTEMS: readonly [first: string, perSecond: number, next: string, text: s
   [
     "partner cards",
     500,
-    "the calls a second that cards takes",
+    "the rate limit of cards",
     `
 traffic:
   browse: {background: [{from: 0s, to: 30s, rate: 200/s}]}

@@ -60,12 +60,12 @@ test.each([
   expect(messages(small(`costs: {${prices}}`))).toEqual([expect.stringContaining(complaint)]);
 });
 
-test("An autoscaled service costs its largest number of servers, not the sum of its limits.", () => {
+test("An autoscaled service costs its largest number of servers, and a service without `servers` its default number.", () => {
   const services = `traffic: {page: {background: [{from: 0s, to: 10s, rate: 1/s}]}}
 requests: {page: {does: [call: web, call: db]}}
 services:
   web: {servers: 3, threads: 5, does: [logic: 1ms], scaling: {min: 2, max: 10, target: 60%}}
-  db: {servers: 2, threads: 5, does: [logic: 1ms]}
+  db: {shards: 2, threads: 5, does: [logic: 1ms]}
 costs: {serviceServer: 80 €/month}`;
   expect(
     billOf(load(`version: 1\nname: scaled\ndefaults: neutral\nrun: {to: 10s}\n${services}`))?.total,

@@ -110,11 +110,15 @@ export function cureRecord(
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
   const unansweredBy = byStep(unanswered);
   const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
-  const missed = own.goalsThatAre("missed").filter((goal) => outcome.stateOf(goal) === "missed");
+  // A goal that a longer run may miss has no verdict.
+  const isMissed = (goal: string) =>
+    outcome.stateOf(goal) === "missed" && Number.isFinite(outcome.readings.get(goal)?.[0]?.plain);
+  const missed = own.goalsThatAre("missed").filter(isMissed);
   return {
     ...{ more: [], ...how, set: [...outcome.trial.sets], closeGoals, missed },
     unanswered: Object.values(unansweredBy).reduce((sum, count) => sum + count, 0),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
+    ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
     ...(lossOf(own) === "late" && { late: Math.round(outcome.people("late")) }),
   };
 }

@@ -1,9 +1,11 @@
+import { sum } from "d3-array";
 import { listText } from "../../result/listed.ts";
+import type { Result } from "../../result/result.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import { SEEDS } from "../base-run.ts";
 import { finestFor } from "../coarse-scale.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
+import { type Overrides, pathOf } from "../overrides.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import { conditionsOf, leastFirst, setsIfLonger, settingFixes } from "../setting-changes/fixes.ts";
 import type { CureSearch } from "./cure-list.ts";
@@ -25,7 +27,9 @@ export async function findSettings(
   const k = Math.min(coarse, finer);
   const [as] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
   list.compareWith(as);
-  const some = all.slice(0, Math.ceil(FIRST_SHARE * trials.runsLeftAt(k)));
+  const affordable = Math.ceil(FIRST_SHARE * trials.runsLeftAt(k));
+  const some =
+    affordable >= all.length ? all : worstFaultFirst(all, await trials.result()).slice(0, affordable);
   for (const way of await settingFixes(trials, some, list.open, as, list)) {
     const [condition] = conditionsOf(way);
     if (way.goals.length === 0) list.sparing ??= way;
@@ -39,6 +43,7 @@ export async function findSettings(
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
       if (!way.goals.every((goal) => list.isKept(outcome, goal))) continue;
+      if (degradesForGood(outcome, await trials.result())) continue;
       const refuses = changes[0]?.refuses;
       const how = {
         what: listText(changes.map(({ what }) => what)),
@@ -53,4 +58,30 @@ export async function findSettings(
       if (list.add(outcome, how, found, refuses)) break;
     }
   }
+}
+
+/** Share of the answers that a change may degrade beyond the share of the run that faults cover. */
+const DEGRADED_MAX = 0.5;
+
+/** Whether callers go on without an answer most of the time, also without a fault: a short time-out with retries can overload the called part. */
+function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }: Result): boolean {
+  if (incidents.length === 0 || !outcome.trial.sets.some((set) => set.endsWith(".whenFailed=goOn")))
+    return false;
+  const faultyMs = sum(incidents, ({ atMs, untilMs }) => (untilMs ?? clock.toMs) - atMs);
+  return (
+    outcome.totalOf("degraded") / outcome.people("asked") >
+    DEGRADED_MAX + faultyMs / (clock.toMs - clock.fromMs)
+  );
+}
+
+/** Moves changes to the end that concern only the parts of faults with less harm than another one. */
+function worstFaultFirst(all: readonly SettingChange[], { incidents = [] }: Result): SettingChange[] {
+  const [worst = "", ...others] = new Set(
+    incidents.toSorted((a, b) => (b.harm?.count ?? 0) - (a.harm?.count ?? 0)).map(({ part }) => part),
+  );
+  const concerns = ({ sets }: SettingChange, part: string) =>
+    sets.some((set) => pathOf(set).split(".").includes(part));
+  const isMinor = (change: SettingChange) =>
+    !concerns(change, worst) && others.some((part) => concerns(change, part));
+  return all.toSorted((a, b) => Number(isMinor(a)) - Number(isMinor(b)));
 }

@@ -151,7 +151,10 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   return [
     goal.anyway === undefined
       ? { ...lastingLimit(trouble, goal.keptMs, goal.missedMs, goal.failed), isConfirmed: goal.isSure }
-      : { kind: "limit", fails: testedAt(`even without ${trouble}`, goal.anyway) },
+      : {
+          kind: "limit",
+          fails: testedAt(`even without ${found.sets.length > 0 ? "any fault" : trouble}`, goal.anyway),
+        },
     { kind: "recovery", trouble, tried, ...(isSlow && { afterMs: backAfterMs }) },
     ...(safe.holds === null || safe.holds === 1
       ? []

@@ -23,7 +23,10 @@ export function troubleWords({ kind, faults }: Disturbance): TroubleWords {
   const isOne = first !== undefined && faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
   return isOne
     ? faultNoun(first)
-    : { one: `its ${faults.length} faults together`, happens: "the faults last" };
+    : {
+        one: `its ${faults.length} faults (from the first start to the last end)`,
+        happens: "the faults last",
+      };
 }
 
 export function faultNoun(fault: Fault): TroubleWords {
@@ -33,11 +36,13 @@ export function faultNoun(fault: Fault): TroubleWords {
   // Services and partners have names of their own, which need no article.
   if (words.happens === GRAY) {
     const does = HOW[how] ?? "fails";
-    if (fault.kind !== "grayService" || fault.servers === undefined)
+    const hit = fault.kind === "grayService" ? (fault.servers ?? fault.shards) : undefined;
+    if (fault.kind !== "grayService" || hit === undefined)
       return { one: `the ${words.one} ${part}`, happens: `${part} ${does}` };
-    const { one, many } = serverWords(words);
-    return fault.servers === 1
-      ? { one: `the ${one} of ${part}`, happens: `a server of ${part} ${does}` }
+    const unit = fault.servers === undefined ? "shard" : "server";
+    const { one, many } = serverWords(words, unit);
+    return hit === 1
+      ? { one: `the ${one} of ${part}`, happens: `a ${unit} of ${part} ${does}` }
       : { one: `the ${many} of ${part}`, happens: `a part of ${part} ${does}` };
   }
   return { one: article(words.one), happens: words.happens.replace("*", () => part) };

@@ -66,7 +66,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
     ...terms,
     ...breakers,
     ...longer,
-    ...(again.length === 0 ? [] : [{ what: "services that try no call again", sets: again }]),
+    ...(again.length === 0 ? [] : [{ what: "no retries between services", sets: again }]),
   ];
 }
 
@@ -120,7 +120,7 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const [{ text = "" } = {}] = limits;
   return [
     {
-      what: `a time-out of ${text} for calls to ${to}, and only ${places} threads and a queue of ${places} at each of its servers`,
+      what: `a time-out of ${text} for calls to ${to}, and only ${places} ${places === 1 ? "thread" : "threads"} and a queue of ${places} at each of its servers`,
       sets: [
         ...limits.flatMap(({ sets }) => sets),
         `services.${to}.threads=${places}`,

@@ -88,7 +88,7 @@ const fewerClients = ({ traffic, requests = {} }: Scenario, { totals }: Result):
     if ((totals[name]?.offered ?? 0) === 0) return [];
     return [
       {
-        what: `${wholeText(clients)} “${name}” requests at a time instead of ${wholeText(closed.clients)}`,
+        what: `${wholeText(clients)} “${name}” ${clients === 1 ? "request" : "requests"} at a time instead of ${wholeText(closed.clients)}`,
         sets: [`traffic.${name}.closed.clients=${clients}`],
         condition: `this job may take longer`,
       },

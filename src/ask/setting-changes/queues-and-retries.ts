@@ -41,7 +41,7 @@ export function userRetryChanges(scenario: Scenario, result: Result): SettingCha
     .filter((tries) => tries < most)
     .map((tries) => ({
       condition: "you can change the app that retries",
-      what: `users who try ${tries === 0 ? "only once" : "again once"} instead of ${most === 1 ? "twice" : `${most} times`}`,
+      what: `users who try ${tries === 0 ? "only once" : "at most twice"} instead of ${most === 1 ? "twice" : `${most + 1} times`}`,
       sets: [
         ...(isUsual && client.retries > tries ? [`client.retries=${tries}`] : []),
         ...own.flatMap((step) =>

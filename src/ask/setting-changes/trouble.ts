@@ -135,8 +135,9 @@ function failsNowAndThen(fault: Fault): boolean {
 
 /** The parts of which faults hit every server, with these faults: more servers, or other settings, may not help. */
 export function whollyHit(scenario: Scenario, result: Result): ReadonlyMap<string, readonly Fault[]> {
+  // The other campuses are the standby of a lost one.
   const whole = faultsOfLosses(scenario, result).filter(
-    (fault) => isWhole(fault, scenario) && !failsNowAndThen(fault),
+    (fault) => isWhole(fault, scenario) && fault.kind !== "loseIdc" && !failsNowAndThen(fault),
   );
   const byPart = group(whole, (fault) => faultTarget(fault).part);
   const ofDatabases = scenario.faults.filter(({ kind }) => OF_DATABASE.includes(kind));

@@ -1,6 +1,6 @@
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { harmText } from "../../result/findings/finding-text.ts";
+import { harmText, perSecond } from "../../result/findings/finding-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
@@ -89,7 +89,7 @@ function rateLabel(
   const x = percent((isRight ? last : first) / heights.length);
   const belowPx = isRight || isLeft ? 0 : LABEL_PX;
   const y = BAR_PX + (belowPx > 0 ? heightPx + LABEL_PX - 4 : Math.min(heightPx, 16));
-  const text = msg`up to ${withText(constant(most), roundedCountText)} a second`;
+  const text = msg`up to ${perSecond(constant(most))} a second`;
   const markup = html`<text class="rate" x="${x}" y="${y}" dx="${isRight ? 6 : isLeft ? -6 : 0}" text-anchor="${isLeft ? "end" : "start"}">${svgSentence(text)}</text>`;
   return { markup, belowPx };
 }
@@ -122,7 +122,7 @@ function harmMarkup(
   harm: HarmAtTime | undefined,
 ): Markup | null {
   if (finding?.kind === "cause") {
-    const { without, isEachEnough, isUnsorted, faults } = finding;
+    const { without, isEachEnough, isUnsorted, faults, partner } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);
     const what = without.measure === "answered" ? "answers fewer" : COSTS[without.measure];
     const also =
@@ -130,17 +130,19 @@ function harmMarkup(
         ? ", or of another fault"
         : faults.length > 1
           ? ", together with another fault"
-          : "";
+          : partner === undefined
+            ? ""
+            : ", only together with another cause";
     return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${also}`;
   }
   if (harm === undefined)
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null
-      : html`<span class="muted">nobody</span>`;
+      : html`<span class="muted">${result.goals?.some(({ isKept, unit }) => isKept === false && unit === "ms") ? "no more requests lost than usual" : "nobody"}</span>`;
   // A run without the fault had about as much harm in all, so these requests may have another cause.
   if (finding?.kind === "harmless")
-    return html`<span class="muted">${sentence(msg`${withText(harm.count, roundedCountText)} ${harmText(result, harm.harm)} at this time`, TEXT_MAX)}</span>`;
-  return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(harmText(result, harm.harm), TEXT_MAX)}`;
+    return html`<span class="muted">${sentence(msg`${withText(harm.count, roundedCountText)} ${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}</span>`;
+  return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(msg`${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}`;
 }
 
 const COSTS = { unanswered: "requests unanswered", late: "messages late", slow: "slow answers" };
@@ -162,7 +164,7 @@ function othersRow(
     worst === undefined
       ? harmMarkup(result, undefined, worst)
       : sentence(
-          msg`each at most ${withText(worst.count, roundedCountText)} ${harmText(result, worst.harm)}`,
+          msg`each at most ${withText(worst.count, roundedCountText)} ${harmText(result, worst.harm, worst.count)}`,
           TEXT_MAX,
         ),
   );

@@ -16,6 +16,7 @@ import {
   countAt,
   joined,
   msg,
+  plainText,
   type Sentence,
   withText,
 } from "../../result/message.ts";
@@ -43,7 +44,15 @@ export function goals(
   faults: readonly FaultGroup[],
   findings: readonly Finding[],
 ): Markup | null {
-  const all = (result.goals ?? []).map((goal, place): JudgedGoal => ({ goal, ...goalWords(result, place) }));
+  const worded = (result.goals ?? []).map(
+    (goal, place): JudgedGoal => ({ goal, ...goalWords(result, place) }),
+  );
+  // Goals for several regions or kinds of requests may have the same words.
+  const all = worded.map((one) =>
+    worded.some((other) => other !== one && plainText(other.text) === plainText(one.text))
+      ? { ...one, text: msg`${one.text} (${{ name: one.goal.id }})` }
+      : one,
+  );
   if (all.length === 0) return null;
   const missed = all.filter(({ goal }) => goal.isKept === false);
   const open = all.filter(({ goal }) => goal.isKept === null);
@@ -75,6 +84,7 @@ function heading(result: Result, missed: number, all: number): Sentence {
     return msg`${withText(count, () => "Goal")} missed: ${{ name: result.goals?.[0]?.id ?? "" }}`;
   if (missed > 0)
     return msg`${withText(countAt(result, ["goals", "*", "isKept"], ["<", 0.5]), countText)} of ${count} goals missed`;
+  if (kept.value === 0) return [all === 1 ? "No verdict on the goal" : "No verdict on the goals"];
   if (kept.value < all)
     return msg`${withText(kept, countText)} of ${count} goals met, no verdict on the others`;
   // The verdict above already says that all goals were met.

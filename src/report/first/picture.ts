@@ -1,12 +1,12 @@
 import { cumsum } from "d3-array";
 import { harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding } from "../../result/findings/finding.ts";
-import { perSecond } from "../../result/findings/finding-text.ts";
+import { perSecond, shareText } from "../../result/findings/finding-text.ts";
 import { type Columns, columnsLike, columnsOf } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { degradedAnswers, missingFeatureText } from "../../result/first/left-out.ts";
 import { peakOf } from "../../result/first/peak.ts";
-import { approximateCountText, fractionText, roundedCountText } from "../../result/first/people-text.ts";
+import { approximateCountText, roundedCountText } from "../../result/first/people-text.ts";
 import type { Reaction } from "../../result/first/reactions.ts";
 import { requestNoun } from "../../result/first/words.ts";
 import { judgementOf } from "../../result/judgement.ts";
@@ -180,7 +180,7 @@ function legendOf(
             isBad: share.value >= RARE,
             text:
               share.value >= RARE
-                ? msg`${withText(lost, approximateCountText)} unanswered (${withText(share, fractionText)})`
+                ? msg`${withText(lost, approximateCountText)} unanswered (${shareText(share)})`
                 : msg`${withText(lost, approximateCountText)} unanswered`,
           },
         ]),

@@ -1,6 +1,6 @@
+import { shareText } from "../../result/findings/finding-text.ts";
 import { timesOf, timeText } from "../../result/first/at-servers.ts";
 import { cameBack, degradedAnswers, missingFeatureText } from "../../result/first/left-out.ts";
-import { fractionText } from "../../result/first/people-text.ts";
 import { requestNoun } from "../../result/first/words.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import {
@@ -42,11 +42,12 @@ export function requests({ result }: View): Markup | null {
     const lost = unansweredRequests(result, step);
     const share = shareOf(step);
     const isNone = lost.value / result.scale.k < REPORTED_MIN;
-    const text = isNone
-      ? msg`${withText(lost, (count) => (count === 0 ? "all" : "nearly all"))} answered`
-      : share.value < MANY
-        ? msg`all but ${withText(lost, (count) => countText(count, 2))} answered`
-        : msg`${withText(share, fractionText)} unanswered`;
+    const text =
+      isNone && share.value < MANY
+        ? msg`${withText(lost, (count) => (count === 0 ? "all" : "nearly all"))} answered`
+        : isNone || share.value < MANY
+          ? msg`all but ${withText(lost, (count) => countText(count, 2))} answered`
+          : msg`${shareText(share)} unanswered`;
     const bar = share.value < MANY || isNone ? "" : barOf(share.value, "cost");
     return [
       capitaliseSentence(requestNoun(result, step)),

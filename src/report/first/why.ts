@@ -1,6 +1,15 @@
 import type { Comparison, Measure } from "../../result/findings/comparison.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { conditionsText, kinds, pairOf, withoutText, worseText } from "../../result/findings/finding-text.ts";
+import {
+  conditionsText,
+  contextText,
+  doubtText,
+  findingText,
+  kinds,
+  pairOf,
+  withoutText,
+  worseText,
+} from "../../result/findings/finding-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { askCommand } from "../../result/first/next-question.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
@@ -24,6 +33,8 @@ import { barOf } from "./bars.ts";
 import { tryIt } from "./try-it.ts";
 
 const TEXT_MAX = 200;
+/** The list of what was tried is longer. */
+const REST_MAX = 500;
 /** The share of the column that the bar of the unchanged run takes. Bars of worse runs are longer. */
 const LONGEST = 0.8;
 
@@ -66,6 +77,11 @@ export function why(
     ...(has("cause") || has("tooSmall") ? ["what caused it"] : []),
     ...(has("remedy") ? ["what would have helped"] : []),
   ];
+  const rest = findings
+    .filter(({ question, kind }) => question === "sure" || (question === "help" && kind !== "remedy"))
+    // No run confirms a standby.
+    .sort((a, b) => Number(b.question === "sure") - Number(a.question === "sure"))
+    .map((finding) => findingText(result, finding));
   const open = (["why", "cure"] as const).filter(
     (question) => !answers.some((of) => of.question === question),
   );
@@ -92,6 +108,7 @@ ${tableMarkup({
   ],
   look: missed.value > 0 ? "why counted" : "why",
 })}
+${rest.length === 0 ? null : html`<p>${sentence(joined(rest, " "), REST_MAX)}</p>`}
 ${open.map((question) => html`<p class="note">${question === "why" ? "To try more causes" : "To try more changes"}, with more seeds: <code>${askCommand(result, question)}</code></p>`)}</section>`;
 
   function rowOf(all: readonly FaultGroup[], finding: Finding): Row | undefined {
@@ -100,7 +117,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     switch (finding.kind) {
       case "cause":
         return {
-          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, [])}`,
+          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(result, finding))}`,
           ...{ comparison: finding.without, goals: finding.goals },
         };
       case "harmless":
@@ -123,9 +140,9 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     }
   }
 
-  function named(what: Sentence, { set, worse }: Comparison, more: readonly Sentence[]): Markup {
-    const notes = [...more, ...worseText(result, worse)];
-    return html`${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(set)}${notes.length === 0 ? null : html`<small>${sentence(joined(notes, " "), TEXT_MAX)}</small>`}`;
+  function named(what: Sentence, comparison: Comparison, more: readonly Sentence[]): Markup {
+    const notes = [...more, ...worseText(result, comparison), ...doubtText(comparison)];
+    return html`${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${notes.length === 0 ? null : html`<small>${sentence(joined(notes, " "), TEXT_MAX)}</small>`}`;
   }
 
   function cell(comparison: Comparison, isMixed: boolean): Markup {
@@ -133,7 +150,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     const bar = before.value === 0 ? null : barOf((LONGEST * after.value) / before.value, "cost");
     const [now, was] = pairOf(after, before);
     if (effect === "none")
-      return html`<span class="same">${bar}${sentence([withText(after, () => "the same")])}</span>`;
+      return html`<span class="same">${bar}${sentence(after.value === before.value ? [withText(after, () => "the same")] : msg`${now}, within chance`)}</span>`;
     return html`${bar}${sentence(isMixed ? msg`${now} instead of ${was} ${unitOf(comparison)}` : [now])}`;
   }
 

@@ -21,13 +21,13 @@ export function moments(view: View): Markup | null {
   const first = brokeFirst(view.result, all);
   // The first event may have done no harm.
   const isEarliest = first === all.find(({ role }) => role === "fault" || role === "broke");
-  const mark = isEarliest ? "broke first" : "first where most was lost";
   const kept = new Set([...causes.slice(0, LINKS_MAX), ...(first === undefined ? [] : [first]), ...ends]);
   const links = all
     .filter((moment) => kept.has(moment))
     .map((moment) => {
       const { atMs, at, text, detail } = moment;
-      const sign = moment === first && all.length > 1 ? html` <b class="mark">${mark}</b>` : null;
+      const sign =
+        moment === first && isEarliest && all.length > 1 ? html` <b class="mark">broke first</b>` : null;
       return html`<li><a href="#at=${at.text}" data-at="${Math.round(atMs)}"><time>${sentence([at])}</time></a><span>${sentence(text)}${sign}${detail.length === 0 ? null : html`<small>${sentence(detail, 200)}</small>`}</span></li>`;
     });
   const more =

@@ -74,8 +74,11 @@ const LISTED = {
   undecided: (all) => `Undecided, as seeds disagree: ${names(all)}.`,
   /** Goals that need a finer scale than the search could afford. */
   unjudged: (all) => `Not judged, for lack of a finer scale: ${names(all)}.`,
-  /** Goals that are missed with each change that was tried. */
-  unmet: (all, tried = "change") => `No ${tried} that was tried meets ${goalsText(all, NAMES_MAX, "or")}.`,
+  /** Goals that no change meets, unless it does other harm. */
+  unmet: (all, tried) =>
+    `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goalsText(all, NAMES_MAX)}.`,
+  /** Goals that depend on none of the suspects. */
+  unexplained: (all) => `No cause was found for missing ${goalsText(all, NAMES_MAX)}.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
@@ -116,7 +119,8 @@ export function answerText(finding: AnswerFinding): string | string[] {
     case "recovery":
       return recoveryText(finding);
     case "overload": {
-      const well = finding.wellAt === null ? "" : ` It is well at ${percentText(finding.wellAt, 2)} of it.`;
+      const well =
+        finding.wellAt === null ? "" : ` It copes with ${percentText(finding.wellAt, 2)} of that load.`;
       return `Today’s load is too much for the system, even without ${finding.trouble}.${well}`;
     }
     case "noneMissed":
@@ -126,7 +130,7 @@ export function answerText(finding: AnswerFinding): string | string[] {
     case "lacking":
       return `The scenario has no ${finding.what}.${finding.example === undefined ? "" : ` To add one: ${finding.example}`}`;
     case "wholeRun":
-      return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, in which few requests meet a short failure. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
+      return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
     case "assumedGoal":
       return `The scenario has no goal for its requests. Assumed is “${finding.goal}”: at least ${percentText(finding.min)} of them get an answer.`;
     default:

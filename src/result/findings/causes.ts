@@ -1,4 +1,5 @@
 import { greatest } from "d3-array";
+import { timeOfDay } from "../clock-text.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { culprit, faultClause } from "../first/fault-words.ts";
 import { partLabel } from "../first/words.ts";
@@ -6,6 +7,7 @@ import { listText } from "../listed.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
 import type { Rerun } from "../reruns.ts";
+import { scenarioList } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { type Comparison, compareRerun, savedBy, savedLike, weightOf } from "./comparison.ts";
 import { harmAtTimeOf } from "./fault-harm.ts";
@@ -179,6 +181,8 @@ function causeOf(
     rerun.what === undefined && groups.length === 1
       ? groups.map((group) => clauseOf(result, group))[0]
       : undefined;
+  // Actions are left out together, because one may need another.
+  const areActions = rerun.set.includes("actions=[]") && scenarioList(result, "actions").length > 1;
   const parts = tried.filter((other) => isWithin(other.rerun, rerun));
   const largest = parts.filter((part) => !parts.some((other) => isWithin(part.rerun, other.rerun)));
   // Each change was put back once, while all others stayed out.
@@ -195,7 +199,7 @@ function causeOf(
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause }),
     isEachEnough: isSorted && largest.every(isHarmBack),
-    isUnsorted: !isSorted && (groups.length > 1 || parts.length > 0),
+    isUnsorted: (!isSorted && (groups.length > 1 || parts.length > 0)) || areActions,
     goals,
   };
 }
@@ -213,20 +217,33 @@ function goalsMetIn(result: Result, { k, missed, onEdge = [] }: Rerun): string[]
 }
 
 /** A fault as a noun: "the slow partner provider", "24 slow databases". */
-function faultName(result: Result, { places, called }: FaultGroup): Sentence {
+function faultName(result: Result, group: FaultGroup): Sentence {
+  const { places, called } = group;
   const incident = result.incidents?.[places[0] ?? 0];
   if (incident === undefined) return [{ name: called }];
   const name = places.length > 1 ? called : culprit(result, incident);
   // Several faults may hit the same part.
   const parts = [...new Set(places.map((place) => partLabel(result, result.incidents?.[place]?.part ?? "")))];
   const isNamed = parts.length > 2 || parts.every((part) => name.includes(part));
-  return [{ name: isNamed ? name : `${name} (${parts.join(" and ")})` }];
+  return [{ name: `${isNamed ? name : `${name} (${parts.join(" and ")})`}${timeIfRepeated(result, group)}` }];
+}
+
+/** " at 12:00:20", if a fault of the same kind hit the same part at another time, too. */
+function timeIfRepeated({ incidents = [], clock }: Result, { places, atMs }: FaultGroup): string {
+  const { kind, part } = incidents[places[0] ?? 0] ?? {};
+  const isRepeated = incidents.some(
+    (other) => other.kind === kind && other.part === part && other.atMs !== atMs,
+  );
+  return isRepeated ? ` at ${timeOfDay(clock.start, atMs)}` : "";
 }
 
 /** What happened, as a clause: "provider was slow". Undefined for several faults that a reader counts as one. */
-export function clauseOf(result: Result, { places }: FaultGroup): Sentence | undefined {
+export function clauseOf(result: Result, group: FaultGroup): Sentence | undefined {
+  const { places } = group;
   const incident = result.incidents?.[places[0] ?? 0];
-  return places.length > 1 || incident === undefined ? undefined : [{ name: faultClause(result, incident) }];
+  return places.length > 1 || incident === undefined
+    ? undefined
+    : [{ name: `${faultClause(result, incident)}${timeIfRepeated(result, group)}` }];
 }
 
 /** Faults without which as much harm is done. Several may do harm only together, so a single rerun has to leave out all of them. */

@@ -44,6 +44,10 @@ export interface Comparison extends Change {
   readonly isEstimate?: boolean;
   /** The counts with a seed that did not confirm the effect. */
   readonly doubt?: Pick<Change, "before" | "after">;
+  /** Ids of goals that it meets with the run's seed, but not with another one. */
+  readonly unconfirmedGoals?: readonly string[];
+  /** Late and missing messages, if the change leaves more of them, and is told by something else. */
+  readonly moreLate?: Change;
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
   /** Kinds of which more go unanswered, and not as many more are answered, or of which more answers take over 10 s that took less before. */
@@ -109,11 +113,12 @@ function accountsOf(result: Result, at: number): { after: Account; unchanged: Ac
 
 /** Compares the run with the one at this index in `reruns`. */
 export function compareRerun(result: Result, at: number): Comparison | undefined {
-  const { k, set = [], others = [] } = result.reruns?.[at] ?? {};
+  const { k, set = [], missed = [], others = [] } = result.reruns?.[at] ?? {};
   const accounts = set.length === 0 ? undefined : accountsOf(result, at);
   if (accounts === undefined) return undefined;
   const comparison = { ...compare(result, accounts.after, set), isEstimate: k !== result.scale.k };
-  return confirmed(result, comparison, ["reruns", at], others, accounts.unchanged);
+  const isMet = (id: string) => !missed.includes(id);
+  return confirmed(result, comparison, ["reruns", at], { others, isMet }, accounts.unchanged);
 }
 
 /** What the rerun at this index saves, counted as in another comparison. */
@@ -141,7 +146,13 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
   const { k } = result.scale;
   const names = { unanswered: "unansweredBy", asked: "askedBy", waited: "waitedBy" };
   const comparison = compare(result, accountAt(result, ["cures", at], k, names), set);
-  return confirmed(result, comparison, ["cures", at], others, ownAccount(result));
+  return confirmed(
+    result,
+    comparison,
+    ["cures", at],
+    { others, isMet: (id) => cure.goals.includes(id) },
+    ownAccount(result),
+  );
 }
 
 /** Another seed confirms a change if it has at least this share of the effect. */
@@ -157,10 +168,14 @@ function confirmed(
   result: Result,
   comparison: Comparison,
   path: Path,
-  others: readonly OtherSeed[],
+  { others, isMet }: { readonly others: readonly OtherSeed[]; readonly isMet: (goal: string) => boolean },
   own: Account,
 ): Comparison {
-  if (others.length === 0 || comparison.effect === "none") return comparison;
+  if (others.length === 0) return comparison;
+  const unconfirmedGoals = (result.goals ?? []).flatMap(({ id, isKept }) =>
+    isKept === false && isMet(id) && others.some(({ missed }) => missed?.includes(id)) ? [id] : [],
+  );
+  if (comparison.effect === "none") return { ...comparison, unconfirmedGoals };
   const countIn = (account: Account) => countLike(result, account, comparison);
   const doubt = others
     .map(({ unchanged }, i) => ({
@@ -170,7 +185,8 @@ function confirmed(
       after: countIn(accountAt(result, [...path, "others", i], own.k)),
     }))
     .find((counts) => savedBy({ ...comparison, ...counts }) / savedBy(comparison) < CONFIRMED);
-  return { ...comparison, isConfirmed: doubt === undefined, ...(doubt && { doubt }) };
+  const isConfirmed = doubt === undefined && unconfirmedGoals.length === 0;
+  return { ...comparison, isConfirmed, unconfirmedGoals, ...(doubt && { doubt }) };
 }
 
 const sumOf = (count: (step: Step) => SourcedNumber, steps: readonly Step[]): SourcedNumber =>
@@ -242,7 +258,10 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     "slow",
   );
   const isMostlyLate = (before.late?.value ?? 0) > unanswered.before.value;
-  const measures = [...(isMostlyLate ? late : []), requests, ...late, ...slow];
+  // Requests that are answered publish more messages.
+  const moreLate = late.find(({ effect }) => effect === "worse");
+  const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");
+  const measures = [...(isLateFirst ? late : []), requests, ...late, ...slow];
   // A change may help a kind of requests that is rare among all.
   const ofOneKind = (requests.measure === "unanswered" ? steps : [])
     .filter((step) => {
@@ -260,6 +279,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   return {
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },
+    ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     worse: steps.flatMap((step) => {
       const ofStep = change(lostOf([step]), "fewer", WORTH_SAYING * gain);
       const [was, is] = answeredOf([step]) ?? [];
@@ -292,7 +312,7 @@ function countsAnswers(
 ): boolean {
   const [saved, gained] = [unanswered.before.value - unanswered.after.value, after.value - before.value];
   // Fewer answers are no harm if the change is less traffic.
-  const isOfTraffic = set.every((one) => one.startsWith("traffic."));
+  const isOfTraffic = set.some((one) => one.startsWith("traffic."));
   return !isOfTraffic && Math.abs(gained - saved) > ALIKE * Math.max(Math.abs(saved), Math.abs(gained));
 }
 

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { amountText } from "../bill.ts";
 import { missingFeatureText } from "../first/left-out.ts";
 import { magnitudeText, roundedCountText } from "../first/people-text.ts";
@@ -23,7 +24,7 @@ import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import type { Comparison } from "./comparison.ts";
+import { type Comparison, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** Maximum number of kinds of requests that a sentence names. */
@@ -32,6 +33,8 @@ const NAMED_MAX = 3;
 export const SHARE_MIN = 0.01;
 const NEARLY_ALL = 0.975;
 const TENTH = 0.1;
+/** Losses during this share of a run have no time of their own. */
+const WHOLE_RUN = 0.9;
 /** Shares that people say. Others are rounded to one of these. */
 const SPOKEN = [
   ...[
@@ -170,6 +173,9 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     const until = isOpenEnded && i === spells.length - 1 ? "the end" : withTimeText(result, toMs);
     return msg`${isOnAndOff ? "on and off " : ""}from ${withTimeText(result, fromMs)} to ${until}`;
   });
+  const lastedMs = sum(spells, ({ fromMs, toMs }) => toMs.value - fromMs.value);
+  if (isSmall && lastedMs >= WHOLE_RUN * (result.clock.toMs - result.clock.fromMs))
+    return capitaliseSentence(msg`${all} requests went unanswered, spread over the whole run.`);
   if (isSmall)
     return capitaliseSentence(msg`${all} requests went unanswered, nearly all ${joined(times, " and ")}.`);
   const lost = (part: Pick<typeof finding, "share" | "steps">) =>
@@ -235,6 +241,12 @@ export function kinds(result: Result, steps: readonly Step[]): Sentence {
   return named.flatMap((label, i) => (i === 0 ? label : [i === named.length - 1 ? " and " : ", ", ...label]));
 }
 
+/** Messages that never arrive are counted with the late ones. */
+export const lateWords = (result: Result): string =>
+  (hasPackets(result) ? result.money.missingCredits : sumAt(result, "books", "*", "missing").value) > 0
+    ? "late or missing"
+    : "late";
+
 const messages = (result: Result, queue: string): Sentence =>
   hasPackets(result) ? ["payments"] : msg`messages of ${{ name: partLabel(result, queue) }}`;
 
@@ -266,7 +278,7 @@ function outcome(result: Result, comparison: Comparison): Sentence {
   return measure === "answered"
     ? msg`${requests} would have been answered instead of ${was}`
     : measure === "late"
-      ? msg`${counted(["messages"])} would have been late${after.value === 0 ? [] : msg` instead of ${was}`}`
+      ? msg`${counted(["messages"])} would have been ${lateWords(result)}${after.value === 0 ? [] : msg` instead of ${was}`}`
       : measure === "slow"
         ? msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)} instead of ${was}`
         : after.value === 0
@@ -295,13 +307,24 @@ function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly
   const { effect, measure, after, worse } = comparison;
   const met = { name: goalsText(goals) };
   if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
-    return msg`${met} would have been met.`;
+    return joined(
+      [msg`${met} would have been met.`, ...(effect === "none" ? doubtText(comparison) : [])],
+      " ",
+    );
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
-  const isObvious = goals.length === 0 || (after.value === 0 && goals.length === missed.length);
+  // Of several changes, some may be needed only for a goal on latency.
+  const isOfLatency = comparison.set.length > 1 && missed.some(({ unit }) => unit === "ms");
+  const isObvious =
+    goals.length === 0 || (after.value === 0 && goals.length === missed.length && !isOfLatency);
   const meets = isObvious ? [] : [msg`This would have met ${met}.`];
   return joined(
-    [msg`${outcome(result, comparison)}.`, ...meets, ...worseText(result, worse), ...doubtText(comparison)],
+    [
+      msg`${outcome(result, comparison)}.`,
+      ...meets,
+      ...worseText(result, comparison),
+      ...doubtText(comparison),
+    ],
     " ",
   );
 }
@@ -311,42 +334,41 @@ export const withoutText = ({ what, shortage }: FindingOf<"cause">): Sentence =>
   msg`without ${what}${shortage === undefined ? [] : msg` and with ${shortage.more}`}`;
 
 function cause(result: Result, finding: FindingOf<"cause">): Sentence {
-  const {
-    what,
-    happened = what,
-    isEachEnough,
-    isUnsorted,
-    shortage,
-    partner,
-    overMs,
-    faults,
-    without,
-    goals,
-  } = finding;
+  const { what, happened = what, isEachEnough, isUnsorted, shortage, faults, without, goals } = finding;
   const named = msg`${isUnsorted ? "one or more of " : ""}${happened}${isEachEnough ? ", each enough alone" : ""}`;
   const then = outcomeAndGoals(result, without, goals);
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;
   // Several faults are named by nouns, which "otherwise" cannot refer to.
   const otherwise = happened === what && faults.length > 1 ? "Without them" : "Otherwise";
-  const more = [
+  return joined([msg`Cause: ${named}. ${otherwise}, ${then}`, ...contextText(result, finding)], " ");
+}
+
+/** What else the runs show about a cause. */
+export function contextText(result: Result, { partner, overMs }: FindingOf<"cause">): Sentence[] {
+  return [
     ...(partner === undefined ? [] : [msg`It did harm only together with ${partner}.`]),
     ...(overMs === undefined
       ? []
       : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`]),
   ];
-  return joined([msg`Cause: ${named}. ${otherwise}, ${then}`, ...more], " ");
 }
 
-function doubtText({ doubt }: Comparison): Sentence[] {
-  if (doubt === undefined) return [];
+/** What other seeds did not confirm; no sentence if they confirmed all. */
+export function doubtText(comparison: Comparison): Sentence[] {
+  const { doubt, unconfirmedGoals: goals = [] } = comparison;
+  const missed = `${goalsText(goals)} ${goals.length === 1 ? "was" : "were"} missed even so`;
+  if (doubt === undefined)
+    return goals.length === 0 ? [] : [msg`With other random numbers, ${{ name: missed }}.`];
   const [is, was] = pairOf(doubt.after, doubt.before);
-  const counts = is.value === was.value ? ["it made no difference"] : msg`it was ${is} instead of ${was}`;
-  return [msg`This depends on chance: with other random numbers, ${counts}.`];
+  const kind = savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0 ? "the opposite" : "smaller";
+  const effect =
+    is.value === was.value ? ["there was no effect"] : msg`the effect was ${kind}: ${is} instead of ${was}`;
+  return [msg`With other random numbers, ${effect}.`];
 }
 
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
-export function worseText(result: Result, worse: Comparison["worse"], word = "But"): Sentence[] {
+export function worseText(result: Result, { worse, moreLate }: Comparison, word = "But"): Sentence[] {
   const each = worse.map(({ step, before, after, how }) => {
     const [is, was] = pairOf(after, before);
     const fared =
@@ -355,7 +377,10 @@ export function worseText(result: Result, worse: Comparison["worse"], word = "Bu
         : msg`taken over ${withText(constant(LONG_MS), durationText)}`;
     return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
   });
-  return each.map((one, i) => msg`${i === 0 ? word : "And"} ${one}`);
+  const [is, was] = moreLate === undefined ? [] : pairOf(moreLate.after, moreLate.before);
+  const late =
+    is && was ? [msg`more messages would have been ${lateWords(result)}: ${is} instead of ${was}.`] : [];
+  return [...each, ...late].map((one, i) => msg`${i === 0 ? word : "And"} ${one}`);
 }
 
 /** What else a reader has to know of a remedy: its condition, its price, and its limit. */
@@ -365,8 +390,11 @@ export function conditionsText({
   isForThisOnly,
   isGenerous,
   missed,
+  degraded,
 }: FindingOf<"remedy">): Sentence[] {
+  const [some, all] = degraded === undefined ? [] : pairOf(degraded.count, degraded.of);
   return [
+    ...(some && all ? [msg`${some} of ${all} requests would have got a degraded answer.`] : []),
     ...(condition === undefined ? [] : [msg`Only if ${{ name: condition }}.`]),
     ...(cost === undefined
       ? []
@@ -396,9 +424,9 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     ...(changed.effect === "none" ? [] : [msg`${word} ${outcome(result, changed)}.`]),
     ...(changed.effect === "worse"
       ? []
-      : worseText(result, changed.worse, changed.effect === "none" ? word : "But")),
+      : worseText(result, changed, changed.effect === "none" ? word : "But")),
   ];
-  if (finding.kind === "harmful") return joined([...counts("Then"), ...verdict("misses", goals)], " ");
+  if (finding.kind === "harmful") return joined([...counts("With it,"), ...verdict("misses", goals)], " ");
   const { closeGoals, missed } = finding;
   const verdicts = [
     ...verdict(
@@ -424,34 +452,39 @@ function harmClause(result: Result, harm: Pick<FaultHarm, "kind" | "of">): Sente
     case "putOff":
       return ["requests were answered only later"];
     case "late":
-      return msg`${messages(result, harm.of ?? "")} were late`;
+      return msg`${messages(result, harm.of ?? "")} were ${lateWords(result)}`;
     case "again":
       return ["requests were sent again"];
     case "stale":
       return ["pages showed old data"];
     case "slow":
-      return msg`answers took over ${withText(constant(1000), durationText)}`;
+      // The count is estimated from percentiles, so it may be too low.
+      return msg`or more answers took over ${withText(constant(1000), durationText)}`;
   }
 }
 
 /** Harm as a label after its count: "payments late", "requests unanswered" */
-export function harmText(result: Result, { kind, of = "" }: Pick<FaultHarm, "kind" | "of">): Sentence {
+export function harmText(
+  result: Result,
+  { kind, of = "" }: Pick<FaultHarm, "kind" | "of">,
+  count: SourcedNumber,
+): Sentence {
   // In the gala, packets that a member was never shown count, too.
   const isSeen = of !== "" || !hasPackets(result);
-  const requests = of === "" ? ["requests"] : requestNoun(result, of as Step);
+  const requests = inNumber(count, of === "" ? ["requests"] : requestNoun(result, of as Step));
   switch (kind) {
     case "unanswered":
       return isSeen ? msg`${requests} unanswered` : ["packets not seen or not answered"];
     case "putOff":
       return ["requests answered only later"];
     case "late":
-      return msg`${messages(result, of)} late`;
+      return msg`${messages(result, of)} ${lateWords(result)}`;
     case "again":
       return ["requests sent again"];
     case "stale":
       return ["pages with old data"];
     case "slow":
-      return msg`answers after more than ${withText(constant(1000), durationText)}`;
+      return msg`or more answers took over ${withText(constant(1000), durationText)}`;
   }
 }
 
@@ -470,6 +503,11 @@ const roughCount = ({ scale: { k } }: Result, { count: part, of }: Part) =>
 /** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
 function partOf(result: Result, part: Part): Sentence {
   const some = roughCount(result, part);
+  if (some.text === count(part.of).text)
+    return joined(
+      pairOf(part.count, part.of).map((one) => [one]),
+      " of ",
+    );
   return msg`${some}${/\d/.test(some.text) ? "" : " out"} of ${count(part.of)}`;
 }
 

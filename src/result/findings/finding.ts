@@ -172,6 +172,8 @@ export type Finding = {
       /** Ids among these that are so close to their limits that a single run cannot tell, and of goals that it still misses. */
       readonly closeGoals: readonly string[];
       readonly missed: readonly string[];
+      /** Degraded answers and all requests with it, if it degrades clearly more answers. */
+      readonly degraded?: { readonly count: SourcedNumber; readonly of: SourcedNumber };
       /** Additional cost by the scenario's prices. */
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */

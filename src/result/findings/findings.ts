@@ -56,7 +56,7 @@ export function firstFindings(
     if (question === "help") return firstRemedies(some);
     const [first, ...others] = some.filter(({ kind }) => kind !== "goals");
     const isMinor = (finding: Finding) =>
-      MINOR.includes(finding.kind) ||
+      (MINOR.includes(finding.kind) && !(finding.kind === "reduced" && finding.weight > 0)) ||
       (finding.kind === "cause" &&
         finding.goals.length === 0 &&
         finding.weight < SMALL * (first?.weight ?? 0));
@@ -80,6 +80,7 @@ function certainty(result: Result): Finding[] {
   const isOfCause = !first.some(({ kind }) => kind === "remedy");
   const states = first.flatMap((finding) => {
     const comparison = comparisonOf(finding);
+    if (comparison?.unconfirmedGoals?.length) return [false];
     return comparison === undefined || comparison.effect === "none" ? [] : [comparison.isConfirmed];
   });
   const [isConfirmed = false] = states;

@@ -27,11 +27,13 @@ import { undeliveredText } from "../undelivered.ts";
 import { SLOW_WEIGHT } from "./comparison.ts";
 import type { Finding } from "./finding.ts";
 import { SHARE_MIN } from "./finding-text.ts";
-import { startOf } from "./moments/moment.ts";
+import { startOf, windowAt } from "./moments/moment.ts";
 import { type Spell, spellsOf } from "./spells.ts";
 
 /** Maximum number of spells that a sentence names. */
 const SPELLS_MAX = 2;
+/** Losses go on to the end if a spell ends at most this long before the traffic, and requests fail after it [ms]. */
+const LAST_MS = 2000;
 /** Kinds of requests with less than this share of the losses are not named. */
 const NAMED_MIN = 0.02;
 /** Kinds of requests share a sentence if at least this part of the share that the most affected kind lost is lost of them, too. */
@@ -75,16 +77,16 @@ export function requestFindings(result: Result): Finding[] {
 
 function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Finding {
   const lostSteps = stepsOf(result).filter((step) => unansweredRequests(result, step).value > 0);
-  const ofMost = timesOf(
-    result,
-    mostAffected(
-      lostSteps,
-      (step) => unansweredRequests(result, step).value,
-      (step) => result.totals[step].offered,
-    ),
+  const ofWholeRun = mostAffected(
+    lostSteps,
+    (step) => unansweredRequests(result, step).value,
+    (step) => result.totals[step].offered,
   );
+  // A kind with steady traffic has a small share in the whole run, even if it fares as badly during the outage.
+  const { hardHit } = timesOf(result, ofWholeRun, lostSteps);
+  const ofMost = timesOf(result, [...new Set([...ofWholeRun, ...hardHit])]);
   // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
-  const times = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
+  const { hardHit: _, ...times } = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
   return { question: "what", kind: "unanswered", weight: count.value, count, of, ...times };
 }
 
@@ -102,8 +104,12 @@ function mostAffected(
     : [most, ...others.filter((step) => shareOf(step) >= ALIKE * shareOf(most))];
 }
 
-/** When requests of some kinds went unanswered, and their share in these times. */
-function timesOf(result: Result, steps: readonly Step[]) {
+/**
+ * When requests of some kinds went unanswered, and their share in these times.
+ *
+ * @param others kinds of which `hardHit` has the most affected ones in these times
+ */
+function timesOf(result: Result, steps: readonly Step[], others: readonly Step[] = []) {
   const lostByWindow = byWindow(steps.map((step) => unansweredByWindow(result, step)));
   const answers = steps.flatMap((step) => [
     result.series.steps[step].full,
@@ -114,9 +120,12 @@ function timesOf(result: Result, steps: readonly Step[]) {
   const [[from], [, to]] = [all[0], all.at(-1)] as [Spell, Spell];
   const start = (window: number) => startOf(result, "stepWindowMs", window);
   const trafficEnd = sumAt(result, "clock", "toMs");
-  const isOpenEnded = to === lostByWindow.length || start(to).value >= trafficEnd.value;
+  // The last moments of the traffic may have fewer losses by chance.
+  const last = windowAt(result, trafficEnd.value) - 1;
+  const isLostAtLast = start(to).value >= trafficEnd.value - LAST_MS && (lostByWindow[last] ?? 0) > 0;
+  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast;
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
-    ([first, last]): Spell => [first, isOpenEnded && last === to ? lostByWindow.length : last],
+    ([first, end]): Spell => [first, isOpenEnded && end === to ? Math.max(end, last + 1) : end],
   );
   const answeredIn = (step: Step, spell: Spell) =>
     ["full", "degraded"].map((name) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
@@ -126,15 +135,20 @@ function timesOf(result: Result, steps: readonly Step[]) {
     const lost = sumOf((step, spell) => lostIn(result, step, spell));
     return dividedBy(lost, plus(sumOf(answeredIn), lost));
   };
+  const mostIn = (some: readonly Spell[], kinds: readonly Step[]) => {
+    const lost = (step: Step) => sum(some, (spell) => lostIn(result, step, spell).value);
+    return mostAffected(
+      kinds,
+      lost,
+      (step) => lost(step) + sum(some, (spell) => answeredIn(step, spell).value),
+    );
+  };
   return {
+    hardHit: mostIn(spells, others),
     ...{ steps, isOnAndOff, isOpenEnded, share: shareIn(spells, steps) },
     spells: spells.map((spell) => {
       const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
-      const lost = (step: Step) => lostIn(result, step, spell).value;
-      const kinds =
-        spells.length === 1
-          ? steps
-          : mostAffected(steps, lost, (step) => lost(step) + answeredIn(step, spell).value);
+      const kinds = spells.length === 1 ? steps : mostIn([spell], steps);
       // After the traffic, only requests that were still waiting fail.
       const isCut = fromMs.value < trafficEnd.value && toMs.value > trafficEnd.value;
       return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: shareIn([spell], kinds) };
@@ -197,8 +211,9 @@ function reduced(result: Result): Finding[] {
   const { step } = most;
   const count = sumAt(result, "totals", step, "answered", "degraded");
   const of = sumAt(result, "totals", step, "answered", "*");
-  // Degraded answers are answers, so any other harm comes first.
-  return [{ question: "what", kind: "reduced", step, count, of, weight: 0 }];
+  // Degraded answers are answers, so any other harm comes first. If most answers are degraded, they outweigh the good news.
+  const weight = most.share.value > LOSS_SHARES.most ? Number.MIN_VALUE : 0;
+  return [{ question: "what", kind: "reduced", step, count, of, weight }];
 }
 
 function goals(result: Result): Finding[] {

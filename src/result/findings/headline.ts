@@ -28,6 +28,7 @@ import {
   count,
   isAfterTraffic,
   kinds,
+  lateWords,
   metText,
   SHARE_MIN,
   several,
@@ -109,16 +110,17 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
         !areAlike(finding)
       )
         return [all];
+      // Without its time, the share would be read as that of the whole run.
       const some = msg`${shareText(share)} ${kinds(result, steps)} went unanswered`;
       const lasted = spells.map(({ fromMs, toMs }) => minus(toMs, fromMs)).reduce(plus);
-      return [msg`for ${withText(lasted, spokenDuration)}, ${some}`, some, all];
+      return [msg`for ${withText(lasted, spokenDuration)}, ${some}`, all];
     }
     case "late":
       return hasPackets(result)
         ? [msg`${count(finding.count)} payments came late`]
         : [
-            msg`${count(finding.count)} messages of ${{ name: partLabel(result, finding.queue) }} were late`,
-            msg`${count(finding.count)} messages were late`,
+            msg`${count(finding.count)} messages of ${{ name: partLabel(result, finding.queue) }} were ${lateWords(result)}`,
+            msg`${count(finding.count)} messages were ${lateWords(result)}`,
           ];
     case "slow": {
       const took = msg`took over ${withText(finding.limitMs, (ms) => durationText(ms))}`;
@@ -201,11 +203,10 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
   ];
 }
 
-/** A single cause as the beginning of a headline. Of two faults that are each enough, both parts are named. */
-function causeText(result: Result, { faults, isEachEnough, happened, what }: FindingOf<"cause">): Sentence[] {
+/** A single cause as the beginning of a headline. Of two faults, both parts are named. */
+function causeText(result: Result, { faults, happened, what }: FindingOf<"cause">): Sentence[] {
   const parts = hitParts(result, faults);
-  if (parts.length === 2)
-    return [isEachEnough ? msg`${joined(parts, " or ")} alone was enough: ` : troubleWith(parts)];
+  if (parts.length === 2) return [troubleWith(parts)];
   return [happened === undefined ? msg`because of ${what}, ` : msg`${happened}: `];
 }
 
@@ -214,7 +215,7 @@ const troubleWith = (parts: readonly Sentence[]): Sentence => msg`trouble with $
 /** The names of the parts that faults hit. */
 const hitParts = (result: Result, faults: readonly number[]): Sentence[] =>
   [...new Set(faults.flatMap((at) => result.incidents?.[at]?.part ?? []))].map((part) => [
-    { name: partLabel(result, part) },
+    { name: `${part.includes(" > ") ? "calls from " : ""}${partLabel(result, part)}` },
   ]);
 
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);

@@ -1,10 +1,11 @@
 import { aboutFile, changedCommand } from "../command-text.ts";
 import type { Cure } from "../cures.ts";
+import { LOSS_SHARES } from "../losses.ts";
 import { sumAt } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
-import { compareCure } from "./comparison.ts";
+import { compareCure, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -40,6 +41,14 @@ function found(result: Result): Finding[] {
     const stateOf = (id: string) => result.goals?.find((goal) => goal.id === id)?.isKept;
     const met = goals.filter((id) => stateOf(id) !== true && (id !== "answered" || stateOf(id) === false));
     if (changed === undefined || (changed.effect !== "better" && met.length === 0)) return [];
+    // Another seed has refuted it.
+    const { doubt } = changed;
+    if (doubt !== undefined && savedBy({ ...changed, ...doubt }) / savedBy(changed) < 0) return [];
+    const degraded = {
+      count: sumAt(result, "cures", at, "degraded"),
+      of: sumAt(result, "cures", at, "askedBy", "*"),
+    };
+    const moreDegraded = degraded.count.value - sumAt(result, "totals", "*", "answered", "degraded").value;
     const unit = result.costs?.unit;
     return [
       {
@@ -48,6 +57,7 @@ function found(result: Result): Finding[] {
         isGenerous:
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
+        ...(moreDegraded > LOSS_SHARES.many * degraded.of.value && { degraded }),
         closeGoals: met.filter((id) => cure.closeGoals?.includes(id)),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
         command: changedCommand(plainCommand(result), set),

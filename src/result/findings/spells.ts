@@ -1,4 +1,4 @@
-import { cumsum, sum } from "d3-array";
+import { cumsum, greatest, pairs, range, sum } from "d3-array";
 
 /** Windows of a series, without the last one. */
 export type Spell = readonly [from: number, to: number];
@@ -34,9 +34,35 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
   for (;;) {
     const next = above(EDGE * shareIn(spells));
     // Each round excludes calmer times, until these would be a part of the story, too.
-    if (next.length === 0 || !(shareIn(next) > shareIn(spells))) return spells;
+    if (next.length === 0 || !(shareIn(next) > shareIn(spells)))
+      return spells.flatMap((spell) => split(spell, lost, shareIn(spells), answered));
     spells = next;
   }
+}
+
+/** A time without losses is no chance if this many would have been expected in it. */
+const EXPECTED_MIN = 20;
+
+/** Divides a spell at its longest time without any loss, if that is a good part of it. */
+function split(
+  [from, to]: Spell,
+  lost: readonly number[],
+  share: number,
+  answered: readonly number[],
+): Spell[] {
+  const losses = range(from, to).filter((w) => (lost[w] ?? 0) > 0);
+  const gaps = pairs(losses, (before, after): Spell => [before + 1, after]);
+  const gap = greatest(gaps, ([first, end]) => end - first);
+  const isCalm =
+    gap !== undefined &&
+    gap[1] - gap[0] >= CALM * (to - from) &&
+    share * sumIn(answered, gap) >= EXPECTED_MIN;
+  return isCalm
+    ? [
+        [from, gap[0]],
+        [gap[1], to],
+      ]
+    : [[from, to]];
 }
 
 const sumIn = (counts: readonly number[], spell: Spell): number => sum(counts.slice(...spell));

@@ -178,9 +178,11 @@ function grayText(result: Result, incident: Incident): string {
 function happensText(result: Result, incident: Incident): string {
   const { happens } = faultWords(incident);
   if (happens === GRAY) return grayText(result, incident);
+  if (incident.kind === "degradeCalls" && !incident.text.startsWith("calls lost or"))
+    return happens.replace(incident.text.startsWith("calls take") ? "get lost or " : " or come late", "");
   if (incident.text.startsWith("1 server ")) return happens.replace("servers of * are", "a server of * is");
   // A part may be called "database 2".
-  return partLabel(result, incident.part).startsWith("database ")
+  return /^database\b/.test(partLabel(result, incident.part))
     ? happens.replace("the database of *", "*")
     : happens;
 }

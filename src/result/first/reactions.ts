@@ -134,7 +134,7 @@ function turnedAway(result: Result, step: Step): Reaction[] {
   const many = withText(refused, approximateCountText);
   return [
     {
-      text: msg`Rejected ${many} of the unanswered ${requestNoun(result, step)}`,
+      text: msg`In all, rejected ${many} of the unanswered ${requestNoun(result, step)}`,
       spans: mergedSpans(spans),
       isRejection: true,
     },
@@ -150,7 +150,7 @@ function scaled(result: Result): Reaction[] {
   const first = stops.filter(({ part }, i) => stops.findIndex((other) => other.part === part) === i);
   return first.map(({ part, atMs, text }): Reaction => {
     const [what = ""] = text.split(":");
-    const rule = msg`By rule, ${{ name: partLabel(result, part) }} ${{ name: what }}`;
+    const rule = msg`By rule, ${{ name: partLabel(result, part) }} ${{ name: what }}${stops.filter((stop) => stop.part === part).length > 1 ? ", then more" : ""}`;
     return { text: rule, spans: [{ fromMs: atMs, toMs: result.clock.endedMs }] };
   });
 }

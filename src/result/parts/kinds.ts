@@ -210,10 +210,10 @@ export const PART_KINDS: readonly PartKind[] = [
     used: "used",
     lost: { metric: "limitedShare", how: "rejecting requests above its own limit" },
     larger: [
-      counted("services.*.overload.rate", "requests a second that each server of * lets in", {
+      counted("services.*.overload.rate", "requests a second admitted by each server of *", {
         blamed: "the rate limit of *",
       }),
-      counted("services.*.overload.limit", "requests at a time that each server of * lets in", {
+      counted("services.*.overload.limit", "concurrent requests admitted by each server of *", {
         blamed: "the limit on concurrent requests of *",
       }),
     ],
@@ -231,7 +231,7 @@ export const PART_KINDS: readonly PartKind[] = [
     how: "at its own limit",
     used: "used",
     blamed: "the rate limit of *",
-    larger: [amount("partners.*.limit", "calls a second that * takes")],
+    larger: [amount("partners.*.limit", "rate limit of *")],
   },
   {
     ...BANK,

@@ -57,5 +57,5 @@ test("only what was published of the outage is a fact that the simulation agrees
   expect(headingOf(true, "core")).toBe("The simulation agrees with what was published");
   expect(headingOf(false, "core")).toBe("The simulation does not agree with what was published");
   expect(headingOf(false)).toBe("Goal missed: core");
-  expect(headingOf(null, "core")).toContain("no verdict");
+  expect(headingOf(null, "core")).toBe("No verdict on the goal");
 });

@@ -27,7 +27,7 @@ test(
 
 const SHOP = `
 version: 1
-name: a slow provider, and a bank that hardly matters
+name: a slow provider, and a delay that hardly matters
 defaults: neutral
 run: {from: 2026-01-01 12:00, to: 40s, drain: 5s, scale: 1/1}
 client: {retries: 0}
@@ -35,11 +35,13 @@ traffic: {buy: {background: [{from: 0s, to: 40s, rate: 20/s}]}}
 requests: {buy: {does: [call: shop]}}
 services: {shop: {servers: 1, threads: 10, does: [call: provider]}}
 partners: {provider: {serviceTime: 100ms}}
-faults: [{kind: grayPartner, partner: provider, delay: 20s, at: 10s, for: 15s}]
+faults:
+  - {kind: grayPartner, partner: provider, delay: 20s, at: 10s, for: 15s}
+  - {kind: grayService, service: shop, delay: 1ms, at: 2s, for: 2s}
 budgets: [{id: buying, figure: availability, min: 99%}]
 `;
 
-test("A wrong sum, a swapped cause, an early recovery, and a missing run are found.", async () => {
+test("A wrong sum, a swapped cause, an early recovery, a harmless fault in a cause, and a missing run are found.", async () => {
   const read = (set: readonly string[]) => scenarioOf(SHOP, set);
   const own = await explained(read, true);
   const wrongWith = (change: (finding: { text: string; set?: string[] }) => object) =>
@@ -64,6 +66,12 @@ test("A wrong sum, a swapped cause, an early recovery, and a missing run are fou
     ),
   }));
   expect(early).toEqual([expect.stringMatching(/^12:00:15 .*\(but: From /)]);
+  const both = await wrongWith((finding) => ({
+    ...finding,
+    text: finding.text.replace(/^Cause: provider was slow/, "Cause: provider and shop, each enough alone"),
+    ...(finding.text.startsWith("Cause") && { set: ["faults.0.off=true", "faults.1.off=true"] }),
+  }));
+  expect(both).toEqual([expect.stringMatching(/^Cause: provider and shop, .* is not enough\)$/)]);
   const missing = await wrongWith(({ set: _, ...finding }) => finding);
   expect(missing).toContainEqual(expect.stringMatching(/^Cause: .*\(no run proves it\)$/));
 });

@@ -62,7 +62,7 @@ test("Two faults that are each enough alone are one cause, and neither is called
     /^Cause: the slow partner provider and the slow partner bank, each enough alone\. Without them, /,
   );
   expect(others).toEqual([]);
-  expect(head(result)).toMatch(/^Provider or bank alone was enough: /);
+  expect(head(result)).toMatch(/^Trouble with provider and bank: /);
   // Without the run that leaves out both, nothing is known of either.
   expect(whys(await withReruns(without([0], 1), without([1], 1)))).toEqual([
     "No cause was found in 2 runs with changes.",

@@ -66,6 +66,33 @@ test("A part that fails now and then needs no standby.", async () => {
   expect(all.filter((text) => text.includes("standby"))).toEqual([]);
 });
 
+test("Two faults of one part are told apart by their times.", async () => {
+  const all = await sentencesOf(
+    PAYMENTS([gray("bank", "failures: 100%", 5, 10), gray("bank", "failures: 100%", 40, 5)].join()),
+  );
+  expect(all.filter((text) => text.startsWith("Cause: ")).map((text) => text.split(".")[0])).toEqual([
+    "Cause: bank failed at 12:00:05",
+    "Cause: bank failed at 12:00:40",
+  ]);
+});
+
+test("A fault is the cause of unanswered requests, even if more messages are late without it.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 40/s}]}}
+requests: {pay: {does: [call: bank, publish: mails]}}
+partners: {bank: {serviceTime: 20ms}}
+queues: {mails: {consumers: {all: 1}, serviceTime: 50ms}}
+faults: [${gray("bank", "failures: 100%", 40, 15)}]
+budgets: [{id: up, figure: availability, min: 99.9%}]
+`);
+  expect(all).toContainEqual(
+    matching(
+      /^Cause: bank failed\. Otherwise, all requests would have been answered\. But more messages would have been late/,
+    ),
+  );
+});
+
 test("If a pool and its database are both too small, both are the cause, and the caller gets no more servers.", async () => {
   const all = await sentencesOf(`
 traffic: {list: {background: [{from: 0s, to: 60s, rate: 120/s}]}}
@@ -103,4 +130,40 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
   );
   expect(all).toContainEqual(matching(/^What would help: a queue of .* This still misses the goal “up”\./));
   expect(all.at(-1)).toBe("12:01:00 The traffic ends while requests still fail");
+});
+
+test("A goal on the age of messages sees the peak between two samples.", async () => {
+  const all = await sentencesOf(`
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 10/s}]}}
+requests: {pay: {does: [publish: mails]}}
+queues: {mails: {consumers: {all: 64}, serviceTime: 5ms}}
+faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 38s}]
+budgets: [{id: fresh, figure: queueAge, queue: mails, max: 35s}]
+`);
+  expect(all).toContain("Goal missed: fresh.");
+});
+
+test("Advice to answer without a part says how many answers it degrades.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {page: {background: [{from: 0s, to: 60s, rate: 50/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {threads: 50, does: [read: 1, call: ads]}
+  ads: {threads: 50, does: [wait: 10ms]}
+faults: [{kind: grayService, service: ads, delay: 10s, at: 20s, for: 20s}]
+budgets: [{id: pages, figure: availability, min: 99%}]
+`);
+  expect(all).toContainEqual(
+    matching(
+      /^What would help: answering without ads .* 1,\d00 of \d,\d00 requests would have got a degraded answer\./,
+    ),
+  );
+});
+
+test("An item that no request uses has not sold out.", async () => {
+  const all = await sentencesOf(
+    `${PAYMENTS(gray("bank", "failures: 100%", 20))}items: {tally: {count: 1}}\n`,
+  );
+  expect(all).toContainEqual(matching(/^Cause: bank failed\./));
 });

@@ -20,7 +20,8 @@ test.each([
   ["100 s: 0 %, 30 s: 5 %, 60 s: 95 %, 100 s: 0 %", "130-190", 1],
   ["50 s: 0 %, 90 s: 80 %, 60 s: 0 %, 40 s: 80 %, 50 s: 0 %", "50-140 200-240", 1],
   // The end of an overload is a part of it, although its share is far below the mean.
-  ["70 s: 0 %, 45 s: 100 %, 60 s: 55 %, 45 s: 27 %, 20 s: 0 %", "70-220", 3],
+  ["60 s: 0 %, 1 s: 5 %, 9 s: 0 %, 45 s: 100 %, 60 s: 55 %, 45 s: 27 %, 20 s: 0 %", "70-220", 3],
+  ["20 s: 0 %, 30 s: 100 %, 40 s: 0 %, 30 s: 100 %, 60 s: 0 %", "20-50 90-120", 1],
   // A pause of 3 s is not worth a word.
   ["50 s: 0 %, 9 s: 80 %, 3 s: 0 %, 40 s: 80 %", "50-102", 1],
   // Rare losses begin and end by chance.

@@ -125,8 +125,8 @@ test("replies to come back later do not count as requests rejected to save serve
     reactionsOf(refusing(refused), [], "shake")
       .map(({ text }) => plainText(text))
       .join();
-  expect(said({ access: 5e7 })).toContain("Rejected about 50 million of the unanswered shakes");
-  expect(said({ later: 5e7 })).not.toContain("Rejected");
+  expect(said({ access: 5e7 })).toContain("In all, rejected about 50 million of the unanswered shakes");
+  expect(said({ later: 5e7 })).not.toContain("rejected");
 });
 
 test("the text of a goal has words for a fault, even if the scenario refers to the fault by its kind", () => {

@@ -1,3 +1,4 @@
+import { min } from "d3-array";
 import { failuresOf, optionalCalls } from "../../first/gone-without.ts";
 import { serviceMissing } from "../../first/left-out.ts";
 import { REPORTED_MIN } from "../../loss-windows.ts";
@@ -12,11 +13,17 @@ export function answeredWithout(result: Result): Moment[] {
   const degraded = sumAt(result, "totals", "*", "answered", "degraded");
   if (degraded.value / result.scale.k < REPORTED_MIN) return [];
   const { fromMs, partWindowMs } = result.series;
+  const firsts = Object.values(result.series.steps).map((step) =>
+    step.degraded.findIndex((count) => count > 0),
+  );
+  const noticed = startOf(result, "stepWindowMs", min(firsts.filter((window) => window >= 0)) ?? 0);
   return optionalCalls(result).flatMap((call) => {
     const [first] = failuresOf(result, call).sort((a, b) => a.fromMs - b.fromMs);
     if (first === undefined) return [];
     const window = Math.round((first.fromMs - fromMs) / partWindowMs);
-    const at = sinceFault(result, startOf(result, "partWindowMs", window), partWindowMs);
+    const start = sinceFault(result, startOf(result, "partWindowMs", window), partWindowMs);
+    // Single calls may fail long before any user notices.
+    const at = start.value + partWindowMs <= noticed.value ? noticed : start;
     const text = msg`${{ name: call.caller }} answers without ${{ name: call.to }}`;
     const many = serviceMissing(result) === undefined ? [] : msg`${withText(degraded, countText)} requests`;
     return [moment(result, at, "saved", text, many, call.caller)];

@@ -127,10 +127,14 @@ function moneyEnd(result: Result): Moment[] {
 function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
   const name = { name: queue };
   if (result.books?.[queue]?.rightAgainAtMs === null) {
-    const text = msg`The run ends before all ${name} messages have arrived`;
+    const missing = sumAt(result, "books", queue, "missing");
+    const text =
+      missing.value > 0
+        ? msg`The run ends while ${count(missing)} messages of ${name} are missing`
+        : msg`The run ends before all records of ${name} are right`;
     return moment(result, sumAt(result, "clock", "endedMs"), "open", text);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
   const came = msg`${withText(late, approximateCountText)} came late`;
-  return moment(result, right, "end", msg`No ${name} message is late any more`, came);
+  return moment(result, right, "end", msg`No message of ${name} is late any more`, came);
 }

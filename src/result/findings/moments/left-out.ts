@@ -1,6 +1,5 @@
 import { REPORTED_SHARE_MIN } from "../../loss-windows.ts";
-import { capitaliseSentence, maxAt, msg, withText } from "../../message.ts";
-import { countText } from "../../number-text.ts";
+import { msg } from "../../message.ts";
 import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import { mergedSpans, type Span } from "../../span.ts";
@@ -18,22 +17,16 @@ export function leftOut(result: Result): Moment[] {
     const start = startOf(result, "partWindowMs", crowded);
     const event = result.timeline.findIndex(({ kind, part }) => kind === "mask" && part === name);
     const first = eventAt(result, event);
-    const most = maxAt(result, "series", "parts", "services", name, "serversLeftOut");
-    const isOne = Math.ceil(most.value) === 1;
-    const servers = withText(most, (count) =>
-      isOne ? "one server" : `up to ${countText(Math.ceil(count))} servers`,
-    );
-    const [fail, get, are] = isOne ? ["fails its", "gets", "is"] : ["fail their", "get", "are"];
     const isRestarted = scenarioValue(result, "services", name, "health", "restart") === true;
-    const then = isRestarted ? `${are} started again` : `${get} no requests`;
+    const then = isRestarted ? "are started again" : "get no requests";
     return [
       {
         ...moment(
           result,
           first.value > start.value ? first : start,
           "broke",
-          capitaliseSentence(msg`${servers} of ${{ name }} ${fail} health checks, and ${then}`),
-          msg`the remaining servers cannot take over their load`,
+          msg`Servers of ${{ name }} fail their health checks, and ${then}`,
+          msg`${{ name }} rejects requests`,
           name,
         ),
         full: {

@@ -81,10 +81,10 @@ export function firstLosses(
   const main = lost?.spells[0]?.fromMs ?? start;
   const early = lostBetween(result, start.value, main.value);
   if (main.value >= first.toMs && early.value > 0) {
-    const text = msg`The first requests go unanswered: ${count(early)} until ${withTimeText(result, main)}`;
+    const text = msg`Until ${withTimeText(result, main)}, ${count(early)} requests go unanswered`;
     return [moment(result, start, "broke", text)];
   }
-  const [worst] = troubled
+  const [worst] = busyWindows(troubled)
     .map((window) => minus(constant(1), answeredIn(result, window)))
     .filter(({ value }) => value > 0)
     .sort((a, b) => b.value - a.value);

@@ -129,7 +129,7 @@ function isHurt({ series, scale }: Result, windows: readonly Window[], window: n
 }
 
 function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Moment {
-  const { load, metric, above, how } = saturated;
+  const { load, metric, above } = saturated;
   const window = blockedFrom(result, saturated);
   const { series } = result;
   const { kind, part } = load;
@@ -155,7 +155,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     isAlone || family === "clusters"
       ? waitsFor(result, load, span, isAlone)
       : bottleneckOfOthers(result, family, together.value, span);
-  const describe = (): Sentence => {
+  const describe = (how: string): Sentence => {
     const called = databaseWords(result, name.name);
     if (isAlone && shards !== undefined)
       return msg`${{ name: `${shards.full} of ${shards.of} shards` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${how}`;
@@ -165,13 +165,16 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       ? msg`${withText(all, (count) => (count === 2 ? "Both" : `All ${countText(count)}`))} ${many} are ${how}`
       : msg`${withText(together, countText)} of ${withText(all, countText)} ${many} are ${how}`;
   };
-  const text = describe();
+  const text = describe(saturated.how);
+  // While a fault lasts, it is a moment of its own.
+  const isStill =
+    window === saturated.window && wasSaturated(load, window - 1) && isStruck(result, part, window - 1);
   return {
     ...moment(
       result,
       sinceFault(result, startOf(result, "partWindowMs", window), result.series.partWindowMs),
       "broke",
-      msg`${text}${waits}`,
+      msg`${isStill ? describe(`still ${saturated.how}`) : text}${waits}`,
       waits.length > 0 ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
       part,
     ),

@@ -20,8 +20,7 @@ export function throttledServices({ series }: Result): string[] {
   return [...new Set(parts.sort((a, b) => b.most - a.most).map(({ name }) => name))];
 }
 
-const upToText = (share: number): string =>
-  share >= LOSS_SHARES.nearlyAll ? "nearly all" : `${lossShareText(share).replace("about", "up to")} of all`;
+const upToText = (share: number): string => `${lossShareText(share).replace("about", "up to")} of the`;
 
 /** When servers were first throttled in many periods of their CPU limit. */
 export function throttled(result: Result): Moment[] {
@@ -34,7 +33,7 @@ export function throttled(result: Result): Moment[] {
     return window < 0 ? [] : [window];
   });
   const most = maxAt(result, "series", "parts", "services", "*", "throttledShare");
-  const periods = msg`in ${withText(most, upToText)} periods of ${withText(constant(PERIOD_MS), durationText)}`;
+  const periods = msg`${most.value >= LOSS_SHARES.nearlyAll ? "at times " : ""}in ${withText(most, upToText)} periods of ${withText(constant(PERIOD_MS), durationText)}`;
   const isOne = names.length === 1;
   const limits = msg`CPU limit${isOne ? "" : "s"} of ${{ name: listText(names) }}`;
   const start = startOf(result, "partWindowMs", Math.min(...windows));

@@ -3,6 +3,7 @@ import {
   between,
   COUNT,
   checked,
+  degradedOf,
   type Entry,
   type Form,
   type Goal,
@@ -14,6 +15,7 @@ import {
   lostOf,
   msAt,
   numberIn,
+  offeredOf,
   type Simulate,
   slowOf,
   TIME,
@@ -30,7 +32,7 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = "(gone unanswered|been answered|taken over 10 s|been late)";
+const VERBS = "(gone unanswered|been answered|taken over 10 s|been late)(?: or missing)?";
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
@@ -83,7 +85,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
       ),
   ],
   [
-    "no messages would have been late",
+    "no messages would have been late(?: or missing)?",
     (compared) => areCounts(compared, lateOf, "0", String(lateOf(compared.own))),
   ],
   [
@@ -165,8 +167,24 @@ async function withOtherSeeds(compared: Compared): Promise<{ before: number; aft
   return found;
 }
 
-/** Whether each other seed has at least half of the effect, within rounding. */
+/** Ids of the goals that the change misses with some other seed with which it was tried. */
+async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
+  const { others = [], k = compared.own.scale.k } = triedIn(compared) ?? {};
+  const missed: string[] = [];
+  for (const { seed } of others) {
+    const { goals = [] } = await compared.simulate(compared.set, { seed, k });
+    missed.push(...goals.flatMap((goal) => (goal.value === null || isWithin(goal) ? [] : [goal.id])));
+  }
+  return missed;
+}
+
+/** Whether each other seed has at least half of the effect, within rounding, and meets the same goals. */
 export async function isConfirmed(compared: Compared): Promise<Verdict> {
+  const met = [...compared.text.matchAll(/(?:meets|have met) the goals? ([^.]+)/g)].flatMap(
+    ([, list = ""]) => idsIn(list).ids,
+  );
+  const missed = (await missedWithOtherSeeds(compared)).filter((id) => met.includes(id));
+  if (missed.length > 0) return `other seeds miss ${missed}`;
   const count = measureIn(compared);
   const effect = count(compared.own) - count(compared.changed);
   const effects = (await withOtherSeeds(compared)).map(({ before, after }) => before - after);
@@ -209,13 +227,26 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== true),
   ],
   [
-    `This depends on chance: with other random numbers, (?:it made no difference|it was ${COUNT} instead of ${COUNT})`,
+    `With other random numbers, (?:there was no effect|the effect was (?:smaller|the opposite): ${COUNT} instead of ${COUNT})`,
     async (compared, now, was) => {
       const all = await withOtherSeeds(compared);
       const isSaid = ({ before, after }: (typeof all)[number]) =>
         now === "" ? before === after : isNear(now, after) && isNear(was, before);
       return all.some(isSaid) || JSON.stringify(all);
     },
+  ],
+  [
+    `With other random numbers, ${GOALS} (?:was|were) missed even so`,
+    async (compared, list) => {
+      const missed = await missedWithOtherSeeds(compared);
+      return idsIn(list).ids.every((id) => missed.includes(id)) || `only ${missed} are`;
+    },
+  ],
+  [
+    `${COUNT} of ${COUNT} requests would have got a degraded answer`,
+    ({ changed }, some, all) =>
+      (isNear(some, degradedOf(changed)) && isNear(all, offeredOf(changed))) ||
+      `${degradedOf(changed)} of ${offeredOf(changed)}`,
   ],
   [
     "It did harm only together with .+",

@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import {
   answeredOf,
   between,
@@ -61,8 +62,8 @@ const isPartOfAll = (own: Json, part: string, whole: string) =>
   isPart(own, [part, whole], lostOf(own), offeredOf(own));
 
 /** Requests in "10:02:00 to 10:04:00 and from 10:08:00 to the end". */
-function inTimes(own: Json, when: string, kinds?: string[]) {
-  const at = (time = "") => (time === "the end" ? Number.POSITIVE_INFINITY : msAt(own, time));
+function inTimes(own: Json, when: string, kinds?: string[], endMs = Number.POSITIVE_INFINITY) {
+  const at = (time = "") => (time === "the end" ? endMs : msAt(own, time));
   const spells = when.split(" and from ").map((spell) => spell.split(" to ").map(at) as [number, number]);
   const counts = spells.map(([from, to]) => between(own, from, to, kinds));
   const [lost, answered] = [sum(counts.map((one) => one.lost)), sum(counts.map((one) => one.answered))];
@@ -105,11 +106,20 @@ export const COUNTS: readonly Form<Json>[] = [
   [
     SPELL,
     (own, when, said, who) => {
-      const { share, shares, isLoose } = inTimes(own, when, kindsIn(own, who));
-      if (isLoose) return "nothing is lost at its start or end";
-      return (
-        (isShare(said, share) && Math.max(...shares) < 2 * Math.min(...shares)) || `the shares are ${shares}`
+      // "The end" is that of the traffic, or a later time at which the last requests fail.
+      const ends = range(
+        own.clock.toMs,
+        own.clock.endedMs + 2 * own.series.stepWindowMs,
+        own.series.stepWindowMs,
       );
+      const all = (when.endsWith("the end") ? ends : [0]).map((endMs) =>
+        inTimes(own, when, kindsIn(own, who), endMs),
+      );
+      if (all.every(({ isLoose }) => isLoose)) return "nothing is lost at its start or end";
+      const isSo = all.some(
+        ({ share, shares }) => isShare(said, share) && Math.max(...shares) < 2 * Math.min(...shares),
+      );
+      return isSo || `the shares are ${all[0]?.shares}`;
     },
   ],
   [`In the whole run: ${PART}(?: requests of all kinds)?`, isPartOfAll],
@@ -117,7 +127,7 @@ export const COUNTS: readonly Form<Json>[] = [
     `Fewer than ${COUNT} of ${COUNT} requests went unanswered`,
     (own, most, all) => (lostOf(own) < numberIn(most) && isNear(all, offeredOf(own))) || `${lostOf(own)}`,
   ],
-  [`${PART} requests went unanswered`, isPartOfAll],
+  [`${PART} requests went unanswered(?:, spread over the whole run)?`, isPartOfAll],
   [
     `${PART} requests went unanswered, nearly all (?:on and off )?from (.+)`,
     (own, part, whole, when) =>
@@ -180,7 +190,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => own.goals?.every(({ isKept }) => isKept === true) || "not all were met",
   ],
   [
-    `At the time of .+, ${COUNT} .+`,
+    `At the time of .+?, ${COUNT} .+`,
     (own, count) => {
       const harms = (own.incidents ?? []).map(({ harm }) => harm?.count ?? 0);
       return (

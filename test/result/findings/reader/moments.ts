@@ -75,9 +75,9 @@ export const MOMENTS: readonly Form<Moment>[] = [
       );
     },
   ],
-  [String.raw`(\S+) is saturated.*`, (moment, name) => isAbove(moment, name, /tilisation$/, 0.98)],
+  [String.raw`(\S+) is (?:still )?saturated.*`, (moment, name) => isAbove(moment, name, /tilisation$/, 0.98)],
   [
-    String.raw`(\S+) is rejecting requests.*`,
+    String.raw`(\S+) is (?:still )?rejecting requests.*`,
     (moment, name) => isAbove(moment, name, /^(?:refused|reject|limited)Share$/, 0),
   ],
   [
@@ -85,8 +85,8 @@ export const MOMENTS: readonly Form<Moment>[] = [
     (moment, from, to) => isAbove(moment, `${from} > ${to}`, /^tries$/, 1.49),
   ],
   [
-    `The first requests go unanswered: ${COUNT} until ${TIME}`,
-    ({ own, atMs }, count, until) =>
+    `Until ${TIME}, ${COUNT} requests go unanswered`,
+    ({ own, atMs }, until, count) =>
       isNear(count, between(own, atMs, msAt(own, until)).lost) || "another count",
   ],
   [

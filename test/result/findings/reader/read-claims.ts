@@ -35,7 +35,7 @@ async function verdictsOn(
   const hasCounts = / instead of [\d.,]+(?: \w+illion)?\.| would have been (?:answered|late)/.test(
     text.slice(text.indexOf(". ")),
   );
-  const isSaidSure = isSure && hasCounts && !text.includes("This depends on chance");
+  const isSaidSure = isSure && hasCounts && !text.includes("With other random numbers");
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
     isSaidSure ? await isConfirmed(compared) : true,
@@ -48,7 +48,7 @@ async function eachSentence<Context>(
   text: string,
 ): Promise<Verdict[]> {
   const verdicts: Verdict[] = [];
-  for (const sentence of text.replace(/\.$/, "").split(/\. (?=[A-Z])/))
+  for (const sentence of text.replace(/\.$/, "").split(/\. (?=[A-Z\d])/))
     verdicts.push(await checked(forms, context, sentence));
   return verdicts;
 }
