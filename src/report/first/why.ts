@@ -150,7 +150,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     const bar = before.value === 0 ? null : barOf((LONGEST * after.value) / before.value, "cost");
     const [now, was] = pairOf(after, before);
     if (effect === "none")
-      return html`<span class="same">${bar}${sentence(after.value === before.value ? [withText(after, () => "the same")] : msg`${now}, within chance`)}</span>`;
+      return html`<span class="same">${bar}${sentence(after.value === before.value ? [withText(after, () => "the same")] : msg`${withText(after, roundedCountText)}, within chance`)}</span>`;
     return html`${bar}${sentence(isMixed ? msg`${now} instead of ${was} ${unitOf(comparison)}` : [now])}`;
   }
 

@@ -58,7 +58,7 @@ function avoided(result: Result, faults: readonly FaultGroup[]): Reaction[] {
 function detourText(result: Result, { kind, part = "" }: Incident): string {
   if (LINES.has(kind)) return "Rerouted";
   if (hasPackets(result)) return "Sent new packets elsewhere";
-  return part.startsWith("set-") ? "Sent new work elsewhere" : "Stopped calls";
+  return part.startsWith("set-") ? "Sent new work elsewhere" : "Took servers out of use";
 }
 
 /** The fault that hit a part. */

@@ -167,3 +167,16 @@ test("An item that no request uses has not sold out.", async () => {
   );
   expect(all).toContainEqual(matching(/^Cause: bank failed\./));
 });
+
+test("The course of a run names the breaker that makes a short fault a long outage.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {get: {background: [{from: 0s, to: 60s, rate: 50/s}]}}
+requests: {get: {does: [call: web]}}
+services:
+  web: {threads: 40, does: [call: api], calls: {api: {timeout: 300ms, breaker: {inARow: 5, open: 30s}}}}
+  api: {threads: 40, does: [logic: 3ms]}
+faults: [{kind: grayService, service: api, failures: 100%, at: 10s, for: 1s}]
+`);
+  expect(all).toContainEqual(matching(/^12:00:10 web > api.*calls stopped/));
+});

@@ -49,10 +49,14 @@ export const refusedConnections = (result: Result): Moment[] =>
     moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}`, [], part),
   );
 
-/** Route switches, circuit breakers and similar events without a fault, each kind once. */
-export const overloads = (result: Result): Moment[] =>
-  firstEvents(result, ["overload", "switch", "breaker", "cap"], ({ kind }) => kind).map(
-    ({ at, part, text }) => moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part),
+/**
+ * Route switches, circuit breakers and similar events, each kind once.
+ *
+ * @param kinds by default all of them
+ */
+export const overloads = (result: Result, kinds = ["overload", "switch", "breaker", "cap"]): Moment[] =>
+  firstEvents(result, kinds, ({ kind }) => kind).map(({ at, part, text }) =>
+    moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part),
   );
 
 export function givenUp(result: Result): Moment[] {

@@ -18,6 +18,7 @@ import {
 } from "../../message.ts";
 import { countText, durationText, percentText } from "../../number-text.ts";
 import { PART_KINDS } from "../../parts/kinds.ts";
+import { scenarioValue } from "../../resolved.ts";
 import type { Incident, Result } from "../../result.ts";
 import type { Moment } from "../finding.ts";
 import { eventAt, moment } from "./moment.ts";
@@ -152,7 +153,9 @@ function reactionTo(result: Result, place: number): Sentence[] {
     foundAfterMs = null,
   } = result.incidents?.[place] ?? {};
   // Other requests may still fail then, so nothing says that harm was avoided.
-  const reaction = kind.endsWith("Line") ? "rerouted" : "taken out of use";
+  const reaction = kind.endsWith("Line")
+    ? "rerouted"
+    : `${scenarioValue(result, "services", part) === undefined ? "" : "servers "}taken out of use`;
   const after = (name: string) => sumAt(result, "incidents", place, name);
   return [
     ...fatesOf(result, part),

@@ -32,7 +32,12 @@ export function moments(result: Result): Moment[] {
     ...(troubled.length > 0
       ? [...retries(result, windows), ...callsAgain(result), ...silence(result, windows)]
       : []),
-    ...(faultMoments.length > 0 ? [] : overloads(result)),
+    // A breaker may make an outage far longer than its fault.
+    ...(faultMoments.length === 0
+      ? overloads(result)
+      : troubled.length > 0
+        ? overloads(result, ["breaker"])
+        : []),
     ...givenUp(result),
     ...masks(result),
     ...leftOut(result),

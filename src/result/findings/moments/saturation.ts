@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import { databaseWords } from "../../first/words.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
@@ -140,7 +141,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const all = countAt(result, ["series", "parts", family, "*", metric]);
   const isAlone = isOnly || together.value === 1 || load.late !== undefined;
   const name = { name: pairText(isAlone ? load.name : part) };
-  const shards = fullShards(result, load);
+  const shards = fullShards(result, load) ?? shardsFullIn(result, load, span);
   const value = sumAt(result, "series", "parts", family, part, metric, window);
   const measure =
     load.late !== undefined
@@ -180,6 +181,15 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     ),
     ...(load.late === undefined && { full: { text, spans: whileFull(result, family) } }),
   };
+}
+
+/** The number of a service's shards that were overloaded in a time, if the others were not. */
+function shardsFullIn(result: Result, load: PartLoad, span: readonly [number, number]) {
+  const of = scenarioValue(result, "services", load.name, "shards");
+  const shards = partLoads(result).filter(({ kind, name }) => kind === load.kind && name === load.name);
+  if (load.kind.family !== "services" || shards.length !== of) return undefined;
+  const full = shards.filter((shard) => range(...span).some((window) => wasSaturated(shard, window))).length;
+  return full > 0 && full < of ? { full, of } : undefined;
 }
 
 /** "up to 60 %", "nearly all" */
