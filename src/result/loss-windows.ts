@@ -7,6 +7,8 @@ export const REPORTED_MIN = 20;
 /** Minimum share of unanswered requests, of a step in 10 s, that counts as trouble. */
 export const REPORTED_SHARE_MIN = 0.001;
 export const WINDOW_MS = 10_000;
+/** How long a system may need to recover after a fault [ms]. */
+export const RECOVERY_MS = 30_000;
 /** Answers slower than this are reported next to unanswered requests [ms]. */
 export const LONG_MS = 10_000;
 

@@ -1,5 +1,5 @@
 import { group } from "d3-array";
-import { windowsOf, windowsWithLosses } from "../../result/loss-windows.ts";
+import { RECOVERY_MS, windowsOf, windowsWithLosses } from "../../result/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { isActiveFault, setNames } from "../../scenario/names.ts";
@@ -9,8 +9,6 @@ import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 
-/** How long a system may need to recover after a fault [ms]. */
-const RECOVERY_MS = 30_000;
 /** Minimum share of unanswered requests after that time that shows a lasting failure. */
 const LASTING = 0.2;
 

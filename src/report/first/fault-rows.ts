@@ -122,11 +122,11 @@ function harmMarkup(
   harm: HarmAtTime | undefined,
 ): Markup | null {
   if (finding?.kind === "cause") {
-    const { without, isEachEnough, isUnsorted, faults, partner } = finding;
+    const { without, isEachEnough, isAmbiguous, faults, partner } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);
     const what = without.measure === "answered" ? "answers fewer" : COSTS[without.measure];
     const also =
-      isEachEnough || isUnsorted
+      isEachEnough || isAmbiguous
         ? ", or of another fault"
         : faults.length > 1
           ? ", together with another fault"

@@ -4,7 +4,7 @@ import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { culprit, faultClause } from "../first/fault-words.ts";
 import { partLabel } from "../first/words.ts";
 import { listText } from "../listed.ts";
-import { REPORTED_MIN } from "../loss-windows.ts";
+import { RECOVERY_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
 import type { Rerun } from "../reruns.ts";
 import { scenarioList } from "../resolved.ts";
@@ -110,9 +110,6 @@ function shortageOf(result: Result, { set }: Rerun, more: string): { what: Sente
   return { what: [{ name: [...shortages].join(", and ") || more }], more: [{ name: more }] };
 }
 
-/** The system has not recovered from a fault if the outage goes on for this long after it [ms]. */
-const RECOVERY_MS = 30_000;
-
 /** Adds what the runs show about causes that each explain all harm: that they need each other, and that the outage outlasts them. */
 function withContext(result: Result, causes: readonly FindingOf<"cause">[]): FindingOf<"cause">[] {
   const whole = causes
@@ -186,7 +183,7 @@ function causeOf(
   const parts = tried.filter((other) => isWithin(other.rerun, rerun));
   const largest = parts.filter((part) => !parts.some((other) => isWithin(part.rerun, other.rerun)));
   // Each change was put back once, while all others stayed out.
-  const isSorted = rerun.set.every(
+  const isEachTried = rerun.set.every(
     (change) => largest.filter((part) => !part.rerun.set.includes(change)).length === 1,
   );
   const isHarmBack = (part: Tried) =>
@@ -198,8 +195,8 @@ function causeOf(
     what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause }),
-    isEachEnough: isSorted && largest.every(isHarmBack),
-    isUnsorted: (!isSorted && (groups.length > 1 || parts.length > 0)) || areActions,
+    isEachEnough: isEachTried && largest.every(isHarmBack),
+    isAmbiguous: (!isEachTried && (groups.length > 1 || parts.length > 0)) || areActions,
     goals,
   };
 }

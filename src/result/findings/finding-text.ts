@@ -334,8 +334,8 @@ export const withoutText = ({ what, shortage }: FindingOf<"cause">): Sentence =>
   msg`without ${what}${shortage === undefined ? [] : msg` and with ${shortage.more}`}`;
 
 function cause(result: Result, finding: FindingOf<"cause">): Sentence {
-  const { what, happened = what, isEachEnough, isUnsorted, shortage, faults, without, goals } = finding;
-  const named = msg`${isUnsorted ? "one or more of " : ""}${happened}${isEachEnough ? ", each enough alone" : ""}`;
+  const { what, happened = what, isEachEnough, isAmbiguous, shortage, faults, without, goals } = finding;
+  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${isEachEnough ? ", each enough alone" : ""}`;
   const then = outcomeAndGoals(result, without, goals);
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;

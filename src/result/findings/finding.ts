@@ -123,7 +123,7 @@ export type Finding = {
       /** Whether a run with each of several changes put back has shown that this one is enough for the harm. */
       readonly isEachEnough: boolean;
       /** Whether some of several changes may not matter, because they were left out only together. */
-      readonly isUnsorted: boolean;
+      readonly isAmbiguous: boolean;
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
       /** A cause before it in the list, if nearly no harm is left without either of them. */

@@ -182,7 +182,7 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
       : harmIn(without);
   const major = all.filter(
     (cause) =>
-      !cause.isUnsorted && cause.shortage === undefined && savedBy(cause.without) >= MINOR * harm(cause),
+      !cause.isAmbiguous && cause.shortage === undefined && savedBy(cause.without) >= MINOR * harm(cause),
   );
   // A goal may need a run without two causes that are named already.
   const main = major.filter((whole) => !major.some((part) => isWithin(part.without, whole.without)));
