@@ -43,6 +43,7 @@ export function trialRecord(
 ): Tried {
   const { trial, replications, readings } = outcome;
   const set = [...trial.sets];
+  const closeGoals = outcome.goalsThatAre("kept").filter((goal) => outcome.isClose(goal));
   return {
     what,
     set,
@@ -50,6 +51,7 @@ export function trialRecord(
     k: trial.k,
     seeds: replications.map(({ seed }) => seed),
     goals: Object.fromEntries([...readings.keys()].map((id) => [id, outcome.stateOf(id)])),
+    ...(closeGoals.length > 0 && { closeGoals }),
     people: {
       asked: meansOf(outcome, "asked"),
       unanswered: meansOf(outcome, "unanswered"),

@@ -1,7 +1,7 @@
 import type { Replication } from "../result/figures/figure.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { CountByName, People } from "../result/people.ts";
-import { peopleOf } from "../result/people-of.ts";
+import { losesMessages, peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
@@ -83,6 +83,12 @@ export class TrialOutcome {
   /** Degraded answers, or successful requests for an item that sold out, with the first seed. */
   totalOf(kind: "degraded" | "sold"): number {
     return this.peopleBySeed[0]?.[kind] ?? 0;
+  }
+
+  /** See `losesMessages`; with the first seed. */
+  losesMoreMessages(other: TrialOutcome): boolean {
+    const [before, after] = [other.peopleBySeed[0], this.peopleBySeed[0]];
+    return before !== undefined && after !== undefined && losesMessages(before, after, this.trial.k);
   }
 
   /** Whether the first seed's run is identical to that of another trial at the same scale. */

@@ -3,6 +3,7 @@ import { isJudged, type Limit } from "../check/limit.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import { listText } from "../result/listed.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -47,6 +48,8 @@ interface Room {
   readonly beyond: "most" | "least" | undefined;
   /** Goals that are missed at any load. */
   readonly never: readonly string[];
+  /** Goals that a few requests decide, so that any load meets or misses them by chance. */
+  readonly byChance: readonly string[];
   /** The outcome at the current load. */
   readonly own: TrialOutcome;
 }
@@ -94,9 +97,15 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const missed = own.goalsThatAre("missed");
   const [least] = missed.length === 0 ? [] : await trials.run([trialAt(1 / MOST, asked, 1)]);
   const never = missed.filter((goal) => least?.stateOf(goal) === "missed");
-  const limits = limitsOf(scenario).filter(({ id }) => !never.some((goal) => goal.split("[")[0] === id));
+  const byChance = [...own.readings.keys()].filter(
+    (goal) => !never.includes(goal) && isDecidedByFew(goal, scenario, own),
+  );
+  const known = { never, byChance, own };
+  const limits = limitsOf(scenario).filter(
+    ({ id }) => ![...never, ...byChance].some((goal) => goal.split("[")[0] === id),
+  );
   if (!limits.some((limit) => limit.severity === "error" && isJudged(limit)))
-    return { never, own, limit: undefined, beyond: undefined };
+    return { ...known, limit: undefined, beyond: undefined };
 
   const testedAt = (k: number, limits: readonly Limit[], isComplete = false) =>
     new SearchRuns(spanOf(1 / MOST, MOST), limits, Number.POSITIVE_INFINITY, async (wanted) => {
@@ -117,15 +126,21 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const tested = testedAt(asked, limits);
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
   if (typeof found === "string")
-    return { never, own, limit: undefined, beyond: found === "all hold" ? "most" : "least" };
+    return { ...known, limit: undefined, beyond: found === "all hold" ? "most" : "least" };
   const limit = bracketOf(tested, found.good, found.bad);
   // A run that ends early shows only one missed goal.
   const complete = testedAt(asked, limits, true);
   const bad = await lowestMiss(complete, found);
   const brokenFirst = complete.broken(bad).map(({ id }) => id);
   const open = unsettledIn(budgetFigures(complete.replications(bad), brokenFirst[0] ?? ""));
-  return { never, own, limit, first: brokenFirst, why: open?.why, beyond: undefined };
+  return { ...known, limit, first: brokenFirst, why: open?.why, beyond: undefined };
 }
+
+const isDecidedByFew = (goal: string, { budgets }: Scenario, own: TrialOutcome): boolean =>
+  budgets.some(({ id, figure }) => id === goal.split("[")[0] && figure === "availability") &&
+  (own.stateOf(goal) !== "kept" || own.isClose(goal)) &&
+  own.people("unanswered") > 0 &&
+  own.people("unanswered") < REPORTED_MIN * own.trial.k;
 
 /** A load that misses a single goal, if there is one between these two, or else the lowest tested one that misses any. */
 async function lowestMiss(
@@ -159,18 +174,32 @@ function spanOf(low: number, high: number): SearchAxis {
   return new SearchAxis({ low, high, step: undefined, whole: false, text: textOf });
 }
 
-function toneOf({ never, limit, beyond }: Room): AnswerDetails["tone"] {
+function toneOf({ never, byChance, limit, beyond }: Room): AnswerDetails["tone"] {
   if (never.length > 0) return "bad";
+  if (byChance.length > 0) return "warn";
   if (limit === undefined) return beyond === "most" ? "good" : "bad";
   return isAtOwn(limit) ? "warn" : limit.at >= 1 ? "good" : "bad";
 }
 
 /** Goals that are missed at any load, then the limit of the others. */
-function findingsOf({ never, limit, first = [], beyond, why }: Room, given?: string): AnswerFinding[] {
-  const common = { kind: "limit", ...(given && { given }), isOfOthers: never.length > 0 } as const;
+function findingsOf(
+  { never, byChance, limit, first = [], beyond, why }: Room,
+  given?: string,
+): AnswerFinding[] {
+  const common = {
+    kind: "limit",
+    ...(given && { given }),
+    isOfOthers: never.length + byChance.length > 0,
+  } as const;
   const least = "even at an eighth of the current load";
   return [
     ...(never.length === 0 ? [] : [{ ...common, fails: { at: least, missed: never } }]),
+    ...(byChance.length === 0
+      ? []
+      : [
+          { ...common, fails: { at: "at the current load", missed: [], undecided: byChance } },
+          { kind: "byChance", all: byChance } as const,
+        ]),
     ...(beyond === "least" ? [{ ...common, fails: { at: least, missed: [] } }] : []),
     ...(beyond === "most" ? [{ ...common, holds: `even at ${MOST} times the current load` }] : []),
     ...(limit === undefined

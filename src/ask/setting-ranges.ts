@@ -1,5 +1,6 @@
 import { group } from "d3-array";
 import { requestFindings } from "../result/findings/harms.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
@@ -18,6 +19,8 @@ const CLOSE = 1.1;
 const FAR = [4, 32];
 /** A goal has come nearer if its distance from the limit is at most this share of the former one. Smaller changes may be chance. */
 const NEARER = 0.9;
+/** While a goal is missed, a value in a range loses at most this many times as many requests as the current one. */
+const WORSE = 1.5;
 /** How often an end is moved inwards if it is not confirmed. */
 const STEPS_MAX = 4;
 
@@ -47,7 +50,7 @@ interface Settings {
   readonly screen: Screen;
   /** Settings that can break a goal, those with a bad current value first. */
   readonly ranges: readonly Range[];
-  /** Settings that break no goal at any value tried. */
+  /** Settings that decide no goal at any value tried. */
   readonly free: readonly NumberParameter[];
 }
 
@@ -106,12 +109,17 @@ export async function settings(
   const goalsKeptIn = (outcome: TrialOutcome) =>
     screen.goals.filter((goal) => outcome.stateOf(goal) === "kept");
 
+  const decidesGoal = (dial: NumberParameter) =>
+    [...(tried.get(dial)?.values() ?? [])].some(
+      (outcome) => goalsKeptIn(outcome).join() !== goalsKeptIn(screen.as).join(),
+    );
+
   const found = await Promise.all(effective.map((dial) => rangeOf(dial, tried.get(dial) ?? new Map())));
   const ranges = found.filter((range) => range !== undefined);
   return {
     ...{ own, screen },
     ranges: ranges.sort((a, b) => Number(a.isGood) - Number(b.isGood)),
-    free: dials.filter((dial) => !ranges.some((range) => range.dial === dial)),
+    free: dials.filter((dial) => !ranges.some((range) => range.dial === dial) && !decidesGoal(dial)),
   };
 
   /** Settings that may meet one of these goals. If all settings of a kind together bring none nearer, the kind is skipped. */
@@ -147,7 +155,13 @@ export async function settings(
     const [wanted = []] = [screen.as, ...advisable(dial, byFactor)]
       .map(goalsKeptIn)
       .sort((a, b) => b.length - a.length);
-    const isGood = (outcome: TrialOutcome) => wanted.every((goal) => outcome.stateOf(goal) === "kept");
+    // A goal that is missed anyway does not limit the harm.
+    const lostMax =
+      wanted.length < own.readings.size
+        ? WORSE * own.people("unanswered") + REPORTED_MIN * screen.k
+        : Number.POSITIVE_INFINITY;
+    const isGood = (outcome: TrialOutcome) =>
+      wanted.every((goal) => outcome.stateOf(goal) === "kept") && outcome.people("unanswered") <= lostMax;
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));
     if (good === undefined || good.length === factors.length) return undefined;
     const [first, last] = [factors[good.from] as number, factors[good.from + good.length - 1] as number];

@@ -11,7 +11,7 @@ import { lossesOf } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { mergeOverrides, type Overrides } from "./overrides.ts";
 import { safeFactor } from "./safe-size.ts";
-import { areAllSetsHit, partsBeyondHelp } from "./setting-changes/trouble.ts";
+import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "./setting-changes/trouble.ts";
 import type { IsKept } from "./spared.ts";
 import { RunLimitError, type Trials } from "./trials.ts";
 
@@ -30,6 +30,12 @@ export function advisableSizes(scenario: Scenario, result: Result): (size: SizeP
   const hit = partsBeyondHelp(scenario, result);
   return ({ key, name = "" }) =>
     !FIXED.test(key) && !hit.has(name) && !(key.startsWith("sets.") && areAllSetsHit(scenario));
+}
+
+/** The servers of slowed services. More of them are slow, too, but may be enough if nothing else is. */
+export function serversOfSlowed(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
+  const slowed = partsSlowed(scenario, result);
+  return ({ key, name = "" }) => key === `services.${name}.servers` && slowed.has(name);
 }
 
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */
@@ -173,7 +179,9 @@ export class Sizing {
     };
     const isGuessed = k !== asked;
     const guess = isGuessed ? await this.guess(way, k) : way.factor;
-    for (const times of isGuessed ? around : [1]) if (await isEnough(Math.min(MOST, times * guess))) break;
+    // Other seeds may need more than the first one.
+    for (const times of isGuessed ? around : [1, ...around])
+      if (await isEnough(Math.min(MOST, times * guess))) break;
     if (enough === Number.POSITIVE_INFINITY) return undefined;
     // Around an estimate, slightly less is hardly ever enough.
     let next = isGuessed ? enough / close : Math.sqrt(enough);

@@ -18,8 +18,9 @@ export const lossOf = (before: TrialOutcome): "unanswered" | "late" | undefined 
 export const keptOrSpared =
   (asItWas: (k: number) => TrialOutcome | undefined): IsKept =>
   (outcome, goal) => {
-    if (goal !== MOST_ANSWERED_GOAL) return outcome.stateOf(goal) === "kept";
     const before = asItWas(outcome.trial.k);
+    if (before !== undefined && outcome.losesMoreMessages(before)) return false;
+    if (goal !== MOST_ANSWERED_GOAL) return outcome.stateOf(goal) === "kept";
     const harm = before && lossOf(before);
     if (!outcome.replications.every(({ complete }) => complete)) return false;
     return before !== undefined && harm !== undefined && outcome.people(harm) <= SPARES * before.people(harm);

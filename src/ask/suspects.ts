@@ -12,7 +12,7 @@ import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
 import { connectionRefusers } from "./setting-changes/connections.ts";
 import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
-import { partsScaled } from "./setting-changes/scaling-and-health.ts";
+import { cappedServices, partsScaled } from "./setting-changes/scaling-and-health.ts";
 
 /** A possible cause, and the overrides that remove it. */
 export interface Suspect {
@@ -95,7 +95,7 @@ export function partsUnderSuspicion(
   });
 }
 
-/** Scaling rules as suspects: those that stopped servers, perhaps needed ones, because waiting threads use no cores, and those whose new servers came too late. */
+/** Scaling rules as suspects: those that stopped servers, perhaps needed ones, because waiting threads use no cores, those whose new servers came too late, and those with too low a maximum. */
 export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
   const { services = {} } = scenario;
   const sinceMs = (part: string) =>
@@ -112,7 +112,12 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     const calm = `services.${part}.scaling.calm=${Math.ceil(scenario.run.to / 3_600_000) + 1}h`;
     return { faults: [], incidents: [], name, sets: [calm], sinceMs: sinceMs(part) };
   });
-  return [...stopped, ...late];
+  const capped = cappedServices(scenario).map(({ name: part, max }) => {
+    const name = `the maximum of ${max} servers of ${part}`;
+    const sets = [`services.${part}.scaling.max=${ROOMY * max}`];
+    return { faults: [], incidents: [], name, sets, sinceMs: sinceMs(part) };
+  });
+  return [...stopped, ...capped, ...late];
 }
 
 /** Timeouts that end calls which would have been answered. */

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { timeOfDay } from "../result/clock-text.ts";
 import { roundedCountText } from "../result/first/people-text.ts";
 import { factorText } from "../result/number-text.ts";
@@ -5,6 +6,7 @@ import type { Result } from "../result/result.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
+import { rate } from "../scenario/units/unit.ts";
 import type { Suspect } from "./suspects.ts";
 
 /** Traffic during a smaller share of the run is a burst or a job. */
@@ -19,7 +21,9 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
   return curves.flatMap(([name, curve]) => {
     const parts = partsOf(curve).filter((part) => part.fromMs < toMs && part.toMs > fromMs);
     const isUsual = (part: TrafficPart) => part.fromMs <= fromMs;
-    const usual = parts.filter(isUsual).reduce((sum, { rate }) => sum + rate, 0);
+    const usualAt = (atMs: number) =>
+      sum(parts, (part) => (isUsual(part) && part.toMs > atMs ? part.rate : 0));
+    const usual = usualAt(fromMs);
     const pathsOf = ({ path }: TrafficPart) => `traffic.${name}.${path}`;
     const all = [
       ...parts.map(pathsOf),
@@ -29,12 +33,16 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
     const bursts = usual === 0 ? [] : parts.filter((part) => !isUsual(part));
     return [
       ...(isAside ? [suspectOf(`the “${name}” requests`, all)] : []),
-      ...bursts.map((part) => {
+      ...bursts.flatMap((part) => {
         const which = part.called ?? `from ${timeOfDay(run.from, part.fromMs)} on`;
-        const factor = (usual + part.rate) / usual;
+        const below = usualAt(part.fromMs);
+        const factor = (below + part.rate) / usual;
+        if (factor <= 1) return [];
         const times = factor < 100 ? factorText(factor, 2) : roundedCountText(factor);
-        const burst = `the burst to ${times} times the usual “${name}” traffic (${which})`;
-        return { ...suspectOf(burst, [pathsOf(part)]), isBurst: true };
+        const burst = `the ${part.toMs < toMs ? "burst" : "rise"} to ${times} times the usual “${name}” traffic (${which})`;
+        // Without a step that replaces the usual traffic, that traffic goes on.
+        const without = pathsOf(part).replace(/\.rate=.+/, `.rate=${rate.print(usual - below)}`);
+        return { ...suspectOf(burst, [without]), isBurst: true };
       }),
     ];
   });

@@ -2,7 +2,7 @@ import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { findingsOn } from "../result/findings/answer-text.ts";
 import { listText } from "../result/listed.ts";
 import { windowsWithLosses } from "../result/loss-windows.ts";
-import { hasNoHeadroom, headroomByPart } from "../result/parts/headroom.ts";
+import { hasLittleHeadroom, headroomByPart } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import type { LossLimit } from "../run/run-options.ts";
@@ -333,8 +333,8 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
     ],
     [
       ...rulesUnderSuspicion(scenario, result),
-      // Saturated parts that waited for others.
-      ...partsUnderSuspicion(scenario, result, headroomByPart(result).filter(hasNoHeadroom)),
+      // Saturated parts that waited for others, and those that were nearly saturated.
+      ...partsUnderSuspicion(scenario, result, headroomByPart(result).filter(hasLittleHeadroom)),
     ],
   ];
 }

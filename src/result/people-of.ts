@@ -3,6 +3,7 @@ import { LONG_MS } from "./loss-windows.ts";
 import { pathText, type SourcedNumber, sumAt } from "./message.ts";
 import type { People } from "./people.ts";
 import type { HistogramJson, Result, Step } from "./result.ts";
+import { isClearlyMore } from "./significance.ts";
 import { stepsOf } from "./steps.ts";
 
 export function peopleOf(result: Result): People {
@@ -15,7 +16,9 @@ export function peopleOf(result: Result): People {
   const sold = sum(Object.values(totals), ({ outcomes }) =>
     (outcomes.noneLeft ?? 0) > 0 ? outcomes.done : 0,
   );
+  const missing = sum(Object.values(books), (book) => book.missing);
   return {
+    ...(missing > 0 && { missing }),
     ...(degraded > 0 && { degraded }),
     ...(sold > 0 && { sold }),
     asked: byStep((step) => totals[step].offered),
@@ -27,6 +30,18 @@ export function peopleOf(result: Result): People {
     late: positive([...queues, ["wallet", money.lateCredits + money.missingCredits]]),
   };
 }
+
+/**
+ * Whether a change makes messages go missing, beyond those of requests that it saves. They count as late ones, but are worse.
+ *
+ * @param k the scale, 1/k
+ */
+export function losesMessages(before: Losses, after: Losses, k: number): boolean {
+  const saved = Math.max(0, sum(Object.values(before.unanswered)) - sum(Object.values(after.unanswered)));
+  return isClearlyMore((after.missing ?? 0) - saved, before.missing ?? 0, k);
+}
+
+type Losses = Pick<People, "unanswered" | "missing">;
 
 const positive = (counts: readonly (readonly [string, number])[]): Record<string, number> =>
   Object.fromEntries(counts.filter(([, count]) => count > 0));

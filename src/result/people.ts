@@ -15,11 +15,13 @@ export const peopleSchema = z.strictObject({
   /** Answers that lacked something, and successful requests of the kinds that met a sold-out item; absent without any, and in older results. */
   degraded: count.optional(),
   sold: count.optional(),
+  /** Those of the late messages that never arrived; absent without any, and in older results. */
+  missing: count.optional(),
 });
 
 export type People = z.infer<typeof peopleSchema>;
 /** The counts by step or queue. */
-export type CountByName = Exclude<keyof People, "degraded" | "sold">;
+export type CountByName = Exclude<keyof People, "degraded" | "sold" | "missing">;
 
 /** How users fared in a run with a change and another seed, and in the unchanged run with that seed; older results lack the seed and the latter. */
 export const otherSeedSchema = z.strictObject({

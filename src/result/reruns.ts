@@ -20,6 +20,8 @@ export const rerunSchema = z.strictObject({
   /** Ids of missed budgets, and of budgets that another seed may decide differently. */
   missed: z.array(z.string()),
   onEdge: z.array(z.string()).optional(),
+  /** Ids of met budgets that are so close to their limits that a single run cannot tell. */
+  closeGoals: z.array(z.string()).optional(),
   /** Requests without an answer, by step. */
   unanswered: z.record(z.string(), count),
   /** Requests, and answers slower than 10 s, by step; absent in older results. */
@@ -29,6 +31,7 @@ export const rerunSchema = z.strictObject({
   late: z.record(z.string(), count),
   degraded: peopleSchema.shape.degraded,
   sold: peopleSchema.shape.sold,
+  missing: peopleSchema.shape.missing,
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** Answered, degraded and unanswered requests by step, in each `stepWindowMs` of the run. Only for charts; older results lack `degraded`. */

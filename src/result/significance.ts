@@ -33,3 +33,7 @@ export function approximate(value: number): number {
   const round = steps.map((step) => Number((step * Math.round(value / step)).toPrecision(3)));
   return round.find((near) => Math.abs(near - value) <= TENTH * Math.abs(value)) ?? value;
 }
+
+/** Whether a count is larger than another one beyond chance. */
+export const isClearlyMore = (count: number, other: number, k: number): boolean =>
+  count > other && isSignificant(other, count, k);

@@ -1,15 +1,20 @@
+import { roundedCountText } from "./first/people-text.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "./loss-windows.ts";
 import { minus, msg, type Sentence, type SourcedNumber, sumAt, withText } from "./message.ts";
-import { countText, moneyText } from "./number-text.ts";
+import { moneyText } from "./number-text.ts";
 import type { Result } from "./result.ts";
 import { hasPackets } from "./steps.ts";
 
 /** Queues of the gala. */
 const BUILT_IN = ["wallet", "lists", "orders", "avatars"];
 
-/** Unprocessed work at the end of a run: opened money that is in no wallet, or messages of the scenario's own queues. Undefined if it is no more than usual. */
-export function undeliveredText(result: Result): Sentence | undefined {
-  return owedMoney(result) ?? owedMessages(result);
+/**
+ * Unprocessed work at the end of a run: opened money that is in no wallet, or messages of the scenario's own queues. Undefined if it is no more than usual.
+ *
+ * @param except queues to leave out
+ */
+export function undeliveredText(result: Result, except: readonly string[] = []): Sentence | undefined {
+  return owedMoney(result) ?? owedMessages(result, except);
 }
 
 function owedMoney(result: Result): Sentence | undefined {
@@ -18,17 +23,19 @@ function owedMoney(result: Result): Sentence | undefined {
   const isWrong = result.money.rightAgainAtMs === null;
   if (!isWrong && owed.value <= REPORTED_SHARE_MIN * result.money.openedFen) return undefined;
   return owed.value > 0
-    ? msg`${withText(owed, moneyText)} are still owed`
-    : msg`${withText(sumAt(result, "books", "wallet", "excessFen"), moneyText)} too much is in wallets`;
+    ? msg`${withText(owed, moneyText)} were still owed`
+    : msg`${withText(sumAt(result, "books", "wallet", "excessFen"), moneyText)} too much was in wallets`;
 }
 
-function owedMessages(result: Result): Sentence | undefined {
+function owedMessages(result: Result, except: readonly string[]): Sentence | undefined {
   const [most] = Object.keys(result.books ?? {})
-    .filter((queue) => !(hasPackets(result) ? BUILT_IN : ["wallet"]).includes(queue))
+    .filter((queue) => ![...(hasPackets(result) ? BUILT_IN : ["wallet"]), ...except].includes(queue))
     .map((queue) => ({ queue, left: unprocessedMessages(result, queue) }))
     .filter(({ queue, left }) => isMuch(result, queue, left.value))
     .sort((a, b) => b.left.value - a.left.value);
-  return most && msg`${withText(most.left, countText)} ${{ name: most.queue }} messages are unprocessed`;
+  if (most === undefined) return undefined;
+  const [noun, verb] = most.left.value === 1 ? ["message", "was"] : ["messages", "were"];
+  return msg`${withText(most.left, roundedCountText)} ${noun} of ${{ name: most.queue }} ${verb} still not handled`;
 }
 
 /** Messages of a queue that were not processed by the end of the run. */

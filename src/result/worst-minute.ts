@@ -35,14 +35,15 @@ export interface WorstMinute {
 
 /**
  * The minute with the smallest share of answered requests, over all steps; a shorter run is one minute. Undefined if no minute has enough losses
- * to report. After the end of the traffic mostly failing requests end, so they are compared with the answers of the last minute before.
+ * to report. After the end of a step's traffic mostly failing requests end, so they are compared with the answers of the last minute before.
  */
 export function worstMinute(result: Result): WorstMinute | undefined {
   const { series, scale, clock } = result;
   const trafficEnd = Math.ceil((clock.toMs - series.fromMs) / series.stepWindowMs);
   let worst: { step: Step; share: number; span: Minute; answeredIn: Minute } | undefined;
   for (const step of stepsOf(result)) {
-    const { full, degraded } = series.steps[step];
+    const { offered, full, degraded } = series.steps[step];
+    const end = Math.min(trafficEnd, offered.findLastIndex((count) => count > 0) + 1);
     const lost = unansweredByWindow(result, step);
     const windows = Math.min(full.length, Math.max(1, Math.round(MINUTE_MS / series.stepWindowMs)));
     let [good, bad] = [0, 0];
@@ -57,7 +58,7 @@ export function worstMinute(result: Result): WorstMinute | undefined {
         bad -= lost[before] ?? 0;
       }
       const span: Minute = [before + 1, w + 1];
-      if (w < trafficEnd || before < 0 || good > usual.good) usual = { good, span };
+      if (w < end || before < 0 || good > usual.good) usual = { good, span };
       if (bad / scale.k < REPORTED_MIN) continue;
       const share = usual.good / (usual.good + bad);
       if (worst === undefined || share < worst.share) worst = { step, share, span, answeredIn: usual.span };

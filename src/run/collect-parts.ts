@@ -107,6 +107,7 @@ function summed(parts: readonly Metrics[], metric: string, windows: number): num
 function totalOf(queues: readonly Metrics[], windows: number): Metrics {
   const publishedRps = summed(queues, "publishedRps", windows);
   const refusedRps = summed(queues, "refusedRps", windows);
+  const isBounded = queues.some((queue) => queue.placesUtilisation !== undefined);
   const refuses = queues.some((queue) => queue.refusedRps !== undefined);
   return {
     depth: summed(queues, "depth", windows),
@@ -115,8 +116,8 @@ function totalOf(queues: readonly Metrics[], windows: number): Metrics {
     oldestAgeMs: combineMetric(queues, "oldestAgeMs", windows, Math.max),
     peakAgeMs: combineMetric(queues, "peakAgeMs", windows, Math.max),
     utilisation: summed(queues, "utilisation", windows).map((sum) => sum / queues.length),
+    ...(isBounded && { placesUtilisation: combineMetric(queues, "placesUtilisation", windows, Math.max) }),
     ...(refuses && {
-      placesUtilisation: combineMetric(queues, "placesUtilisation", windows, Math.max),
       refusedRps,
       refusedShare: refusedRps.map((rate, i) => (rate > 0 ? rate / (rate + (publishedRps[i] ?? 0)) : 0)),
     }),

@@ -74,12 +74,14 @@ function neutralFor(tree: SourceNode): object {
   // A file that configures a part has this part.
   const reconciles = childOf(childOf(tree, "queues"), "reconciliation") !== undefined;
   const hasCache = childOf(childOf(tree, "sets"), "cache") !== undefined || losesCache(tree);
+  const allowedLag = wordAt(childOf(tree, "queues") ?? tree, "allowedLag");
   return {
     ...NEUTRAL,
     access: { ...NEUTRAL.access, ...gateways(childOf(tree, "access")) },
     sets: { ...NEUTRAL.sets, count: databases(tree), ...(hasCache ? {} : { cache: { hit: "0%" } }) },
     queues: {
-      ...each(["wallet", ...queues], { consumers: "none" }),
+      ...each(queues, { consumers: "none", ...(allowedLag === undefined ? {} : { allowedLag }) }),
+      wallet: { consumers: "none" },
       ...(reconciles ? {} : { reconciliation: { enabled: false } }),
     },
     ...(keysOf("partners").length === 0 ? {} : { partners: each(keysOf("partners"), { timeout: "none" }) }),

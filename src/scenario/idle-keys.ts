@@ -181,7 +181,7 @@ function notesOnKeys(scenario: Scenario, tree: SourceNode): string[] {
   const own = ownQueues(scenario);
   const idle = written.filter((path) => path !== ALLOWED_LAG || own.length === 0);
   return [
-    ...(idle.length < written.length
+    ...(idle.length < written.length && scenario.defaults !== "neutral"
       ? [
           `${ALLOWED_LAG}: no effect on your queues: set ${own.map((name) => `queues.${name}.allowedLag`).join(", ")}`,
         ]

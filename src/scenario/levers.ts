@@ -68,6 +68,12 @@ export function resized(
     put(isCounted ? Math.max(Math.min(1, value), Math.round(more)) : more);
   };
   for (const key of size.keys) placesAt(changed, key, name).forEach(change);
+  for (const { value, put } of size.shared === undefined ? [] : placesAt(changed, size.shared, name)) {
+    const each = Math.floor((value * count) / to);
+    // A single seat cannot be split.
+    if (each === 0) return scenario;
+    put(each);
+  }
   return changed;
 }
 

@@ -129,7 +129,7 @@ services:
       ),
   };
   const reruns = await causesOfRun(own, { read, window: {}, executor });
-  expect(reruns.map(({ what }) => what)).toEqual([undefined, "ten times the threads of each server of web"]);
+  expect(reruns.map(({ what }) => what)).toEqual([undefined, "without the maximum of 4 servers of web"]);
 });
 
 test("if there is time for only one run, it leaves out the fault that began when requests began to fail", async () => {

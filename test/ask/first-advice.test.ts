@@ -73,7 +73,9 @@ faults: [{kind: loseServers, service: web, ${which}at: 20s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
     expect(texts).toEqual([
-      expect.stringMatching(/^No change that was tried is enough\. Add a standby for web\.$/),
+      expect.stringMatching(
+        /^No change that was tried is enough\. Consider a standby for web \(not simulated\)\.$/,
+      ),
     ]);
   },
 );
@@ -103,7 +105,9 @@ faults: [{kind: loseServers, service: claims, at: 20s, for: 20s}]
 budgets: [{id: claims, figure: availability, min: 99%}]
 `);
   expect(texts).toEqual([
-    expect.stringMatching(/^No change that was tried is enough\. Add a standby for claims\.$/),
+    expect.stringMatching(
+      /^No change that was tried is enough\. Consider a standby for claims \(not simulated\)\.$/,
+    ),
   ]);
 });
 
@@ -460,7 +464,7 @@ requests:
 services: {db: {threads: 200, cores: 2, does: {read: [logic: 20ms], report: [logic: 4s]}}}
 `);
   expect(cures[0]).toMatchObject({
-    condition: "there is a quieter time of day for this job",
+    condition: "the system copes with this job at that time, which was not simulated",
     set: ["traffic.stats.background.0.rate=0/s"],
   });
 });

@@ -61,7 +61,7 @@ test("a run that ends with owed money or unprocessed messages has no good verdic
   const money = { ...result.money, openedFen: 1e9, owedFen: 7.89e8, rightAgainAtMs: null };
   const owed = { ...result, money };
   expect(judgementOf(owed).tone).toBe("warn");
-  expect(textsOn("what", owed)).toContain("At the end 7.89 M CNY are still owed.");
+  expect(textsOn("what", owed)).toContain("At the end, 7.89 M CNY were still owed.");
   const book = {
     ...(result.books?.wallet as NonNullable<Result["books"]>[string]),
     owed: 1000,
@@ -70,5 +70,5 @@ test("a run that ends with owed money or unprocessed messages has no good verdic
   };
   const queued = { ...result, books: { mails: book } };
   expect(judgementOf(queued).tone).toBe("warn");
-  expect(textsOn("what", queued)).toContain("At the end 400 mails messages are unprocessed.");
+  expect(textsOn("what", queued)).toContain("At the end, 400 messages of mails were still not handled.");
 });

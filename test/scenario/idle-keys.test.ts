@@ -99,11 +99,19 @@ test("a changed pause between shakes is reported, with the action that changes m
   ]);
 });
 
-test("An allowed lag for all queues names the key of each own queue.", () => {
-  const text = OWN.replace("{write: 1}", "{publish: import}");
-  expect(notes(`${text}queues: {allowedLag: 2h, import: {serviceTime: 1ms}}\n`)).toEqual([
-    "queues.allowedLag: no effect on your queues: set queues.import.allowedLag",
-  ]);
+test("An allowed lag for all queues holds for own queues with neutral defaults; otherwise a note names their keys.", () => {
+  const queues = "queues: {allowedLag: 2h, import: {serviceTime: 1ms}, mails: {allowedLag: 1s}}\n";
+  const text = `${OWN.replace("{write: 1}", "{publish: import}, {publish: mails}")}${queues}`;
+  expect(loaded(text).scenario).toMatchObject({
+    queues: { import: { allowedLag: 7_200_000 }, mails: { allowedLag: 1000 } },
+  });
+  expect(notes(text)).toEqual([]);
+  const ofGala = text
+    .replace("defaults: neutral", "defaults: gala")
+    .replace("traffic: {", "traffic: {shake: {}, send: {}, ");
+  expect(notes(ofGala)).toContain(
+    "queues.allowedLag: no effect on your queues: set queues.import.allowedLag, queues.mails.allowedLag",
+  );
 });
 
 test("crowding is reported if no requests share a core", () => {

@@ -1,3 +1,4 @@
+import { hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { sizeParametersOf } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
@@ -13,6 +14,7 @@ import {
   type ResizeFix,
   resizeFixes,
   Sizing,
+  serversOfSlowed,
   sizeOf,
 } from "../sizing.ts";
 import { lossOf } from "../spared.ts";
@@ -29,11 +31,15 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const { k: asked } = list.own.trial;
   const size = new Sizing(trials, scenario, list.own, list.isKept);
   const isOffered = advisableSizes(scenario, result);
-  const lacked = [...new Set(undersizedParameters(scenario, result).flat())].filter(isOffered);
+  const saturated = [...new Set(undersizedParameters(scenario, result).flat())];
+  const lacked = saturated.filter(isOffered);
+  const crowded = undersizedParameters(scenario, result, headroomByPart(result).filter(hasLittleHeadroom));
+  const slowed = saturated.filter(serversOfSlowed(scenario, result));
   const rounds = [
     { levers: lacked, factor: MORE },
-    { levers: lacked, factor: MOST },
+    { levers: [...new Set([...lacked, ...crowded.flat().filter(isOffered)])], factor: MOST },
     ...(isQuick ? [] : [{ levers: sizeParametersOf(scenario).filter(isOffered), factor: MOST }]),
+    { levers: slowed, factor: MORE },
   ];
   for (const k of isQuick ? [coarse] : new Set([coarse, asked])) {
     list.compareWith((await trials.run([{ sets: [], k, seeds: 1 }]))[0] as TrialOutcome);
@@ -41,6 +47,8 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     for (const { levers, factor } of rounds) {
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
+      // Servers are no cure for slowness, unless they meet a goal that nothing else meets.
+      if (levers === slowed && !list.missed.some((goal) => list.unmet.includes(goal))) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers) if (size.isPossible(lever, factor)) list.tried.add(`more ${lever.what}`);
       for (const ways of alternatives(list.maybe)) {

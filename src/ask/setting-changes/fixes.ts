@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
-import { isSignificant } from "../../result/significance.ts";
+import { isClearlyMore } from "../../result/significance.ts";
 import { coreStepsOf } from "../../result/steps.ts";
 import { fewest } from "../causes.ts";
 import { reducedHarms, type TrialOutcome } from "../outcome.ts";
@@ -145,7 +145,7 @@ export async function leastFirst(
 }
 
 /**
- * Whether a change leaves more requests unanswered or waiting for long, sells less, or breaks another goal.
+ * Whether a change leaves more requests unanswered or waiting for long, sells less, loses more messages, or breaks another goal.
  *
  * @param refuses requests that the change refuses on purpose
  */
@@ -156,8 +156,9 @@ export function isRegression(
 ): boolean {
   if (before.goalsThatAre("kept").some((goal) => after.stateOf(goal) === "missed")) return true;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
-  const [sold, sells] = [before.totalOf("sold"), after.totalOf("sold")];
-  if (sells > 0 && sells < sold && isSignificant(sold, sells, before.trial.k)) return true;
+  const sells = after.totalOf("sold");
+  if (sells > 0 && isClearlyMore(before.totalOf("sold"), sells, before.trial.k)) return true;
+  if (after.losesMoreMessages(before)) return true;
   if (refuses.length > 0) return false;
   // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
   const spared = before.people("unanswered") - after.people("unanswered");

@@ -69,7 +69,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
       {
         what: `the “${name}” requests at another time of day`,
         sets: [`traffic.${name}.${part.path}`],
-        condition: "there is a quieter time of day for this job",
+        condition: "the system copes with this job at that time, which was not simulated",
       },
     ];
   });

@@ -60,6 +60,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
   );
   return [
     ...earlierChecks(scenario),
+    ...higherMaximums(scenario),
     ...scalingChanges(scenario, result),
     ...independentChecks(scenario, result),
     ...health,
@@ -84,6 +85,20 @@ function earlierChecks(scenario: Scenario): SettingChange[] {
   });
 }
 
+/** Services whose scaling rule would start more servers at the peak of the traffic than its maximum allows. */
+export const cappedServices = (scenario: Scenario): { name: string; max: number; needed: number }[] =>
+  Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
+    const { max = Number.POSITIVE_INFINITY } = service.scaling ?? {};
+    const needed = serversAtPeak(scenario, name, service);
+    return needed > max ? [{ name, max, needed }] : [];
+  });
+
+const higherMaximums = (scenario: Scenario): SettingChange[] =>
+  cappedServices(scenario).map(({ name, max, needed }) => ({
+    what: `a maximum of ${needed} servers of ${name} instead of ${max}`,
+    sets: [`services.${name}.scaling.max=${needed}`],
+  }));
+
 /** Minimum numbers of servers where a rule stopped too many, or started them too late, and rules that measure something else. */
 function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const [stopped, started] = [
@@ -93,7 +108,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   return [...new Set([...stopped, ...started])].flatMap((name): SettingChange[] => {
     const service = scenario.services?.[name];
     if (service?.scaling === undefined) return [];
-    const { min, by } = service.scaling;
+    const { min, max, by } = service.scaling;
     const [key, other] = [`services.${name}.scaling`, by === "cores" ? "threads" : "cores"];
     const withMin = (count: number): SettingChange => ({
       what: `a minimum of ${count} servers of ${name} instead of ${min}`,
@@ -107,7 +122,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     });
     const most = Math.max(
       stopped.includes(name) ? serverCount(service, scenario) : 0,
-      started.includes(name) ? serversAtPeak(scenario, name, service) : 0,
+      started.includes(name) ? Math.min(max, serversAtPeak(scenario, name, service)) : 0,
     );
     return [
       ...(most > min ? [{ ...withMin(most), less: { from: min, to: most, at: withMin } }] : []),
@@ -123,7 +138,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   });
 }
 
-/** The number of servers that a scaling rule ends up with at the peak of the traffic. */
+/** The number of servers that a scaling rule wants at the peak of the traffic, whatever its maximum. */
 function serversAtPeak(
   scenario: Scenario,
   name: string,
@@ -131,10 +146,10 @@ function serversAtPeak(
 ): number {
   const load = estimateLoad(scenario).services.get(name);
   if (scaling === undefined || load === undefined) return 0;
-  const { by, target, request = cores, max } = scaling;
+  const { by, target, request = cores } = scaling;
   const needed =
     by === "cores" ? busyCores(load) / request : threads === "none" ? 0 : busyPlaces(load) / threads;
-  return Math.min(max, Math.ceil(needed / target));
+  return Math.ceil(needed / target);
 }
 
 /** Health checks that do not call a part that a fault has hit, or that is saturated: its trouble takes out servers that work. */

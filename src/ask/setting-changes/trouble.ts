@@ -110,6 +110,14 @@ export const partsBeyondHelp = (scenario: Scenario, result: Result): ReadonlySet
       .flatMap((fault) => faultTarget(fault).names),
   );
 
+/** Names of the services that faults slow down. */
+export const partsSlowed = (scenario: Scenario, result: Result): ReadonlySet<string> =>
+  new Set(
+    faultsOfLosses(scenario, result)
+      .filter(isSlowing)
+      .flatMap((fault) => faultTarget(fault).names),
+  );
+
 /** Faults of a set's database. Lost caches and late copies leave it working. */
 const OF_DATABASE = ["setDatabaseDown", "slowDatabase", "graySet"];
 
@@ -139,5 +147,7 @@ export function whollyHit(scenario: Scenario, result: Result): ReadonlyMap<strin
   );
   const byPart = group(whole, (fault) => faultTarget(fault).part);
   const ofDatabases = scenario.faults.filter(({ kind }) => OF_DATABASE.includes(kind));
-  return areAllSetsHit(scenario) ? byPart.set("every database", ofDatabases) : byPart;
+  return areAllSetsHit(scenario)
+    ? byPart.set(setNames(scenario).length === 1 ? "the database" : "every database", ofDatabases)
+    : byPart;
 }

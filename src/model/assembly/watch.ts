@@ -269,9 +269,9 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
     ofQueue.level("oldestAgeMs", () => queue.oldestAgeMs(now()));
     ofQueue.level("peakAgeMs", () => queue.takePeakAgeMs(now()));
     ofQueue.busy("utilisation", () => queue.consumers.busyMs(now()));
-    if (!book.refusesWhenFull) continue;
-    ofQueue.level("placesUtilisation", () => queue.takenShare);
-    ofQueue.rate("refusedRps", () => book.refused);
+    if (book.refusesWhenFull || queue.dropsWhenFull)
+      ofQueue.level("placesUtilisation", () => queue.takenShare);
+    if (book.refusesWhenFull) ofQueue.rate("refusedRps", () => book.refused);
   }
 }
 

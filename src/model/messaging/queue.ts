@@ -140,6 +140,10 @@ export class MessageQueue extends QueueCounts {
     return this.depth >= this.depthMax;
   }
 
+  get dropsWhenFull(): boolean {
+    return this.options.whenFull === "dropOldest";
+  }
+
   /** Depth as a share of the maximum depth, 0 to 1; 0 without a maximum. */
   get takenShare(): number {
     return Math.min(1, this.depth / this.depthMax);

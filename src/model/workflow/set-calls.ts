@@ -243,6 +243,8 @@ export class SetCalls {
         this.tried.forget(slot);
         if (step >= FIRST_OWN) {
           this.again.forget(slot);
+          // A service's call ends here. A user's request may go on.
+          if (requests.isOfService(slot)) this.countForFaults(slot, END_ANSWERED, nowMs);
           this.own?.visited(slot, nowMs, degraded, value);
           return;
         }

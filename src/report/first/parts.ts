@@ -84,10 +84,12 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
 
 /** "61.9 % busy" */
 function busy({ full, lost, load }: Headroom): Sentence {
-  if (full.value < FULL) return msg`${withText(full, (share) => percentText(share, 2))} busy`;
+  const isSpace = load.kind.how === "full";
+  if (full.value < FULL)
+    return msg`${withText(full, (share) => percentText(share, 2))} ${isSpace ? "full" : "busy"}`;
   return [
     withText(full, () =>
-      lost === 0 && load.kind.mayLag !== undefined ? "fell behind" : "busy all the time",
+      lost === 0 && load.kind.mayLag !== undefined ? "fell behind" : isSpace ? "full" : "busy all the time",
     ),
   ];
 }

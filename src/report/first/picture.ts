@@ -70,19 +70,17 @@ export function picture(
     ...shape,
     text: msg`${shape.isFlat ? "up to" : "peak:"} ${perSecond(rate)} ${others.length === 0 ? "offered" : words} a second`,
   };
-  const barRow = ({ text, spans }: Pick<Reaction, "text" | "spans">, look: string, did?: Reaction) =>
+  const barRow = ({ text, spans }: Pick<Reaction, "text" | "spans">, look: string) =>
     timeRow(
       sentence(text, 100),
       html`<svg width="100%" height="6">${bars(columns, spans, look)}</svg>`,
-      did === undefined ? null : html`<small class="did">${sentence(did.text, 100)}</small>`,
+      null,
     );
-  // The row of the first overloaded part says how many requests were rejected.
-  const rejection = full.length > 0 ? reactions.find(({ isRejection }) => isRejection) : undefined;
   return html`<figure class="picture" aria-label="${plainText(words)} answered and lost over time">
 ${
   heading.length === 0
     ? null
-    : html`<div class="part">${timeRow(html`<h2>What ${heading.join(", and what ")}</h2>`, axis(columns, clock), faults.length === 0 ? null : html`<h2>Whom it hurt${reactions.some(({ fault }) => fault !== undefined) || rejection !== undefined ? html`, <span class="did">and what the system did</span>` : null}</h2>`)}${faultRows(result, { faults, findings }, columns, reactions)}${full.map((part, i) => barRow(part, "full", i === 0 ? rejection : undefined))}</div>`
+    : html`<div class="part">${timeRow(html`<h2>What ${heading.join(", and what ")}</h2>`, axis(columns, clock), faults.length === 0 ? null : html`<h2>Whom it hurt${reactions.some(({ fault }) => fault !== undefined) ? html`, <span class="did">and what the system did</span>` : null}</h2>`)}${faultRows(result, { faults, findings }, columns, reactions)}${full.map((part) => barRow(part, "full"))}</div>`
 }
 <div class="part">${timeRow(html`<h2>${sentence(title)}</h2>`, html`${requestChart(own, most, peak)}${others.length === 0 ? axis(columns, clock) : null}`, chartLegend(own))}${faults.length > 0 ? null : lostAlone(own, most)}
 ${others.map(({ what, description, chart }, i) =>
@@ -92,7 +90,7 @@ ${others.map(({ what, description, chart }, i) =>
     chartLegend(chart),
   ),
 )}${reactions
-  .filter((reaction) => reaction.fault === undefined && reaction !== rejection)
+  .filter(({ fault }) => fault === undefined)
   .slice(0, REACTIONS_MAX)
   .map((reaction) => barRow(reaction, "did"))}</div></figure>`;
 }

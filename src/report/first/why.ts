@@ -20,6 +20,7 @@ import {
   joined,
   minus,
   msg,
+  plainText,
   type Sentence,
   withText,
 } from "../../result/message.ts";
@@ -89,7 +90,11 @@ export function why(
 <p>Each row is another run with this one change.${isCoarse ? " Some simulate fewer requests, so their counts are estimates." : ""}</p>
 ${tableMarkup({
   caption: "",
-  columns: ["", isMixed ? "" : MEASURES[measure], ...(missed.value > 0 ? ["Goals missed"] : [])],
+  columns: [
+    "",
+    isMixed ? "" : plainText(capitaliseSentence(unitOf(whole))),
+    ...(missed.value > 0 ? ["Goals missed"] : []),
+  ],
   rows: [
     [
       "As it was",
@@ -146,12 +151,18 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   function cell(comparison: Comparison, isMixed: boolean): Markup {
-    const { before, after, effect } = comparison;
+    const { before, after, effect, only } = comparison;
     const bar = before.value === 0 ? null : barOf((LONGEST * after.value) / before.value, "cost");
     const [now, was] = pairOf(after, before);
-    if (effect === "none")
-      return html`<span class="same">${bar}${sentence(after.value === before.value ? [withText(after, () => "the same")] : msg`${withText(after, roundedCountText)}, within chance`)}</span>`;
-    return html`${bar}${sentence(isMixed ? msg`${now} instead of ${was} ${unitOf(comparison)}` : [now])}`;
+    if (effect !== "none")
+      return html`${bar}${sentence(isMixed ? msg`${now} instead of ${was} ${unitOf(comparison)}` : [now])}`;
+    const isSame = after.value === before.value;
+    // "The same" would refer to the first row, which may count other requests.
+    const text =
+      isSame && only === undefined
+        ? [withText(after, () => "the same")]
+        : msg`${now}${only === undefined ? [] : msg` ${unitOf(comparison)}`}, ${isSame ? "as before" : "within chance"}`;
+    return html`<span class="same">${bar}${sentence(text)}</span>`;
   }
 
   /** "requests unanswered", "pay requests unanswered" */

@@ -11,25 +11,28 @@ export function rerunsOf({ tries }: Pick<AskResult, "tries">, result: Result): R
     hasPackets(result) ? { ...people, late: { wallet: people.late.wallet ?? 0 } } : people;
   // Runs that ended early have no counts, so seeds can be told apart only if none did.
   const own = tries.find(({ set, seeds, bySeed }) => set.length === 0 && bySeed?.length === seeds.length);
-  return tries.map(({ what, set, without = [], k, seeds, goals, people, bySeed = [people] }): Rerun => {
-    const goalsIn = (...states: string[]) =>
-      Object.keys(goals).filter((id) => states.includes(goals[id] ?? ""));
-    const isMore = set.some((change) => !/^faults\..+\.off=true$/.test(change));
-    const [first = people, ...rest] = bySeed.map(relevant);
-    const others = rest.map((counts, i) => {
-      const [seed, unchanged] = [
-        seeds[i + 1],
-        own?.k === k && set.length > 0 ? own.bySeed?.[i + 1] : undefined,
-      ];
-      return seed === undefined || unchanged === undefined
-        ? counts
-        : { ...counts, seed, unchanged: relevant(unchanged) };
-    });
-    return {
-      ...{ set, without, k, ...first },
-      ...(isMore ? { what: what.replace(/^with /, "") } : {}),
-      ...{ missed: goalsIn("missed"), onEdge: goalsIn("edge", "unseen") },
-      ...(others.length > 0 && { others }),
-    };
-  });
+  return tries.map(
+    ({ what, set, without = [], k, seeds, goals, closeGoals, people, bySeed = [people] }): Rerun => {
+      const goalsIn = (...states: string[]) =>
+        Object.keys(goals).filter((id) => states.includes(goals[id] ?? ""));
+      const isMore = set.some((change) => !/^faults\..+\.off=true$/.test(change));
+      const [first = people, ...rest] = bySeed.map(relevant);
+      const others = rest.map((counts, i) => {
+        const [seed, unchanged] = [
+          seeds[i + 1],
+          own?.k === k && set.length > 0 ? own.bySeed?.[i + 1] : undefined,
+        ];
+        return seed === undefined || unchanged === undefined
+          ? counts
+          : { ...counts, seed, unchanged: relevant(unchanged) };
+      });
+      return {
+        ...{ set, without, k, ...first },
+        ...(isMore ? { what: what.replace(/^with /, "") } : {}),
+        ...{ missed: goalsIn("missed"), onEdge: goalsIn("edge", "unseen") },
+        ...(closeGoals && { closeGoals }),
+        ...(others.length > 0 && { others }),
+      };
+    },
+  );
 }

@@ -72,6 +72,9 @@ interface Listed {
 const LISTED = {
   /** Goals on which seeds disagree. */
   undecided: (all) => `Undecided, as seeds disagree: ${names(all)}.`,
+  /** Goals that a handful of requests decide, so that any limit would be chance. */
+  byChance: (all) =>
+    `Only a few requests decide ${goalsText(all, NAMES_MAX)}, so finding a limit takes a longer run.`,
   /** Goals that need a finer scale than the search could afford. */
   unjudged: (all) => `Not judged, for lack of a finer scale: ${names(all)}.`,
   /** Goals that no change meets, unless it does other harm. */

@@ -6,6 +6,7 @@ import { partLabel } from "../first/words.ts";
 import { listText } from "../listed.ts";
 import { RECOVERY_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
+import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
 import { scenarioList } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -54,7 +55,10 @@ export function causes(result: Result): Finding[] {
       ? []
       : [{ rerun, at, comparison, groups: left, isSize, goals: goalsMetIn(result, rerun) }];
   });
-  const helping = tried.filter(isHelping);
+  // A change that turns late messages into missing ones shows no cause of their lateness.
+  const helping = tried.filter(
+    (one) => isHelping(one) && !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
+  );
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
   const blamed = changes.flatMap((change) => change.groups);
   const proven = [

@@ -38,6 +38,8 @@ export interface Comparison extends Change {
   readonly measure: Measure;
   /** The change, as `--set` takes it. */
   readonly set: readonly string[];
+  /** Ids of met goals that are so close to their limits that a single run cannot tell. */
+  readonly closeGoals: readonly string[];
   /** Whether other seeds had the same effect; absent if there was only one. */
   readonly isConfirmed?: boolean;
   /** Whether the other run has a coarser scale, so that its counts are estimated for this one. */
@@ -113,10 +115,14 @@ function accountsOf(result: Result, at: number): { after: Account; unchanged: Ac
 
 /** Compares the run with the one at this index in `reruns`. */
 export function compareRerun(result: Result, at: number): Comparison | undefined {
-  const { k, set = [], missed = [], others = [] } = result.reruns?.[at] ?? {};
+  const { k, set = [], missed = [], closeGoals = [], others = [] } = result.reruns?.[at] ?? {};
   const accounts = set.length === 0 ? undefined : accountsOf(result, at);
   if (accounts === undefined) return undefined;
-  const comparison = { ...compare(result, accounts.after, set), isEstimate: k !== result.scale.k };
+  const comparison = {
+    ...compare(result, accounts.after, set),
+    closeGoals,
+    isEstimate: k !== result.scale.k,
+  };
   const isMet = (id: string) => !missed.includes(id);
   return confirmed(result, comparison, ["reruns", at], { others, isMet }, accounts.unchanged);
 }
@@ -142,10 +148,10 @@ function countLike(
 export function compareCure(result: Result, at: number): Comparison | undefined {
   const cure = result.cures?.[at];
   if (cure?.unansweredBy === undefined) return undefined;
-  const { set, others = [] } = cure;
+  const { set, closeGoals = [], others = [] } = cure;
   const { k } = result.scale;
   const names = { unanswered: "unansweredBy", asked: "askedBy", waited: "waitedBy" };
-  const comparison = compare(result, accountAt(result, ["cures", at], k, names), set);
+  const comparison = { ...compare(result, accountAt(result, ["cures", at], k, names), set), closeGoals };
   return confirmed(
     result,
     comparison,
@@ -157,6 +163,21 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
 
 /** Another seed confirms a change if it has at least this share of the effect. */
 const CONFIRMED = 0.5;
+
+/** With less harm than this share of the run's, another seed says little about a change. */
+const COMPARABLE = 0.1;
+
+/** Whether a change has about the same effect with another seed: it saves about as many, or as large a share of a smaller harm. */
+function isAlike(comparison: Comparison, other: Pick<Change, "before" | "after">): boolean {
+  const { before, after, measure } = comparison;
+  if (savedBy({ measure, ...other }) / savedBy(comparison) >= CONFIRMED) return true;
+  return (
+    measure !== "answered" &&
+    comparison.effect === "better" &&
+    other.before.value >= COMPARABLE * before.value &&
+    other.after.value / other.before.value <= after.value / before.value + COMPARABLE
+  );
+}
 
 /**
  * Adds whether other seeds confirm a change.
@@ -184,7 +205,7 @@ function confirmed(
       ),
       after: countIn(accountAt(result, [...path, "others", i], own.k)),
     }))
-    .find((counts) => savedBy({ ...comparison, ...counts }) / savedBy(comparison) < CONFIRMED);
+    .find((counts) => !isAlike(comparison, counts));
   const isConfirmed = doubt === undefined && unconfirmedGoals.length === 0;
   return { ...comparison, isConfirmed, unconfirmedGoals, ...(doubt && { doubt }) };
 }

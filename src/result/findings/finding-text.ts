@@ -10,6 +10,7 @@ import {
   capitaliseSentence,
   constant,
   joined,
+  minus,
   msg,
   plainText,
   type Sentence,
@@ -81,12 +82,13 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "late": {
       // Older results lack the number of all messages.
       const late = finding.of.value === 0 ? [count(finding.count)] : partOf(result, finding);
-      return capitaliseSentence(
-        msg`${late} ${messages(result, finding.queue)} were not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}.`,
-      );
+      const how = finding.isForGood
+        ? ["never handled"]
+        : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
+      return capitaliseSentence(msg`${late} ${messages(result, finding.queue)} were ${how}.`);
     }
     case "unfinished":
-      return msg`At the end ${finding.what}.`;
+      return msg`At the end, ${finding.what}.`;
     case "goals":
       return goals(result, finding);
     case "worstMinute":
@@ -123,7 +125,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
       const part = { name: partLabel(result, finding.part) };
-      return msg`No change that was tried is enough. Add a standby for ${part}.`;
+      return msg`No change that was tried is enough. Consider a standby for ${part} (not simulated).`;
     }
   }
 }
@@ -302,13 +304,29 @@ function sameText(result: Result, { without, missed }: FindingOf<"harmless">): S
     : outcome(result, without);
 }
 
+/** "This meets the goal “up”." No sentence without goals. */
+const verdict = (verb: string, ids: readonly string[]): Sentence[] =>
+  ids.length === 0 ? [] : [msg`This ${verb} ${{ name: goalsText(ids) }}.`];
+
+/** Goals that a change meets clearly, and those that its run would call undecided. */
+const byMargin = (goals: readonly string[], { closeGoals }: Comparison) => ({
+  clear: goals.filter((goal) => !closeGoals.includes(goal)),
+  close: goals.filter((goal) => closeGoals.includes(goal)),
+});
+
 /** The outcome of a change, and the goals that it meets. If it alters no count, or only how many requests clients send, the goals are enough. */
 function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
   const { effect, measure, after, worse } = comparison;
-  const met = { name: goalsText(goals) };
+  const { clear, close } = byMargin(goals, comparison);
   if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
     return joined(
-      [msg`${met} would have been met.`, ...(effect === "none" ? doubtText(comparison) : [])],
+      [
+        clear.length === 0
+          ? msg`${{ name: goalsText(close) }} would only just have been met.`
+          : msg`${{ name: goalsText(clear) }} would have been met.`,
+        ...(clear.length === 0 ? [] : verdict("would only just have met", close)),
+        ...(effect === "none" ? doubtText(comparison) : []),
+      ],
       " ",
     );
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
@@ -317,7 +335,9 @@ function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly
   const isOfLatency = comparison.set.length > 1 && missed.some(({ unit }) => unit === "ms");
   const isObvious =
     goals.length === 0 || (after.value === 0 && goals.length === missed.length && !isOfLatency);
-  const meets = isObvious ? [] : [msg`This would have met ${met}.`];
+  const meets = isObvious
+    ? []
+    : [...verdict("would have met", clear), ...verdict("would only just have met", close)];
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
@@ -360,10 +380,14 @@ export function doubtText(comparison: Comparison): Sentence[] {
   const missed = `${goalsText(goals)} ${goals.length === 1 ? "was" : "were"} missed even so`;
   if (doubt === undefined)
     return goals.length === 0 ? [] : [msg`With other random numbers, ${{ name: missed }}.`];
-  const [is, was] = pairOf(doubt.after, doubt.before);
-  const kind = savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0 ? "the opposite" : "smaller";
+  const { before, after } = doubt;
+  const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
   const effect =
-    is.value === was.value ? ["there was no effect"] : msg`the effect was ${kind}: ${is} instead of ${was}`;
+    difference.value === 0
+      ? ["there was no difference"]
+      : savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0
+        ? msg`it was the other way round, by ${difference}`
+        : msg`the difference was only ${difference}`;
   return [msg`With other random numbers, ${effect}.`];
 }
 
@@ -418,8 +442,6 @@ const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
 /** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
 export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
   const { changed, goals } = finding;
-  const verdict = (verb: string, ids: readonly string[]) =>
-    ids.length === 0 ? [] : [msg`This ${verb} ${{ name: goalsText(ids) }}.`];
   const counts = (word: string) => [
     ...(changed.effect === "none" ? [] : [msg`${word} ${outcome(result, changed)}.`]),
     ...(changed.effect === "worse"
@@ -427,14 +449,11 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       : worseText(result, changed, changed.effect === "none" ? word : "But")),
   ];
   if (finding.kind === "harmful") return joined([...counts("With it,"), ...verdict("misses", goals)], " ");
-  const { closeGoals, missed } = finding;
+  const { clear, close } = byMargin(goals, changed);
   const verdicts = [
-    ...verdict(
-      "meets",
-      goals.filter((goal) => !closeGoals.includes(goal)),
-    ),
-    ...verdict("only just meets", closeGoals),
-    ...verdict("still misses", missed),
+    ...verdict("meets", clear),
+    ...verdict("only just meets", close),
+    ...verdict("still misses", finding.missed),
   ];
   return joined(
     changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...counts("But")],

@@ -58,9 +58,11 @@ export type Finding = {
       readonly count: SourcedNumber;
       readonly of: SourcedNumber;
       readonly limitMs: SourcedNumber;
+      /** Whether all of them were lost or given up, so that none of them came late. */
+      readonly isForGood: boolean;
     }
   | {
-      /** Work that was not done when the run ended: "400 mails messages are unprocessed". */
+      /** Work that was not done when the run ended: "400 messages of mails were still not handled". */
       readonly kind: "unfinished";
       readonly what: Sentence;
     }
@@ -169,8 +171,7 @@ export type Finding = {
       readonly changed: Comparison;
       /** Ids of missed goals that it meets. */
       readonly goals: readonly string[];
-      /** Ids among these that are so close to their limits that a single run cannot tell, and of goals that it still misses. */
-      readonly closeGoals: readonly string[];
+      /** Ids of goals that it still misses. */
       readonly missed: readonly string[];
       /** Degraded answers and all requests with it, if it degrades clearly more answers. */
       readonly degraded?: { readonly count: SourcedNumber; readonly of: SourcedNumber };

@@ -25,7 +25,7 @@ import { hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { SLOW_WEIGHT } from "./comparison.ts";
-import type { Finding } from "./finding.ts";
+import type { Finding, FindingOf } from "./finding.ts";
 import { SHARE_MIN } from "./finding-text.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { type Spell, spellsOf } from "./spells.ts";
@@ -160,33 +160,26 @@ const byWindow = (series: readonly (readonly number[])[]): number[] =>
   (series[0] ?? []).map((_, w) => sum(series, (counts) => counts[w]));
 
 /** Late and missing messages of each queue. Of the gala's queues, only late payments affect users. */
-function late(result: Result): Finding[] {
+function late(result: Result): FindingOf<"late">[] {
   const isGala = hasPackets(result);
   const queues = isGala ? ["wallet"] : Object.keys(result.books ?? {});
-  return queues.flatMap((queue): Finding[] => {
+  return queues.flatMap((queue): FindingOf<"late">[] => {
     const counts = isGala
       ? [sumAt(result, "money", "lateCredits"), sumAt(result, "money", "missingCredits")]
       : [sumAt(result, "books", queue, "late"), sumAt(result, "books", queue, "missing")];
     const count = counts.reduce(plus);
     const of = sumAt(result, "books", queue, "owed");
-    return count.value === 0 || isFew(result, count)
-      ? []
-      : [
-          {
-            question: "what",
-            kind: "late",
-            queue,
-            count,
-            of,
-            limitMs: allowedLagMs(result, queue),
-            weight: count.value,
-          },
-        ];
+    if (count.value === 0 || isFew(result, count)) return [];
+    const { late: delayed, lost = 0, dead = 0 } = result.books?.[queue] ?? {};
+    const isForGood = !isGala && delayed === 0 && lost + dead >= count.value;
+    const limitMs = allowedLagMs(result, queue);
+    return [{ question: "what", kind: "late", queue, count, of, limitMs, isForGood, weight: count.value }];
   });
 }
 
 function unfinished(result: Result): Finding[] {
-  const what = undeliveredText(result);
+  const told = late(result).flatMap((one) => (one.isForGood ? [one.queue] : []));
+  const what = undeliveredText(result, told);
   return what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: 0 }];
 }
 

@@ -115,13 +115,15 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       const lasted = spells.map(({ fromMs, toMs }) => minus(toMs, fromMs)).reduce(plus);
       return [msg`for ${withText(lasted, spokenDuration)}, ${some}`, all];
     }
-    case "late":
+    case "late": {
+      const how = finding.isForGood ? "never handled" : lateWords(result);
       return hasPackets(result)
         ? [msg`${count(finding.count)} payments came late`]
         : [
-            msg`${count(finding.count)} messages of ${{ name: partLabel(result, finding.queue) }} were ${lateWords(result)}`,
-            msg`${count(finding.count)} messages were ${lateWords(result)}`,
+            msg`${count(finding.count)} messages of ${{ name: partLabel(result, finding.queue) }} were ${how}`,
+            msg`${count(finding.count)} messages were ${how}`,
           ];
+    }
     case "slow": {
       const took = msg`took over ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return [

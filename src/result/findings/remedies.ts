@@ -58,7 +58,6 @@ function found(result: Result): Finding[] {
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
         ...(moreDegraded > LOSS_SHARES.many * degraded.of.value && { degraded }),
-        closeGoals: met.filter((id) => cure.closeGoals?.includes(id)),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
         command: changedCommand(plainCommand(result), set),
         ...(condition === undefined ? {} : { condition }),

@@ -183,7 +183,7 @@ function happensText(result: Result, incident: Incident): string {
   if (incident.text.startsWith("1 server ")) return happens.replace("servers of * are", "a server of * is");
   // A part may be called "database 2".
   return /^database\b/.test(partLabel(result, incident.part))
-    ? happens.replace("the database of *", "*")
+    ? happens.replace("the database of *", partLabel(result, incident.part) === "database" ? "the *" : "*")
     : happens;
 }
 

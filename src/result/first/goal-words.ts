@@ -295,8 +295,12 @@ const queueWord = ({ result, budget }: GoalContext, key: string): Sentence => [
 ];
 
 const since = (result: Result, budget: JsonRecord): Sentence => {
-  const name = textMember(budget, "fault") || textMember(budget, "phase");
-  return name === "" ? [] : msg` after the start of ${{ name: `“${calledFault(result, name)}”` }}`;
+  const fault = textMember(budget, "fault");
+  const name = fault || textMember(budget, "phase");
+  const isFromEnd = fault === "" && budget.figure === "recovery";
+  return name === ""
+    ? []
+    : msg` after the ${isFromEnd ? "end" : "start"} of ${{ name: `“${calledFault(result, name)}”` }}`;
 };
 
 /** "in every 10 s", "from 11:58:00 to 12:04:00", "during “line cut”". */

@@ -1,6 +1,6 @@
 import { hasLateCredits } from "../late-messages.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, windowsOf } from "../loss-windows.ts";
-import { minus, msg, type Sentence, sumAt, withText, withTimeText } from "../message.ts";
+import { capitaliseSentence, minus, msg, type Sentence, sumAt, withText, withTimeText } from "../message.ts";
 import type { Incident, Result, Step } from "../result.ts";
 import { mergedSpans, type Span } from "../span.ts";
 import { hasPackets } from "../steps.ts";
@@ -16,8 +16,6 @@ export interface Reaction {
   readonly spans: readonly Span[];
   /** The fault that it answered, if the part tells: a detour around a line, a set that is avoided. */
   readonly fault?: FaultGroup | undefined;
-  /** Whether it rejected requests. */
-  readonly isRejection?: boolean;
 }
 
 /** Reactions while a step's requests were in trouble, by time. */
@@ -131,14 +129,9 @@ function turnedAway(result: Result, step: Step): Reaction[] {
     return away > REPORTED_SHARE_MIN * (answered + lost) ? [{ fromMs: atMs, toMs }] : [];
   });
   if (spans.length === 0) return [];
-  const many = withText(refused, approximateCountText);
-  return [
-    {
-      text: msg`In all, rejected ${many} of the unanswered ${requestNoun(result, step)}`,
-      spans: mergedSpans(spans),
-      isRejection: true,
-    },
-  ];
+  // Parts reject more than these, but many of them are answered on another try.
+  const text = msg`${withText(refused, approximateCountText)} ${requestNoun(result, step)} were rejected for good`;
+  return [{ text: capitaliseSentence(text), spans: mergedSpans(spans) }];
 }
 
 const isStop = ({ kind, text }: Result["timeline"][number]): boolean =>

@@ -67,6 +67,12 @@ export function partLabel(result: Result, part: string): string {
   const [, line, from, to] = /^(.+):([^:>]+)>([^:>]+)$/.exec(part) ?? [];
   if (line !== undefined && from !== undefined && to !== undefined)
     return `${partLabel(result, line)} from ${nameOf(from)} to ${nameOf(to)}`;
+  const [service, within] = part.split(":");
+  if (
+    service !== undefined &&
+    scenarioList(result, "regions").some((one) => textMember(one, "id") === within)
+  )
+    return `${partLabel(result, service)} in ${nameOf(within ?? "")}`;
   const [place = "", ...rest] = part.split("/");
   const region = scenarioList(result, "regions").find((entry) => textMember(entry, "id") === place);
   if (region === undefined || rest.length === 0) return databaseWords(result, part);

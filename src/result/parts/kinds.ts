@@ -10,6 +10,8 @@ export interface Size {
   readonly blamed?: string;
   /** Names of parts that it does not enlarge. */
   readonly except?: readonly string[];
+  /** Key of an amount that each unit has, and that more units have to share. */
+  readonly shared?: string;
   /** Whether it has whole units: "62 more" rather than "twice the". */
   readonly isCounted: boolean;
   /** Its price. Absent if it is free. */
@@ -64,7 +66,7 @@ export interface PartKind {
 /** "partner, connections" */
 export const kindText = ({ one, what }: PartKind): string => (what === undefined ? one : `${one}, ${what}`);
 
-type SizeDetails = Pick<Size, "alone" | "blamed" | "price" | "except">;
+type SizeDetails = Pick<Size, "alone" | "blamed" | "price" | "except" | "shared">;
 
 /** A setting with whole units, under one key or several that grow together. */
 const counted = (keys: string | Size["keys"], what: string, beside: SizeDetails = {}): Size => ({
@@ -90,6 +92,8 @@ const SERVERS = counted(
   "servers of *",
   { price: { key: "serviceServer", of: "servers of services", isLargest: true } },
 );
+
+const BUSY_ROWS = { blamed: "the busiest rows of *", shared: "items.*.stock" };
 
 const CROWDED_OUT = {
   metric: "crowdedOutShare",
@@ -175,9 +179,9 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "busiest rows",
     larger: [
       counted(["items.*.hot.count", "items.*.count"], "rows of * that everybody wants", {
-        blamed: "the busiest rows of *",
+        ...BUSY_ROWS,
       }),
-      counted("items.*.count", "rows of *", { blamed: "the busiest rows of *" }),
+      counted("items.*.count", "rows of *", BUSY_ROWS),
     ],
   },
   {

@@ -32,8 +32,13 @@ const KINDS = [
   { key: /^queues\.(.+)\.consumers$/, any: 64, few: 10_000, what: "consumers", ...having("the queue *") },
   // Nearly all services have these protections, so they matter only if they helped.
   {
-    ...{ key: /^services\.(.+)\.health$/, any: 0, few: Number.POSITIVE_INFINITY, what: "broken servers" },
-    ...{ who: "the health checks of *", has: "remove", would: "would have to remove", unit: "" },
+    ...{ key: /^services\.(.+)\.health$/, any: 0, few: Number.POSITIVE_INFINITY, what: "" },
+    ...{
+      who: "the health checks of *",
+      has: "remove broken servers",
+      would: "would have to remove broken servers",
+      unit: "",
+    },
   },
   {
     ...{ key: /^services\.(.+)\.queue$/, any: 0, few: Number.POSITIVE_INFINITY, what: "calls" },
@@ -139,7 +144,7 @@ export function needsSentence(
   return joined(clauses, ", and ");
 }
 
-/** Use of parts without a limit in the scenario: "database" and "900 writes a second". */
+/** Needs of parts without a limit in the scenario: "database" and "needs 900 writes a second". A slowed part needs more than it gets. */
 export function usedWithoutLimit(result: Result): { who: string; used: Sentence }[] {
   const { needs = [] } = result;
   return needs.flatMap((need, place) => {
@@ -148,7 +153,7 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
     const name = kind.key.exec(need.key)?.[1] ?? "";
     const figure = withText(sumAt(result, "needs", place, "most"), (count) => countText(count));
     const what = need.most === 1 ? kind.what.replace(/s$/, "") : kind.what;
-    return [{ who: name || kind.who, used: msg`${figure} ${what}${kind.unit || " used"}` }];
+    return [{ who: name || kind.who, used: msg`needs ${figure} ${what}${kind.unit}` }];
   });
 }
 

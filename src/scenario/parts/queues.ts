@@ -54,7 +54,8 @@ export function queuesSchema(custom?: CustomNames) {
     allowedLag: positive(
       duration,
       role("decision", {
-        description: "Age from which on a message counts as late",
+        description:
+          "Age from which on a message of a built-in queue counts as late; with `defaults: neutral`, of every queue",
         assumed: "users look after seconds",
       }),
     ).prefault("5s"),

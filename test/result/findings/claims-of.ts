@@ -1,3 +1,4 @@
+import { expect } from "vitest";
 import { causesOfRun, curesOfRun, withOtherSeeds } from "../../../src/ask/by-itself.ts";
 import { withGoals } from "../../../src/ask/goals.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
@@ -6,6 +7,7 @@ import { findingRecords } from "../../../src/result/findings/records.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
+import { scenarioOf } from "../../laws/small-night.ts";
 import type { Json } from "./reader/figures.ts";
 import { falseClaims } from "./reader/read-claims.ts";
 
@@ -40,3 +42,20 @@ export function refuted(own: Json, read: Read): Promise<string[]> {
     return json;
   });
 }
+
+/** The `result.json` of a small system, as `hongbao run` writes it. None of its sentences may be refuted. */
+export async function resultOf(text: string) {
+  const read = (set: readonly string[]) =>
+    scenarioOf(
+      `version: 1\nname: small\ndefaults: neutral\nrun: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}\n${text}`,
+      set,
+    );
+  const own = await explained(read, true);
+  expect(await refuted(own, read)).toEqual([]);
+  return own;
+}
+
+export const sentencesOf = async (text: string): Promise<string[]> =>
+  (await resultOf(text)).findings.map((finding: { text: string }) => finding.text);
+
+export const matching = (pattern: RegExp) => expect.stringMatching(pattern);

@@ -1,20 +1,5 @@
 import { expect, test } from "vitest";
-import { scenarioOf } from "../../laws/small-night.ts";
-import { explained, refuted } from "./claims-of.ts";
-
-/** All sentences about a small system, as `hongbao run` finds them. None of them may be refuted. */
-async function sentencesOf(text: string): Promise<string[]> {
-  const read = (set: readonly string[]) =>
-    scenarioOf(
-      `version: 1\nname: small\ndefaults: neutral\nrun: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}\n${text}`,
-      set,
-    );
-  const own = await explained(read, true);
-  expect(await refuted(own, read)).toEqual([]);
-  return own.findings.map((finding: { text: string }) => finding.text);
-}
-
-const matching = (pattern: RegExp) => expect.stringMatching(pattern);
+import { matching, sentencesOf } from "./claims-of.ts";
 
 const PAYMENTS = (faults: string, goal = "figure: availability, min: 99.9%") => `
 client: {retries: 0}
@@ -40,7 +25,9 @@ test("Of three faults, only the two that are each enough are the cause, and need
   expect(all).toContain(
     "Cause: the failing partner bank and the failing partner card, each enough alone. Without them, all requests would have been answered.",
   );
-  expect(all).toContain("No change that was tried is enough. Add a standby for bank and card.");
+  expect(all).toContain(
+    "No change that was tried is enough. Consider a standby for bank and card (not simulated).",
+  );
   expect(all).toContainEqual(matching(/^Hardly a cause: without the slow partner sms, /));
 });
 
@@ -179,4 +166,60 @@ services:
 faults: [{kind: grayService, service: api, failures: 100%, at: 10s, for: 1s}]
 `);
   expect(all).toContainEqual(matching(/^12:00:10 web > api.*calls stopped/));
+});
+
+test("A step in the traffic is compared with the traffic before it, which goes on without the step.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {ask: {background: [{from: 0s, to: 30s, rate: 50/s}, {from: 30s, to: 60s, rate: 90/s}]}}
+requests: {ask: {does: [call: model]}}
+partners: {model: {serviceTime: 10ms, limit: 70/s, whenFull: refuse}}
+budgets: [{id: up, figure: availability, min: 99%}]
+`);
+  expect(all).toContainEqual(matching(/^Cause: the rise to 1\.8 times the usual “ask” traffic /));
+});
+
+test("Messages that a full queue drops were never handled, and are not late.", async () => {
+  const all = await sentencesOf(`
+traffic: {act: {background: [{from: 0s, to: 60s, rate: 50/s}]}}
+requests: {act: {does: [publish: audit]}}
+queues: {audit: {consumers: {all: 8}, serviceTime: 10ms, depthMax: 100, whenFull: dropOldest}}
+faults: [{kind: stopConsumers, queue: audit, at: 10s, for: 20s}]
+`);
+  expect(all).toContainEqual(matching(/^\d+ of [\d,]+ messages of audit were never handled\.$/));
+  expect(all.filter((text) => text.startsWith("At the end"))).toEqual([]);
+});
+
+test("Calls of services to a slow database count as answered.", async () => {
+  const all = await sentencesOf(`
+traffic: {read: {background: [{from: 0s, to: 60s, rate: 50/s}]}}
+requests: {read: {does: [call: wiki]}}
+services: {wiki: {threads: 25, does: [read: 1]}}
+faults: [{kind: slowDatabase, set: set-00, factor: 2, at: 10s, for: 20s}]
+`);
+  expect(all).toContainEqual(
+    matching(/^12:00:10 Database .*; all [\d.]+( k)? calls that needed it were answered$/),
+  );
+});
+
+test("Slow requests that have no answer yet at the start are no outage.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0, timeout: {wifi: 30s, cellular: 30s}}
+traffic: {build: {background: [{from: 0s, to: 60s, rate: 20/s}]}}
+requests: {build: {does: [call: git, call: runner]}}
+partners: {git: {serviceTime: 1ms}, runner: {serviceTime: {constant: 9.95s}}}
+faults: [${gray("git", "failures: 50%", 40, 10)}]
+`);
+  expect(all.filter((text) => text.includes("Fewer than 1 in 100"))).toEqual([]);
+});
+
+test("The course of a run names the hot shard, not the whole service.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {get: {background: [{from: 0s, to: 60s, rate: 100/s}]}}
+requests: {get: {does: [call: store]}}
+services: {store: {shards: 4, largest: 60%, threads: 4, cores: 1, does: [logic: 20ms]}}
+budgets: [{id: up, figure: availability, min: 99.9%}]
+`);
+  expect(all).toContainEqual(matching(/ 1 of 4 shards of store is saturated/));
 });

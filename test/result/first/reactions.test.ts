@@ -125,7 +125,7 @@ test("replies to come back later do not count as requests rejected to save serve
     reactionsOf(refusing(refused), [], "shake")
       .map(({ text }) => plainText(text))
       .join();
-  expect(said({ access: 5e7 })).toContain("In all, rejected about 50 million of the unanswered shakes");
+  expect(said({ access: 5e7 })).toContain("About 50 million shakes were rejected for good");
   expect(said({ later: 5e7 })).not.toContain("rejected");
 });
 

@@ -128,9 +128,10 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
   const name = { name: queue };
   if (result.books?.[queue]?.rightAgainAtMs === null) {
     const missing = sumAt(result, "books", queue, "missing");
+    const [noun, verb] = missing.value === 1 ? ["message", "is"] : ["messages", "are"];
     const text =
       missing.value > 0
-        ? msg`The run ends while ${count(missing)} messages of ${name} are missing`
+        ? msg`The run ends while ${count(missing)} ${noun} of ${name} ${verb} missing`
         : msg`The run ends before all records of ${name} are right`;
     return moment(result, sumAt(result, "clock", "endedMs"), "open", text);
   }

@@ -130,9 +130,11 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
   const answered = dividedBy(sum("blast", "inside", "answered"), needed);
   const share = answered.value === 1 ? "all" : msg`${withText(answered, percentText)} of`;
   const requests = sum("touched", "requests");
+  // A service may call a database several times for one request.
+  const noun = Object.keys(result.services ?? {}).length > 0 ? "calls" : "requests";
   return [
     ...(needed.value / k >= REPORTED_MIN
-      ? [msg`${share} ${withText(needed, countText)} requests that needed it were answered`]
+      ? [msg`${share} ${withText(needed, countText)} ${noun} that needed it were answered`]
       : requests.value > 0
         ? [msg`calls of ${withText(requests, countText)} requests failed`]
         : []),

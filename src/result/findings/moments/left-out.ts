@@ -1,3 +1,4 @@
+import { partLabel } from "../../first/words.ts";
 import { REPORTED_SHARE_MIN } from "../../loss-windows.ts";
 import { msg } from "../../message.ts";
 import { scenarioValue } from "../../resolved.ts";
@@ -19,18 +20,19 @@ export function leftOut(result: Result): Moment[] {
     const first = eventAt(result, event);
     const isRestarted = scenarioValue(result, "services", name, "health", "restart") === true;
     const then = isRestarted ? "are started again" : "get no requests";
+    const called = { name: partLabel(result, name) };
     return [
       {
         ...moment(
           result,
           first.value > start.value ? first : start,
           "broke",
-          msg`Servers of ${{ name }} fail their health checks, and ${then}`,
-          msg`${{ name }} rejects requests`,
+          msg`Servers of ${called} fail their health checks, and ${then}`,
+          msg`${called} rejects requests`,
           name,
         ),
         full: {
-          text: msg`Servers of ${{ name }} are out of service`,
+          text: msg`Servers of ${called} are out of service`,
           spans: whileOut(result, name, isRestarted),
         },
       },

@@ -36,12 +36,17 @@ const ANSWERED_MIN = 0.01;
 
 /** When answers stopped although there was much traffic. */
 export function silence(result: Result, windows: readonly Window[]): Moment[] {
-  const first = busyWindows(windows).find(({ offered, answered }) => answered < ANSWERED_MIN * offered);
+  // At the start of a run, slow requests have no answer yet.
+  const begun = windows.find(({ answered, lost }) => answered + lost > 0)?.atMs ?? 0;
+  const first = busyWindows(windows).find(
+    ({ atMs, offered, answered, lost }) =>
+      answered < ANSWERED_MIN * offered && (atMs > begun || (atMs === begun && lost > 0)),
+  );
   if (first === undefined) return [];
   const answered = withText(requests(result, first.span, "full", "degraded"), countText);
   const offered = withText(requests(result, first.span, "offered"), countText);
   const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
-  const detail = msg`${answered} answers to ${offered} requests in ten seconds`;
+  const detail = msg`${answered} answer${answered.value === 1 ? "" : "s"} to ${offered} requests in ten seconds`;
   return [
     moment(
       result,

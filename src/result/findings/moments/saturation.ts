@@ -1,5 +1,5 @@
 import { range } from "d3-array";
-import { databaseWords } from "../../first/words.ts";
+import { databaseWords, partLabel } from "../../first/words.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
 import { lossShareText } from "../../losses.ts";
@@ -140,7 +140,10 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const together = countAt(result, ["series", "parts", family, "*", metric, span], [">", above]);
   const all = countAt(result, ["series", "parts", family, "*", metric]);
   const isAlone = isOnly || together.value === 1 || load.late !== undefined;
-  const name = { name: pairText(isAlone ? load.name : part) };
+  // A service may be saturated in only one of its regions.
+  const isInRegion =
+    family === "services" && together.value === 1 && part !== load.name && partLabel(result, part) !== part;
+  const name = { name: isInRegion ? partLabel(result, part) : pairText(isAlone ? load.name : part) };
   const shards = fullShards(result, load) ?? shardsFullIn(result, load, span);
   const value = sumAt(result, "series", "parts", family, part, metric, window);
   const measure =
@@ -148,9 +151,11 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       ? Number(scenarioValue(result, "queues", part, "poison") ?? 0) > 0
         ? msg`messages that always fail hold up the others`
         : msg`its ${what ?? "work"} cannot keep up`
-      : metric === load.metric
-        ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} in use` : `${what} ${used}`}`}${growth(result, load, window)}`
-        : msg`${withText(maxAt(result, "series", "parts", family, part, metric, span), atMost)} of them${growth(result, load, window)}`;
+      : family === "items"
+        ? msg`requests wait in line for its busiest rows`
+        : metric === load.metric
+          ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} in use` : `${what} ${used}`}`}${growth(result, load, window)}`
+          : msg`${withText(maxAt(result, "series", "parts", family, part, metric, span), atMost)} of them${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"

@@ -66,6 +66,8 @@ function areCounts(compared: Compared, count: (run: Json) => number, now: string
 const isWithin = ({ value, max, min }: Goal): boolean =>
   value !== null && value <= (max ?? value) && value >= (min ?? value);
 
+const isMet = ({ isKept }: Goal): boolean => isKept === true;
+
 function areGoals({ changed }: Compared, list: string, isSo: (goal: Goal) => boolean): Verdict {
   const other = (changed.goals ?? []).filter((goal) => idsIn(list).ids.includes(goal.id) && !isSo(goal));
   return (
@@ -100,7 +102,8 @@ const OUTCOMES: readonly Form<Compared>[] = [
       return areCounts(compared, countOf(compared.own, who, verb), now, was);
     },
   ],
-  [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isWithin)],
+  [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
+  [`${GOALS} would only just have been met`, (compared, list) => areGoals(compared, list, isWithin)],
   [
     `${GOALS} would have been missed, too`,
     (compared, list) => areGoals(compared, list, (goal) => !isWithin(goal)),
@@ -145,7 +148,7 @@ async function isEachEnough(compared: Compared): Promise<Verdict> {
   );
   for (const group of new Set(set.map(groupOf))) {
     const alone = await simulate(set.filter((change) => groupOf(change) !== group));
-    const isEnough = compared.text.includes(" would have been met.")
+    const isEnough = / would (only just )?have been met\./.test(compared.text)
       ? met.every(({ id }) => alone.goals?.find((goal) => goal.id === id)?.isKept !== true)
       : (count(alone) - count(changed)) / (count(own) - count(changed)) > 0.5;
     if (!isEnough) return `${group} is not enough`;
@@ -186,12 +189,13 @@ export async function isConfirmed(compared: Compared): Promise<Verdict> {
   const missed = (await missedWithOtherSeeds(compared)).filter((id) => met.includes(id));
   if (missed.length > 0) return `other seeds miss ${missed}`;
   const count = measureIn(compared);
-  const effect = count(compared.own) - count(compared.changed);
-  const effects = (await withOtherSeeds(compared)).map(({ before, after }) => before - after);
-  return (
-    effects.every((other) => other / effect >= 0.45) ||
-    `an effect of ${effects.join(" and ")} with other seeds, and of ${effect}`
-  );
+  const [was, is] = [count(compared.own), count(compared.changed)];
+  const others = await withOtherSeeds(compared);
+  // About as many are saved, or as large a share of a smaller harm.
+  const isAlike = ({ before, after }: (typeof others)[number]) =>
+    (before - after) / (was - is) >= 0.45 ||
+    (is < was && before > 0.09 * was && after / before < is / was + 0.11);
+  return others.every(isAlike) || `${JSON.stringify(others)} with other seeds, and ${is} instead of ${was}`;
 }
 
 /** Sentences of a cause or a remedy. */
@@ -218,20 +222,20 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   [
-    `This (?:would have met|only just meets) ${GOALS}`,
+    `This (?:would only just have met|only just meets) ${GOALS}`,
     (compared, list) => areGoals(compared, list, isWithin),
   ],
-  [`This meets ${GOALS}`, (compared, list) => areGoals(compared, list, ({ isKept }) => isKept === true)],
+  [`This (?:meets|would have met) ${GOALS}`, (compared, list) => areGoals(compared, list, isMet)],
   [
     `This still misses ${GOALS}`,
     (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== true),
   ],
   [
-    `With other random numbers, (?:there was no effect|the effect was (?:smaller|the opposite): ${COUNT} instead of ${COUNT})`,
-    async (compared, now, was) => {
+    `With other random numbers, (?:there was no difference|(?:the difference was only|it was the other way round, by) ${COUNT})`,
+    async (compared, difference) => {
       const all = await withOtherSeeds(compared);
       const isSaid = ({ before, after }: (typeof all)[number]) =>
-        now === "" ? before === after : isNear(now, after) && isNear(was, before);
+        difference === "" ? before === after : isNear(difference, Math.abs(after - before));
       return all.some(isSaid) || JSON.stringify(all);
     },
   ],

@@ -172,6 +172,13 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    `${PART} messages of (.+) were never handled`,
+    (own, part, whole, queue) => {
+      const { missing = 0, owed = 0 } = own.books?.[queue] ?? {};
+      return isPart(own, [part, whole], missing, owed);
+    },
+  ],
+  [
     `${COUNT} of ${COUNT} (.+?) were answered .+`,
     (own, some, all, who) =>
       isPart(own, [some, all], degradedOf(own, kindsIn(own, who)), answeredOf(own, kindsIn(own, who))),
@@ -200,7 +207,7 @@ export const COUNTS: readonly Form<Json>[] = [
   ],
   // These sentences repeat members of the result, or tell what was tried.
   [
-    "(?:At the end |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But .+: |Tried: ).+",
+    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But .+: |Tried: ).+",
     () => true,
   ],
   [String.raw`No (?:cause|fix) was found in \d+ runs? with changes`, () => true],

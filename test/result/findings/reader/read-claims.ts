@@ -11,11 +11,17 @@ import { MOMENTS } from "./moments.ts";
 export async function falseClaims(own: Json, simulate: Simulate): Promise<string[]> {
   const wrong: string[] = [];
   for (const claim of own.findings ?? []) {
-    const why = (await verdictsOn(own, claim, simulate)).find((verdict) => verdict !== true);
+    const why = [isInNumber(claim.text), ...(await verdictsOn(own, claim, simulate))].find(
+      (verdict) => verdict !== true,
+    );
     if (why !== undefined) wrong.push(`${claim.text} (${why})`);
   }
   return wrong;
 }
+
+const isInNumber = (text: string): Verdict =>
+  !/(?<![\d,.]|in )1 (?!in |of |s )(?:\w+ )?(?:requests|messages|answers|servers|calls)\b/.test(text) ||
+  "one is no plural";
 
 async function verdictsOn(
   own: Json,
@@ -24,7 +30,8 @@ async function verdictsOn(
 ): Promise<Verdict[]> {
   if (question === "when")
     return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
-  const [, standby] = /^No change that was tried is enough\. Add a standby for (.+)\.$/.exec(text) ?? [];
+  const [, standby] =
+    /^No change that was tried is enough\. Consider a standby for (.+) \(not simulated\)\.$/.exec(text) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
   if (!/^(?:Cause|Hardly a cause|What would help): /.test(text))
     return [areTimesWhole(own, text), ...(await eachSentence(COUNTS, own, text))];
