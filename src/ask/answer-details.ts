@@ -41,9 +41,8 @@ export function trialRecord(
   { what, outcome, without = [] }: Try,
   commandOf: (set: readonly string[]) => string,
 ): Tried {
-  const { trial, replications, readings } = outcome;
+  const { trial, replications, readings, closeGoals } = outcome;
   const set = [...trial.sets];
-  const closeGoals = outcome.goalsThatAre("kept").filter((goal) => outcome.isClose(goal));
   return {
     what,
     set,
@@ -70,7 +69,12 @@ function meansOf(outcome: TrialOutcome, kind: CountByName): Record<string, numbe
 
 /** The goals that a value decides, by default all that its runs did not meet. */
 export const testedAt = (at: string, outcome: TrialOutcome, goals?: readonly string[]): Tested => {
+  // A single run cannot decide a goal that is close to its limit.
+  const stateOf = (goal: string) =>
+    outcome.replications.length === 1 && outcome.isClose(goal) ? "edge" : outcome.stateOf(goal);
   const having = (state: GoalState) =>
-    outcome.goalsThatAre(state).filter((goal) => goals?.includes(goal) ?? state !== "kept");
+    [...outcome.readings.keys()].filter(
+      (goal) => stateOf(goal) === state && (goals?.includes(goal) ?? state !== "kept"),
+    );
   return { at, missed: having("missed"), met: having("kept"), undecided: having("edge") };
 };

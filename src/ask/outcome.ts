@@ -69,6 +69,11 @@ export class TrialOutcome {
     return figure !== undefined && limit !== undefined && isTooClose(figure, limit);
   }
 
+  /** Goals that are met, but that `hongbao run` would call undecided. */
+  get closeGoals(): string[] {
+    return this.goalsThatAre("kept").filter((goal) => this.isClose(goal));
+  }
+
   /** Distance of a goal from its limit with the first seed, as a logarithm; below 0 it is met. */
   distanceOf(id: string): number {
     return this.readings.get(id)?.[0]?.log ?? Number.NEGATIVE_INFINITY;

@@ -48,6 +48,8 @@ interface Room {
   readonly beyond: "most" | "least" | undefined;
   /** Goals that are missed at any load. */
   readonly never: readonly string[];
+  /** Those among them that demand a rate of answers. */
+  readonly ofRate: readonly string[];
   /** Goals that a few requests decide, so that any load meets or misses them by chance. */
   readonly byChance: readonly string[];
   /** The outcome at the current load. */
@@ -97,10 +99,12 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const missed = own.goalsThatAre("missed");
   const [least] = missed.length === 0 ? [] : await trials.run([trialAt(1 / MOST, asked, 1)]);
   const never = missed.filter((goal) => least?.stateOf(goal) === "missed");
+  // Less load is no easier for a goal on the rate of answers.
+  const ofRate = never.filter((goal) => figureOf(goal, scenario) === "goodput");
   const byChance = [...own.readings.keys()].filter(
     (goal) => !never.includes(goal) && isDecidedByFew(goal, scenario, own),
   );
-  const known = { never, byChance, own };
+  const known = { never, ofRate, byChance, own };
   const limits = limitsOf(scenario).filter(
     ({ id }) => ![...never, ...byChance].some((goal) => goal.split("[")[0] === id),
   );
@@ -136,8 +140,11 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   return { ...known, limit, first: brokenFirst, why: open?.why, beyond: undefined };
 }
 
-const isDecidedByFew = (goal: string, { budgets }: Scenario, own: TrialOutcome): boolean =>
-  budgets.some(({ id, figure }) => id === goal.split("[")[0] && figure === "availability") &&
+const figureOf = (goal: string, { budgets }: Scenario) =>
+  budgets.find(({ id }) => id === goal.split("[")[0])?.figure;
+
+const isDecidedByFew = (goal: string, scenario: Scenario, own: TrialOutcome): boolean =>
+  figureOf(goal, scenario) === "availability" &&
   (own.stateOf(goal) !== "kept" || own.isClose(goal)) &&
   own.people("unanswered") > 0 &&
   own.people("unanswered") < REPORTED_MIN * own.trial.k;
@@ -183,7 +190,7 @@ function toneOf({ never, byChance, limit, beyond }: Room): AnswerDetails["tone"]
 
 /** Goals that are missed at any load, then the limit of the others. */
 function findingsOf(
-  { never, byChance, limit, first = [], beyond, why }: Room,
+  { never, ofRate, byChance, limit, first = [], beyond, why }: Room,
   given?: string,
 ): AnswerFinding[] {
   const common = {
@@ -192,8 +199,10 @@ function findingsOf(
     isOfOthers: never.length + byChance.length > 0,
   } as const;
   const least = "even at an eighth of the current load";
+  const atAny = never.filter((goal) => !ofRate.includes(goal));
   return [
-    ...(never.length === 0 ? [] : [{ ...common, fails: { at: least, missed: never } }]),
+    ...(atAny.length === 0 ? [] : [{ ...common, fails: { at: least, missed: atAny } }]),
+    ...(ofRate.length === 0 ? [] : [{ ...common, fails: { at: "at the current load", missed: ofRate } }]),
     ...(byChance.length === 0
       ? []
       : [

@@ -11,6 +11,7 @@ import type { Overrides } from "./overrides.ts";
 import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
 import { connectionRefusers } from "./setting-changes/connections.ts";
 import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
+import { costlyHedges } from "./setting-changes/hedges.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
 import { cappedServices, partsScaled } from "./setting-changes/scaling-and-health.ts";
 
@@ -142,6 +143,15 @@ export const messagesUnderSuspicion = (scenario: Scenario, result: Result): Susp
     ...{ faults: [], incidents: [] },
     name: `the messages of ${queue} that always fail`,
     sets: [`queues.${queue}.poison=0%`],
+  }));
+
+/** Hedged calls that added to the load. */
+export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  costlyHedges(scenario, result).map(({ name, sets }) => ({
+    faults: [],
+    incidents: [],
+    name: `the ${name}`,
+    sets,
   }));
 
 /** CPU limits that made servers stand still. */

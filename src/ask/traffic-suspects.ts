@@ -25,10 +25,7 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
       sum(parts, (part) => (isUsual(part) && part.toMs > atMs ? part.rate : 0));
     const usual = usualAt(fromMs);
     const pathsOf = ({ path }: TrafficPart) => `traffic.${name}.${path}`;
-    const all = [
-      ...parts.map(pathsOf),
-      ...(curve.closed === undefined ? [] : [`traffic.${name}.closed=null`]),
-    ];
+    const all = withoutTraffic(name, curve, parts);
     const isAside = requests[name]?.core === false && curves.length > 1 && all.length > 0;
     const bursts = usual === 0 ? [] : parts.filter((part) => !isUsual(part));
     return [
@@ -62,6 +59,15 @@ export function jobsIn(
     return isJob ? [{ name, parts }] : [];
   });
 }
+
+/** Overrides that leave only one kind of requests. */
+export const withOnlyTraffic = ({ traffic }: Scenario, kept: string): string[] =>
+  curvesOf(traffic).flatMap(([name, curve]) => (name === kept ? [] : withoutTraffic(name, curve)));
+
+const withoutTraffic = (name: string, curve: TrafficCurve, parts = partsOf(curve)): string[] => [
+  ...parts.map(({ path }) => `traffic.${name}.${path}`),
+  ...(curve.closed === undefined ? [] : [`traffic.${name}.closed=null`]),
+];
 
 const curvesSeen = (scenario: Scenario, totals: Result["totals"]) =>
   hasOnlyCustomRequests(scenario)

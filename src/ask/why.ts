@@ -19,6 +19,7 @@ import {
   connectionsUnderSuspicion,
   cpuLimitsUnderSuspicion,
   faultsUnderSuspicion,
+  hedgesUnderSuspicion,
   messagesUnderSuspicion,
   partsUnderSuspicion,
   rulesUnderSuspicion,
@@ -63,9 +64,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   if (causes.length === 0) return { tone: "good", findings: [edge], tries };
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
+  const ofRun = findingsOn("why", { ...result, reruns });
+  const hasCause = ofRun.some(
+    (one) => one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind),
+  );
+  const isOnlyOpen = hasCause && open.length === causes.length;
   return {
     tone: "bad",
-    findings: [...findingsOn("why", { ...result, reruns }), { kind: "unexplained", all: open }, edge],
+    findings: [...ofRun, { kind: isOnlyOpen ? "anyway" : "unexplained", all: open }, edge],
     tries,
     more: {
       causes: {
@@ -324,6 +330,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...actionsUnderSuspicion(scenario, result),
       ...connectionsUnderSuspicion(scenario, result),
       ...cpuLimitsUnderSuspicion(scenario, result),
+      ...hedgesUnderSuspicion(scenario, result),
       ...messagesUnderSuspicion(scenario, result),
     ],
     [

@@ -34,6 +34,8 @@ export const cureSchema = z.strictObject({
   degraded: z.number().nonnegative().optional(),
   /** Number of messages that are still late, if late messages were the problem. */
   late: z.number().nonnegative().optional(),
+  /** Those among them that never arrive. */
+  missing: z.number().nonnegative().optional(),
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** The change in words, if it is not a size: "keeping at least 20 servers of web". */

@@ -4,7 +4,7 @@ import { countText, rateText } from "../result/number-text.ts";
 import type { Assumption } from "../result/result.ts";
 import { schemaOfRead } from "./check-tree.ts";
 import { type MeasuredTraffic, measuredSize } from "./checks/traffic.ts";
-import { withDefaults } from "./defaults.ts";
+import { NEUTRAL_PARTS, withDefaults } from "./defaults.ts";
 import { effectsIn } from "./idle-keys.ts";
 import { type LeafRecord, NAME } from "./leaf.ts";
 import { locatedAt, plainValue } from "./located.ts";
@@ -36,7 +36,7 @@ export function assumptionsOf(scenario: Scenario): Assumption[] {
   const parameters = parametersOf(scenario).filter(({ source }) => source !== NAME);
   return parameters.map((leaf) => {
     const [published, usual] = [gala().get(leaf.path), defaults.get(leaf.path)];
-    if (isNeutral && leaf.value === described().get(leaf.path))
+    if (isNeutral && leaf.value === (described().get(leaf.path) ?? ofNamedPart(leaf.path)))
       return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
     if (usual !== leaf.value)
       return { ...leaf, mark: "yours", source: `this scenario; reference: ${usual ?? "none"}` };
@@ -53,7 +53,14 @@ export function parametersOf(scenario: Scenario): Assumption[] {
 /** The default of a key under `defaults: neutral`, if it differs from the usual default. */
 export function neutralValue(path: string): string | undefined {
   const value = neutral().get(path);
-  return value === gala().get(path) ? undefined : value;
+  return value === gala().get(path) ? ofNamedPart(path) : value;
+}
+
+/** The neutral default of a key such as "partners.bank.timeout". */
+function ofNamedPart(path: string): string | undefined {
+  const [family = "", , key = "", ...deeper] = path.split(".");
+  const all: Readonly<Record<string, Readonly<Record<string, string>>>> = NEUTRAL_PARTS;
+  return deeper.length === 0 ? all[family]?.[key] : undefined;
 }
 
 const NEUTRAL_SOURCE = "assumed: defaults: neutral, a system of today";

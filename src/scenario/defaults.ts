@@ -62,6 +62,9 @@ function withoutLists(base: SourceNode, over: SourceNode): SourceNode {
   return { ...base, members: new Map(members) };
 }
 
+/** The defaults of `defaults: neutral` for each part that a file names. */
+export const NEUTRAL_PARTS = { partners: { timeout: "none" }, queues: { consumers: "none" } };
+
 /** The defaults of `defaults: neutral` for a file. They depend on the parts that the file describes. */
 function neutralFor(tree: SourceNode): object {
   const keysOf = (key: string) => {
@@ -80,11 +83,13 @@ function neutralFor(tree: SourceNode): object {
     access: { ...NEUTRAL.access, ...gateways(childOf(tree, "access")) },
     sets: { ...NEUTRAL.sets, count: databases(tree), ...(hasCache ? {} : { cache: { hit: "0%" } }) },
     queues: {
-      ...each(queues, { consumers: "none", ...(allowedLag === undefined ? {} : { allowedLag }) }),
-      wallet: { consumers: "none" },
+      ...each(queues, { ...NEUTRAL_PARTS.queues, ...(allowedLag === undefined ? {} : { allowedLag }) }),
+      wallet: NEUTRAL_PARTS.queues,
       ...(reconciles ? {} : { reconciliation: { enabled: false } }),
     },
-    ...(keysOf("partners").length === 0 ? {} : { partners: each(keysOf("partners"), { timeout: "none" }) }),
+    ...(keysOf("partners").length === 0
+      ? {}
+      : { partners: each(keysOf("partners"), NEUTRAL_PARTS.partners) }),
   };
 }
 

@@ -464,7 +464,7 @@ requests:
 services: {db: {threads: 200, cores: 2, does: {read: [logic: 20ms], report: [logic: 4s]}}}
 `);
   expect(cures[0]).toMatchObject({
-    condition: "the system copes with this job at that time, which was not simulated",
+    condition: "there is a time of day with hardly any other traffic",
     set: ["traffic.stats.background.0.rate=0/s"],
   });
 });

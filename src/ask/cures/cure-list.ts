@@ -105,7 +105,7 @@ export function cureRecord(
   outcome: TrialOutcome,
   how: Partial<Cure> & Pick<Cure, "goals">,
 ): Cure {
-  const { asked = {}, unanswered = {}, waited = {} } = outcome.replications[0]?.people ?? {};
+  const { asked = {}, unanswered = {}, waited = {}, missing = 0 } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
   const unansweredBy = byStep(unanswered);
@@ -119,6 +119,6 @@ export function cureRecord(
     unanswered: Object.values(unansweredBy).reduce((sum, count) => sum + count, 0),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
-    ...(lossOf(own) === "late" && { late: Math.round(outcome.people("late")) }),
+    ...(lossOf(own) === "late" && { late: Math.round(outcome.people("late")), missing }),
   };
 }

@@ -136,7 +136,10 @@ function toneOf(found: EdgeFound): AnswerDetails["tone"] {
 
 function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: Scenario): AnswerFinding[] {
   const { limit, goal, well, safe, lengths, harmless, remedies } = found;
-  if (limit === undefined || goal === undefined) return [{ kind: "overload", trouble, wellAt: well.holds }];
+  const isAssumed = found.sets.length > 0;
+  const without = isAssumed ? "any fault" : trouble;
+  if (limit === undefined || goal === undefined)
+    return [{ kind: "overload", trouble: without, wellAt: well.holds }];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
   const recovery = (lastsMs: number, change?: string, of = trouble): AnswerFinding => ({
     ...{ kind: "recovery", trouble: of, tried: [{ lastsMs, isBack: true }], ...(change && { change }) },
@@ -153,8 +156,9 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
       ? { ...lastingLimit(trouble, goal.keptMs, goal.missedMs, goal.failed), isConfirmed: goal.isSure }
       : {
           kind: "limit",
-          fails: testedAt(`even without ${found.sets.length > 0 ? "any fault" : trouble}`, goal.anyway),
+          fails: testedAt(`even without ${without}`, goal.anyway),
         },
+    ...(isAssumed ? [{ kind: "assumedFault", trouble } as const] : []),
     { kind: "recovery", trouble, tried, ...(isSlow && { afterMs: backAfterMs }) },
     ...(safe.holds === null || safe.holds === 1
       ? []

@@ -41,13 +41,19 @@ export async function goalLimit(runs: TroubleRuns): Promise<GoalLimit> {
     ])) as [Replication];
     return new TrialOutcome({ sets: [], k: window.k, seeds: 1 }, changed, replications);
   };
-  const isKept = async (lastsMs: number, seed = 0) =>
-    (await outcomeAfter(lastsMs, seed)).goalsThatAre("missed").length === 0;
+  /** Goals that are close to their limits however short the trouble is. */
+  let alwaysClose: readonly string[] = [];
+  const isKeptIn = (outcome: TrialOutcome) =>
+    outcome.goalsThatAre("missed").length === 0 &&
+    outcome.closeGoals.every((goal) => alwaysClose.includes(goal));
+  const isKept = async (lastsMs: number, seed = 0) => isKeptIn(await outcomeAfter(lastsMs, seed));
   const longest = Math.max(SHORTEST_MS, window.toMs - disturbance.atMs);
   const own = Math.min(longest, Math.max(SHORTEST_MS, disturbance.lastsMs));
-  const isOwnKept = await isKept(own);
-  const end = isOwnKept ? longest : SHORTEST_MS;
-  const isEndKept = end === own ? isOwnKept : await isKept(end);
+  const ofOwn = await outcomeAfter(own);
+  const ofShortest = isKeptIn(ofOwn) || own === SHORTEST_MS ? ofOwn : await outcomeAfter(SHORTEST_MS);
+  alwaysClose = ofShortest.closeGoals;
+  const isOwnKept = isKeptIn(ofOwn);
+  const isEndKept = isOwnKept ? own === longest || (await isKept(longest)) : isKeptIn(ofShortest);
   const found =
     isOwnKept === isEndKept
       ? { holds: isOwnKept ? longest : null, fails: isOwnKept ? null : SHORTEST_MS }
@@ -69,7 +75,7 @@ export async function goalLimit(runs: TroubleRuns): Promise<GoalLimit> {
       failed,
       anyway: without?.goalsThatAre("missed").length === 0 ? undefined : without,
     },
-    isSure: (keptMs === null || (await isKept(keptMs, 1))) && failed?.goalsThatAre("missed").length !== 0,
+    isSure: (keptMs === null || (await isKept(keptMs, 1))) && (failed === undefined || !isKeptIn(failed)),
     runMs: window.toMs - window.fromMs,
   };
 }

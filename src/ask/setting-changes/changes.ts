@@ -5,6 +5,7 @@ import type { SettingChange } from "./change.ts";
 import { connectionChanges } from "./connections.ts";
 import { fewerConsumers } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
+import { withoutHedges } from "./hedges.ts";
 import { lossyChanges } from "./lossy.ts";
 import { operatorChanges } from "./operators.ts";
 import { badServerChanges, lostCallChanges } from "./partial-failures.ts";
@@ -26,6 +27,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...lostCallChanges(scenario, result),
     ...connectionChanges(scenario, result),
     ...callsOfSpares(scenario, result),
+    ...withoutHedges(scenario, result),
     ...cpuLimitChanges(scenario, result),
     ...fewerThreads(scenario, result),
     // Losses that go on after their cause come from queues and retries, not from the calls that were slow at first.

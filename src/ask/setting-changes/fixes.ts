@@ -53,6 +53,7 @@ export async function settingFixes(
     const [outcome] = (await tried([[change]])) as [TrialOutcome];
     triedChanges.add(change.what);
     const kept = keptIn(outcome, change.refuses);
+    if (kept.length > 0 && (await failsElsewhere(trials, change, as))) continue;
     const way = {
       ...{ ...wayOf([change]), goals: kept },
       ...{ lost: outcome.people("unanswered"), lostCore: lostCoreIn(outcome) },
@@ -80,6 +81,13 @@ export async function settingFixes(
   return ways.sort(
     (a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b) || a.changes.length - b.changes.length,
   );
+}
+
+/** Whether a change only moves the harm to another time. */
+async function failsElsewhere(trials: Trials, { elsewhere }: SettingChange, as: TrialOutcome) {
+  if (elsewhere === undefined) return false;
+  const outcome = await trials.runIfAffordable({ sets: elsewhere, k: as.trial.k, seeds: 1 });
+  return outcome === undefined || outcome.goalsThatAre("missed").length > 0;
 }
 
 /** Beside a change with a condition, one without is worth telling if at most this share of the unanswered requests remains. */
@@ -166,7 +174,7 @@ export function isRegression(
   const late = after.people("late") - before.people("late");
   return (
     reducedHarms(after, before).includes("unanswered") ||
-    late > Math.max(REPORTED_MIN * before.trial.k, spared) ||
+    (late > Math.max(REPORTED_MIN * before.trial.k, spared) && !before.losesMoreMessages(after)) ||
     waiting > Math.max(REPORTED_MIN * before.trial.k, WAITING * spared)
   );
 }

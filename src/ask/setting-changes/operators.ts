@@ -6,7 +6,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { rate } from "../../scenario/units/unit.ts";
 import { changeText } from "../action-suspects.ts";
 import { actionOverrides } from "../switches.ts";
-import { jobsIn } from "../traffic-suspects.ts";
+import { jobsIn, withOnlyTraffic } from "../traffic-suspects.ts";
 import type { SettingChange } from "./change.ts";
 import { gentlerRollouts } from "./rollouts.ts";
 import { slowerStarts } from "./waiting-rooms.ts";
@@ -69,7 +69,8 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
       {
         what: `the “${name}” requests at another time of day`,
         sets: [`traffic.${name}.${part.path}`],
-        condition: "the system copes with this job at that time, which was not simulated",
+        elsewhere: withOnlyTraffic(scenario, name),
+        condition: "there is a time of day with hardly any other traffic",
       },
     ];
   });

@@ -86,7 +86,9 @@ export const queuesWithPoison = ({ queues }: Scenario, { books = {} }: Result): 
 /** Retries after which messages that always fail are given up; the last is the least that can be allowed. */
 const GIVEN_UP = [2, 0];
 
-/** Fewer retries of messages that always fail, and queues that stopped their consumers when they were full. */
+const REPLAY_MS = 30_000;
+
+/** Fewer retries of messages that always fail, consumers that go on in a full queue, and a replay of dead letters. */
 const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
   const full = partsWithoutHeadroom(result, "queues");
   const poisoned = queuesWithPoison(scenario, result).flatMap(([name, { retries }]) =>
@@ -105,7 +107,17 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
         ]
       : [],
   );
-  return [...poisoned, ...stopped];
+  const givenUp = [...queuesByName(scenario.queues)].flatMap(([name, { poison, replayAfter }]) =>
+    poison === 0 && replayAfter === undefined && (result.books?.[name]?.dead ?? 0) > 0
+      ? [
+          {
+            what: `putting the dead letters of ${name} back into the queue after ${durationText(REPLAY_MS)}`,
+            sets: [`queues.${name}.replayAfter=${duration.print(REPLAY_MS)}`],
+          },
+        ]
+      : [],
+  );
+  return [...poisoned, ...stopped, ...givenUp];
 };
 
 /** Single-flight reads, if databases had too many. */

@@ -146,8 +146,11 @@ export function whollyHit(scenario: Scenario, result: Result): ReadonlyMap<strin
     (fault) => isWhole(fault, scenario) && fault.kind !== "loseIdc" && !failsNowAndThen(fault),
   );
   const byPart = group(whole, (fault) => faultTarget(fault).part);
-  const ofDatabases = scenario.faults.filter(({ kind }) => OF_DATABASE.includes(kind));
-  return areAllSetsHit(scenario)
+  // A slow database has replicas already, and lacks capacity.
+  const ofDatabases = scenario.faults.filter(
+    ({ kind }) => OF_DATABASE.includes(kind) && kind !== "slowDatabase",
+  );
+  return ofDatabases.length > 0 && areAllSetsHit(scenario)
     ? byPart.set(setNames(scenario).length === 1 ? "the database" : "every database", ofDatabases)
     : byPart;
 }

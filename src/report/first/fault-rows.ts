@@ -1,6 +1,6 @@
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { harmText, perSecond } from "../../result/findings/finding-text.ts";
+import { harmText, lateWords, perSecond } from "../../result/findings/finding-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
@@ -49,6 +49,8 @@ export function faultRows(
     return { fault, finding, harm, rates: ratesOf(columns, fault, isMinor ? [] : (harm?.over ?? [])) };
   });
   const most = Math.max(...all.flatMap(({ rates }) => rates), 1e-9);
+  // Requests time out in bursts, so a single second may have more than are offered on average.
+  const isBySecond = columns.columnMs <= 1000;
   const byHarm = all.toSorted(
     (a, b) =>
       Number(b.finding?.kind === "cause") - Number(a.finding?.kind === "cause") ||
@@ -62,7 +64,8 @@ export function faultRows(
       const heights = rates.map((rate) => (rate / most) * AREA_PX).map((px) => (px < SEEN_PX ? 0 : px));
       const heightPx = Math.ceil(Math.max(0, ...heights));
       const area = heightPx === 0 ? null : steps(heights, lookOf(harm), BAR_PX, heightPx, false);
-      const label = heightPx > 0 && rates.includes(most) ? rateLabel(heights, most, heightPx) : undefined;
+      const label =
+        heightPx > 0 && rates.includes(most) ? rateLabel(heights, most, heightPx, isBySecond) : undefined;
       const did = reactions.filter((reaction) => reaction.fault === fault);
       return timeRow(
         html`${badges(faults, [fault])}${nameOf(fault)}`,
@@ -82,6 +85,7 @@ function rateLabel(
   heights: readonly number[],
   most: number,
   heightPx: number,
+  isBySecond: boolean,
 ): { readonly markup: Markup; readonly belowPx: number } {
   const [first, last] = [heights.findIndex((px) => px > 0), heights.findLastIndex((px) => px > 0) + 1];
   const isRight = last <= LABEL_RIGHT_MAX * heights.length;
@@ -89,7 +93,8 @@ function rateLabel(
   const x = percent((isRight ? last : first) / heights.length);
   const belowPx = isRight || isLeft ? 0 : LABEL_PX;
   const y = BAR_PX + (belowPx > 0 ? heightPx + LABEL_PX - 4 : Math.min(heightPx, 16));
-  const text = msg`up to ${perSecond(constant(most))} a second`;
+  const rate = perSecond(constant(most));
+  const text = isBySecond ? msg`${rate} in the worst second` : msg`up to ${rate} a second`;
   const markup = html`<text class="rate" x="${x}" y="${y}" dx="${isRight ? 6 : isLeft ? -6 : 0}" text-anchor="${isLeft ? "end" : "start"}">${svgSentence(text)}</text>`;
   return { markup, belowPx };
 }
@@ -124,7 +129,7 @@ function harmMarkup(
   if (finding?.kind === "cause") {
     const { without, isEachEnough, isAmbiguous, faults, partner } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);
-    const what = without.measure === "answered" ? "answers fewer" : COSTS[without.measure];
+    const what = { ...COSTS, late: `messages ${lateWords(result)}` }[without.measure];
     const also =
       isEachEnough || isAmbiguous
         ? ", or of another fault"
@@ -145,7 +150,12 @@ function harmMarkup(
   return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(msg`${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}`;
 }
 
-const COSTS = { unanswered: "requests unanswered", late: "messages late", slow: "slow answers" };
+const COSTS = {
+  unanswered: "requests unanswered",
+  answered: "answers fewer",
+  missing: "messages lost",
+  slow: "slow answers",
+};
 
 function othersRow(
   result: Result,

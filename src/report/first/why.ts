@@ -6,6 +6,7 @@ import {
   doubtText,
   findingText,
   kinds,
+  lateWords,
   pairOf,
   withoutText,
   worseText,
@@ -40,10 +41,10 @@ const REST_MAX = 500;
 const LONGEST = 0.8;
 
 /** Titles of the column that all runs are compared by. */
-const MEASURES: Readonly<Record<Measure, string>> = {
+const MEASURES: Readonly<Record<Exclude<Measure, "late">, string>> = {
   unanswered: "Requests unanswered",
   answered: "Requests answered",
-  late: "Messages late",
+  missing: "Messages lost",
   slow: "Answers after over 10 s",
 };
 
@@ -167,7 +168,8 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
 
   /** "requests unanswered", "pay requests unanswered" */
   function unitOf({ measure, only }: Comparison): Sentence {
-    return only === undefined || measure === "late" || measure === "slow"
+    if (measure === "late") return [`messages ${lateWords(result)}`];
+    return only === undefined || measure === "missing" || measure === "slow"
       ? [MEASURES[measure].toLowerCase()]
       : msg`${kinds(result, only)} ${measure}`;
   }

@@ -59,6 +59,8 @@ export type AnswerFinding =
   | { readonly kind: "wholeRun"; readonly goal: string; readonly runMs: number }
   /** A goal that the scenario lacks. */
   | { readonly kind: "assumedGoal"; readonly goal: string; readonly min: number }
+  /** A fault that the scenario lacks. */
+  | { readonly kind: "assumedFault"; readonly trouble: string }
   | Listed;
 
 /** Goals, values or changes of which the same is true. None give no sentence. */
@@ -82,6 +84,8 @@ const LISTED = {
     `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goalsText(all, NAMES_MAX)}.`,
   /** Goals that depend on none of the suspects. */
   unexplained: (all) => `No cause was found for missing ${goalsText(all, NAMES_MAX)}.`,
+  /** Goals that are missed without the causes that were found, too. */
+  anyway: (all) => `Even without the cause, ${goalsText(all, NAMES_MAX)} would have been missed.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
@@ -134,6 +138,8 @@ export function answerText(finding: AnswerFinding): string | string[] {
       return `The scenario has no ${finding.what}.${finding.example === undefined ? "" : ` To add one: ${finding.example}`}`;
     case "wholeRun":
       return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
+    case "assumedFault":
+      return `The scenario has no fault, so one was added: ${finding.trouble}.`;
     case "assumedGoal":
       return `The scenario has no goal for its requests. Assumed is “${finding.goal}”: at least ${percentText(finding.min)} of them get an answer.`;
     default:

@@ -22,10 +22,10 @@ export interface Change {
 }
 
 /**
- * What two runs are compared by: unanswered requests, answered ones, late messages, or slow answers. Clients that wait for their answers send more
+ * What two runs are compared by: unanswered requests, answered ones, late messages, lost ones, or slow answers. Clients that wait for their answers send more
  * requests if more are answered, so answers count for them.
  */
-export type Measure = "unanswered" | "answered" | "late" | "slow";
+export type Measure = "unanswered" | "answered" | "late" | "missing" | "slow";
 
 declare const isCompared: unique symbol;
 
@@ -63,6 +63,8 @@ interface Account {
   readonly waited: ((step: Step) => SourcedNumber) | undefined;
   /** Late and missing messages. */
   readonly late: SourcedNumber | undefined;
+  /** Missing messages alone; undefined for estimates. */
+  readonly missing?: SourcedNumber | undefined;
   readonly k: number;
 }
 
@@ -71,6 +73,7 @@ const ownAccount = (result: Result): Account => ({
   asked: (step) => sumAt(result, "totals", step, "offered"),
   waited: (step) => slowerThan(result, step, LONG_MS),
   late: lateMessageCount(result),
+  missing: sumAt(result, "books", "*", "missing"),
   k: result.scale.k,
 });
 
@@ -94,6 +97,10 @@ function accountAt(
       late === undefined
         ? undefined
         : sumAt(result, ...path, "late", ...(typeof late === "object" ? ["*"] : [])),
+    missing:
+      countsAt("missing") !== undefined || path.includes("others")
+        ? sumAt(result, ...path, "missing")
+        : undefined,
     k,
   };
 }
@@ -136,10 +143,11 @@ export function savedLike(result: Result, at: number, like: Comparison): number 
 /** The count of a run that a comparison is about. */
 function countLike(
   result: Result,
-  { asked, unanswered, waited, late }: Account,
+  { asked, unanswered, waited, late, missing }: Account,
   { measure, only = stepsOf(result) }: Comparison,
 ): SourcedNumber {
   if (measure === "late") return late ?? constant(0);
+  if (measure === "missing") return missing ?? constant(0);
   const lost = sumOf(measure === "slow" ? (waited ?? unanswered) : unanswered, only);
   return measure === "answered" && asked !== undefined ? minus(sumOf(asked, only), lost) : lost;
 }
@@ -282,7 +290,11 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   // Requests that are answered publish more messages.
   const moreLate = late.find(({ effect }) => effect === "worse");
   const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");
-  const measures = [...(isLateFirst ? late : []), requests, ...late, ...slow];
+  // A late message is better than a lost one.
+  const found = isOf(before.missing, after.missing, "missing").filter(
+    ({ effect }) => effect === "better" && requests.effect === "none" && late[0]?.effect !== "better",
+  );
+  const measures = [...found, ...(isLateFirst ? late : []), requests, ...late, ...slow];
   // A change may help a kind of requests that is rare among all.
   const ofOneKind = (requests.measure === "unanswered" ? steps : [])
     .filter((step) => {

@@ -281,11 +281,15 @@ function outcome(result: Result, comparison: Comparison): Sentence {
     ? msg`${requests} would have been answered instead of ${was}`
     : measure === "late"
       ? msg`${counted(["messages"])} would have been ${lateWords(result)}${after.value === 0 ? [] : msg` instead of ${was}`}`
-      : measure === "slow"
-        ? msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)} instead of ${was}`
-        : after.value === 0
-          ? msg`all ${only === undefined ? ["requests"] : kinds(result, only)} would have been answered`
-          : msg`${requests} would have gone unanswered instead of ${was}`;
+      : measure === "missing"
+        ? after.value === 0
+          ? msg`the ${was} lost messages would have arrived`
+          : msg`${counted(["messages"])} would have been lost instead of ${was}`
+        : measure === "slow"
+          ? msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)} instead of ${was}`
+          : after.value === 0
+            ? msg`all ${only === undefined ? ["requests"] : kinds(result, only)} would have been answered`
+            : msg`${requests} would have gone unanswered instead of ${was}`;
 }
 
 /** A noun in the plural, or in the singular after "1". */
@@ -392,7 +396,11 @@ export function doubtText(comparison: Comparison): Sentence[] {
 }
 
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
-export function worseText(result: Result, { worse, moreLate }: Comparison, word = "But"): Sentence[] {
+export function worseText(
+  result: Result,
+  { worse, moreLate, measure }: Comparison,
+  word = "But",
+): Sentence[] {
   const each = worse.map(({ step, before, after, how }) => {
     const [is, was] = pairOf(after, before);
     const fared =
@@ -402,8 +410,8 @@ export function worseText(result: Result, { worse, moreLate }: Comparison, word 
     return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
   });
   const [is, was] = moreLate === undefined ? [] : pairOf(moreLate.after, moreLate.before);
-  const late =
-    is && was ? [msg`more messages would have been ${lateWords(result)}: ${is} instead of ${was}.`] : [];
+  const how = measure === "missing" ? "late" : lateWords(result);
+  const late = is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
   return [...each, ...late].map((one, i) => msg`${i === 0 ? word : "And"} ${one}`);
 }
 

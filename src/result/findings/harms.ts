@@ -146,14 +146,22 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
   return {
     hardHit: mostIn(spells, others),
     ...{ steps, isOnAndOff, isOpenEnded, share: shareIn(spells, steps) },
-    spells: spells.map((spell) => {
+    spells: spells.map((whole) => {
+      const kinds = spells.length === 1 ? steps : mostIn([whole], steps);
+      const spell = kinds.length === steps.length ? whole : withLosses(result, whole, kinds);
       const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
-      const kinds = spells.length === 1 ? steps : mostIn([spell], steps);
       // After the traffic, only requests that were still waiting fail.
       const isCut = fromMs.value < trafficEnd.value && toMs.value > trafficEnd.value;
       return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: shareIn([spell], kinds) };
     }),
   };
+}
+
+/** A spell from the first to the last loss of some kinds of requests. */
+function withLosses(result: Result, [from, to]: Spell, steps: readonly Step[]): Spell {
+  const lost = byWindow(steps.map((step) => unansweredByWindow(result, step))).slice(from, to);
+  const isLost = (count: number) => count > 0;
+  return [from + lost.findIndex(isLost), from + lost.findLastIndex(isLost) + 1];
 }
 
 const byWindow = (series: readonly (readonly number[])[]): number[] =>

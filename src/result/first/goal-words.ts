@@ -1,5 +1,6 @@
 import { figureText, limitText, roughFigureText, sliceText } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
+import { windowsWithLosses } from "../loss-windows.ts";
 import {
   type FormattedNumber,
   type Key,
@@ -166,8 +167,10 @@ const lostText = (share: number, of: number, limit: number): string =>
   share === 0 ? "none" : share < HARDLY_ANY * limit ? "hardly any" : partsText(share, of, limit);
 
 /** The requests that a budget is about. */
-function requestsOf(result: Result, budget: JsonRecord): Sentence {
-  const { steps } = budget;
+function requestsOf({ result, budget, goal }: GoalContext): Sentence {
+  const { steps, judge } = budget;
+  const own = stepsOf(result).find((step) => goal.id.endsWith(`[${step}]`));
+  if (judge === "eachStep" && own !== undefined) return requestNoun(result, own);
   if (Array.isArray(steps)) return listed(steps.map((step) => requestNoun(result, customStep(String(step)))));
   const all = stepsOf(result);
   const core = coreStepsOf(result);
@@ -217,10 +220,10 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     // An upper limit counts answered requests: such a budget expects a failure.
     const answered = of.goal.max !== null;
     const how = isFull ? `${answered ? "" : "not "}answered in full` : answered ? "answered" : "unanswered";
-    return maximumShare(of, msg`${requestsOf(of.result, of.budget)} ${how}`, true);
+    return maximumShare(of, msg`${requestsOf(of)} ${how}`, true);
   },
-  refused: (of) => maximumShare(of, msg`${requestsOf(of.result, of.budget)} refused`),
-  failed: (of) => maximumShare(of, msg`${requestsOf(of.result, of.budget)} failed`),
+  refused: (of) => maximumShare(of, msg`${requestsOf(of)} refused`),
+  failed: (of) => maximumShare(of, msg`${requestsOf(of)} failed`),
   amplification: (of) => ({
     text: msg`${atMost(of)} ${bound(of)} attempts for each request`,
   }),
@@ -261,9 +264,17 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   lapsed: (of) => maximumShare(of, msg`${stepWords(of)} too late for what was held`),
   utilisation: (of) => ({ text: msg`${partsOf(of)} ${atMost(of)} ${bound(of)} busy` }),
   recovery: (of) => ({
-    text: msg`${requestsOf(of.result, of.budget)} answered again ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
+    text: msg`${requestsOf(of)} answered again ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
+    value: neverRecovered(of),
   }),
 };
+
+/** If requests failed until the traffic ended, the figure is only the time until then. */
+function neverRecovered({ result, goal, place }: GoalContext): Sentence | undefined {
+  const isOpen = (windowsWithLosses(result).at(-1)?.toMs ?? 0) >= result.clock.toMs;
+  const time = withText(sumAt(result, "goals", place, "value"), (ms) => durationText(ms, 2));
+  return isOpen && goal.isKept === false && goal.max !== null ? msg`${time} or more` : undefined;
+}
 
 /** The share answered in time, "57 in 100", if so many requests went unanswered that a latency says nothing. */
 function inTimeOf({ result, goal, place, budget }: GoalContext): Sentence | undefined {

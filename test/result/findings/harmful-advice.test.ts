@@ -55,3 +55,48 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
     matching(/^What would help: \d servers of index instead of 3\..* This meets /),
   );
 });
+
+test("A replay of dead letters is advised, although more messages are late with it.", async () => {
+  const all = await sentencesOf(
+    `
+traffic: {order: {background: [{from: 0s, to: 60s, rate: 50/s}]}}
+requests: {order: {does: [publish: fulfil]}}
+partners: {wms: {serviceTime: 100ms}}
+queues: {fulfil: {consumers: 8, calls: wms, retries: 1, retryPause: 100ms}}
+faults: [{kind: grayPartner, partner: wms, failures: 100%, at: 5s, for: 10s}]
+budgets: [{id: whole, figure: wrongRecords, of: fulfil, max: 0}]
+`,
+  );
+  expect(advice(all)).toEqual([
+    matching(
+      /^What would help: putting the dead letters of fulfil back .* Then the \d+ lost messages would have arrived\./,
+    ),
+  ]);
+});
+
+test("Hedged calls that overload a service are the cause.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {get: {background: [{from: 0s, to: 60s, rate: 130/s}]}}
+requests: {get: {does: [call: front]}}
+services:
+  front: {threads: 400, does: [call: store], calls: {store: {timeout: 1s, hedge: 5ms}}}
+  store: {servers: 2, threads: 4, cores: 1, does: [logic: {exponential: 10ms}]}
+budgets: [{id: up, figure: availability, min: 99.5%}]
+`);
+  expect(all).toContainEqual(matching(/^Cause: the hedged calls from front to store after 5 ms\./));
+});
+
+test("A job that is too much on its own is not moved to another time of day.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {read: {background: [{from: 0s, to: 60s, rate: 5/s}]}, mail: {background: [{from: 10s, to: 20s, rate: 200/s}]}}
+requests: {read: {does: [publish: mails]}, mail: {core: false, does: [publish: mails]}}
+queues: {mails: {consumers: {all: 1}, serviceTime: 20ms}}
+budgets: [{id: fresh, figure: queueAge, queue: mails, max: 1s}]
+`);
+  expect(all).toContainEqual(matching(/^Cause: the “mail” requests\./));
+  expect(all.filter((text) => text.startsWith("What would help") && text.includes("another time"))).toEqual(
+    [],
+  );
+});

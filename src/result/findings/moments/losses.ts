@@ -36,11 +36,13 @@ const ANSWERED_MIN = 0.01;
 
 /** When answers stopped although there was much traffic. */
 export function silence(result: Result, windows: readonly Window[]): Moment[] {
-  // At the start of a run, slow requests have no answer yet.
+  // At the start of a run, slow requests have no answer yet. Among a few requests, none may end by chance.
   const begun = windows.find(({ answered, lost }) => answered + lost > 0)?.atMs ?? 0;
   const first = busyWindows(windows).find(
     ({ atMs, offered, answered, lost }) =>
-      answered < ANSWERED_MIN * offered && (atMs > begun || (atMs === begun && lost > 0)),
+      answered < ANSWERED_MIN * offered &&
+      offered >= REPORTED_MIN * result.scale.k &&
+      (atMs > begun || (atMs === begun && lost > 0)),
   );
   if (first === undefined) return [];
   const answered = withText(requests(result, first.span, "full", "degraded"), countText);

@@ -15,6 +15,7 @@ import {
   lostOf,
   msAt,
   numberIn,
+  ofBooks,
   offeredOf,
   type Simulate,
   slowOf,
@@ -32,10 +33,11 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = "(gone unanswered|been answered|taken over 10 s|been late)(?: or missing)?";
+const VERBS = "(gone unanswered|been answered|taken over 10 s|been late|been lost)(?: or missing)?";
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
+  if (text.includes(" lost messages would have arrived")) return countOf(own, "messages", "been lost");
   const [, count = "", who = "requests", verb = "gone unanswered"] =
     new RegExp(String.raw`(all|no|\d|illion) ([^\d.]+?) would have ${VERBS}`).exec(text) ?? [];
   return countOf(own, who.replace(/^[mb]illion /, ""), count === "all" ? "gone unanswered" : verb);
@@ -43,6 +45,7 @@ function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) =
 
 function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late") return lateOf;
+  if (verb === "been lost") return (run) => ofBooks(run, "missing");
   const kinds = /^answers?$/.test(who) ? undefined : kindsIn(own, who);
   if (verb === "taken over 10 s") return (run) => slowOf(run, 10_000, kinds);
   return (run) => (verb === "been answered" ? answeredOf : lostOf)(run, kinds);
@@ -101,6 +104,10 @@ const OUTCOMES: readonly Form<Compared>[] = [
       if (!isBetter && compared.text.startsWith("Cause")) return "it is no better";
       return areCounts(compared, countOf(compared.own, who, verb), now, was);
     },
+  ],
+  [
+    `the ${COUNT} lost messages would have arrived`,
+    (compared, was) => areCounts(compared, (run) => ofBooks(run, "missing"), "0", was),
   ],
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
   [`${GOALS} would only just have been met`, (compared, list) => areGoals(compared, list, isWithin)],
@@ -218,7 +225,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|Hardly a cause: without) .+?, ((?:all|no|as many|about|the goals?|\d[\d.,]*) (?:(?!: ).)*would have .+)`,
+    String.raw`(?:With|Without|Hardly a cause: without) .+?, ((?:all|no|as many|about|the goals?|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   [

@@ -43,11 +43,25 @@ export interface Json {
   readonly reruns?: readonly Tried[];
   readonly cures?: readonly Tried[];
   readonly books?: Readonly<
-    Record<string, { readonly late: number; readonly missing: number; readonly owed: number }>
+    Record<
+      string,
+      {
+        readonly late: number;
+        readonly missing: number;
+        readonly owed: number;
+        readonly writtenTwice?: number;
+      }
+    >
   >;
   readonly money: { readonly lateCredits: number; readonly missingCredits: number };
   readonly costs?: { readonly total: number };
-  readonly scenario: { readonly resolved: { readonly faults?: readonly Entry[]; readonly words?: Entry } };
+  readonly scenario: {
+    readonly resolved: {
+      readonly faults?: readonly Entry[];
+      readonly words?: Entry;
+      readonly items?: Readonly<Record<string, { readonly count: number; readonly stock?: number }>>;
+    };
+  };
 }
 
 type Outcome = "offered" | "attempts" | "full" | "degraded" | "refused" | "failed" | "inFlight";
@@ -223,3 +237,6 @@ export function idsIn(list: string): { ids: string[]; count: number } {
   const ids = named.replace(/[“”]/g, "").split(/, | and /);
   return { ids, count: ids.length + Number(more) };
 }
+
+export const ofBooks = ({ books = {} }: Json, name: "missing" | "writtenTwice"): number =>
+  Object.values(books).reduce((sum, book) => sum + (book[name] ?? 0), 0);

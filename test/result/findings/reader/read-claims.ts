@@ -6,6 +6,7 @@ import { COMPARISONS, isConfirmed, needsStandby } from "./comparisons.ts";
 import { areTimesWhole, COUNTS } from "./counts.ts";
 import { type Claim, checked, type Form, type Json, msAt, type Simulate, type Verdict } from "./figures.ts";
 import { MOMENTS } from "./moments.ts";
+import { hasNoSideEffect } from "./side-effects.ts";
 
 /** What is wrong with the sentences of a run; empty if all are true. */
 export async function falseClaims(own: Json, simulate: Simulate): Promise<string[]> {
@@ -45,6 +46,7 @@ async function verdictsOn(
   const isSaidSure = isSure && hasCounts && !text.includes("With other random numbers");
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
+    text.startsWith("What would help") ? hasNoSideEffect(compared) : true,
     isSaidSure ? await isConfirmed(compared) : true,
   ];
 }
