@@ -1,5 +1,4 @@
 import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
-import { listText } from "../result/listed.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
@@ -14,11 +13,13 @@ import { CureList, type CureSearch, type Found } from "./cures/cure-list.ts";
 import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
 import { findSizes } from "./cures/find-sizes.ts";
+import { harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
+import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, settings } from "./setting-ranges.ts";
 import { rangesData, tunedText } from "./setting-words.ts";
 import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
@@ -182,17 +183,19 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     tuned = (await settings(trials, scenario, { isSetting, saving })).ranges;
     list.tried.add("other values of time-outs, retries, pools and breakers");
     for (const range of tuned)
-      if (range.better !== undefined) list.add(range.better.outcome, { what: tunedText(range) });
+      if (range.better !== undefined && !(await harmsQuietDay(search, range.better.sets, coarse)))
+        list.add(range.better.outcome, { what: tunedText(range) });
   }
 }
 
 /** If there is no cure without a condition, adds the change without one that spares most requests. */
-async function addUnconditional({ trials, list }: CureSearch): Promise<void> {
+async function addUnconditional(search: CureSearch): Promise<void> {
+  const { trials, list, coarse } = search;
   const { found, sparing, own } = list;
   if (sparing === undefined) return;
   if (found.some(({ cure }) => cure.condition === undefined)) return;
   const { changes, sets } = sparing;
   const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
-  if (outcome !== undefined)
-    list.add(outcome, { what: listText(changes.map(({ what }) => what)) }, { place: 0 });
+  if (outcome !== undefined && !(await harmsQuietDay(search, sets, coarse)))
+    list.add(outcome, { what: changesText(changes) }, { place: 0 });
 }

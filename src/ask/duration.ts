@@ -20,8 +20,8 @@ const USUAL_MS = 1000;
 /** Finds out how long the scenario's first fault may last while all goals are met. The others are left out if they miss a goal themselves. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { window } = trials.setup;
-  const isTried = (fault: Fault) =>
-    !fault.off && fault.at < window.toMs && !(fault.kind === "restartServers" && fault.batches === undefined);
+  // A shorter deployment is no gentler.
+  const isTried = (fault: Fault) => !fault.off && fault.at < window.toMs && fault.kind !== "restartServers";
   const place = scenario.faults.findIndex(isTried);
   const fault = scenario.faults[place];
   if (fault === undefined) {

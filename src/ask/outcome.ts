@@ -85,7 +85,7 @@ export class TrialOutcome {
     return counts.reduce((sum, count) => sum + count, 0) / Math.max(1, counts.length);
   }
 
-  /** Degraded answers, or successful requests for an item that sold out, with the first seed. */
+  /** Degraded answers, or kept units of items that sold out, with the first seed. */
   totalOf(kind: "degraded" | "sold"): number {
     return this.peopleBySeed[0]?.[kind] ?? 0;
   }

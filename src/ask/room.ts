@@ -131,12 +131,15 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
   if (typeof found === "string")
     return { ...known, limit: undefined, beyond: found === "all hold" ? "most" : "least" };
-  const limit = bracketOf(tested, found.good, found.bad);
+  const bracket = bracketOf(tested, found.good, found.bad);
   // A run that ends early shows only one missed goal.
   const complete = testedAt(asked, limits, true);
   const bad = await lowestMiss(complete, found);
   const brokenFirst = complete.broken(bad).map(({ id }) => id);
   const open = unsettledIn(budgetFigures(complete.replications(bad), brokenFirst[0] ?? ""));
+  // There is no figure to interpolate to if a queue grows without limit.
+  const sure = Math.floor(100 * bracket.good) / 100;
+  const limit = open === undefined ? bracket : { ...bracket, at: sure, low: Math.min(bracket.low, sure) };
   return { ...known, limit, first: brokenFirst, why: open?.why, beyond: undefined };
 }
 

@@ -108,6 +108,8 @@ export async function settings(
     [...byFactor].flatMap(([factor, outcome]) => (factor > 1 && mustNotGrow(dial) ? [] : [outcome]));
   const goalsKeptIn = (outcome: TrialOutcome) =>
     screen.goals.filter((goal) => outcome.stateOf(goal) === "kept");
+  // If seeds disagree on a goal, chance would decide the ends of its range.
+  const isDecided = (goal: string) => own.stateOf(goal) !== "edge";
 
   const decidesGoal = (dial: NumberParameter) =>
     [...(tried.get(dial)?.values() ?? [])].some(
@@ -153,8 +155,9 @@ export async function settings(
     const factors = [...byFactor.keys()].sort((a, b) => a - b);
     // The largest set of goals that any value meets, preferably the current one.
     const [wanted = []] = [screen.as, ...advisable(dial, byFactor)]
-      .map(goalsKeptIn)
+      .map((outcome) => goalsKeptIn(outcome).filter(isDecided))
       .sort((a, b) => b.length - a.length);
+    if (wanted.length === 0) return undefined;
     // A goal that is missed anyway does not limit the harm.
     const lostMax =
       wanted.length < own.readings.size

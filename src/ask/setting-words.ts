@@ -35,6 +35,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
 /** "at most 3.5s", "57 or more", "1.9s to 3.5s" */
 export function amountText({ from, to }: Range): string {
   if (from === undefined) return to?.text === "0" ? "0" : `at most ${to?.text}`;
+  if (from.text === to?.text) return from.text;
   return to === undefined ? `${from.text} or more` : `${from.text} to ${to.text}`;
 }
 

@@ -30,7 +30,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       .map((range): AnswerFinding => {
         const { path, text } = range.dial;
         const holds = `with ${path} of ${amountText(range)} (now ${text})`;
-        return { kind: "limit", holds, isOfOthers: missed.length > 0 };
+        return missed.length === 0 ? { kind: "limit", holds } : { kind: "noWorse", holds };
       }),
     {
       ...{ kind: "idle", tried: " at an eighth to 8 times the current value" },

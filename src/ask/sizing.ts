@@ -113,7 +113,9 @@ export class Sizing {
   costOf({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): number | undefined {
     const { services = {} } = this.scenario;
     if (levers.some(({ name = "" }) => services[name]?.scaling !== undefined)) return undefined;
-    const costs = levers.map((lever) => extraCost(this.scenario, lever, advisedAmount(lever, factor)));
+    const paid = levers.filter(({ size }) => size.price !== undefined);
+    if (paid.length === 0) return undefined;
+    const costs = paid.map((lever) => extraCost(this.scenario, lever, advisedAmount(lever, factor)));
     return costs.reduce<number | undefined>(
       (sum, cost) => (sum === undefined || cost === undefined || cost === 0 ? undefined : sum + cost),
       0,

@@ -107,3 +107,6 @@ export function relativeText(change: number | null): string {
 export function timesText(factor: number): string {
   return `${factorText(factor)} x`;
 }
+
+/** In the text of a latency goal that counts unanswered requests as slow ones. */
+export const NO_ANSWER_COUNTS = "no answer counting as";

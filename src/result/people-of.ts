@@ -7,15 +7,13 @@ import { isClearlyMore } from "./significance.ts";
 import { stepsOf } from "./steps.ts";
 
 export function peopleOf(result: Result): People {
-  const { totals, money, books = {} } = result;
+  const { totals, money, books = {}, items = {} } = result;
   const steps = stepsOf(result);
   const byStep = (countOf: (step: (typeof steps)[number]) => number) =>
     positive(steps.map((step) => [step, countOf(step)] as const));
   const queues = Object.entries(books).map(([name, { late, missing }]) => [name, late + missing] as const);
   const degraded = sumAt(result, "totals", "*", "answered", "degraded").value;
-  const sold = sum(Object.values(totals), ({ outcomes }) =>
-    (outcomes.noneLeft ?? 0) > 0 ? outcomes.done : 0,
-  );
+  const sold = sum(Object.values(items), ({ kept, noneLeft }) => (noneLeft > 0 ? kept : 0));
   const missing = sum(Object.values(books), (book) => book.missing);
   return {
     ...(missing > 0 && { missing }),

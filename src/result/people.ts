@@ -12,7 +12,7 @@ export const peopleSchema = z.strictObject({
   waited: z.record(z.string(), count),
   /** Late and missing messages, by queue; credits under "wallet". */
   late: z.record(z.string(), count),
-  /** Answers that lacked something, and successful requests of the kinds that met a sold-out item; absent without any, and in older results. */
+  /** Answers that lacked something, and kept units of items that sold out; absent without any, and in older results. */
   degraded: count.optional(),
   sold: count.optional(),
   /** Those of the late messages that never arrived; absent without any, and in older results. */

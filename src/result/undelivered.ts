@@ -39,7 +39,7 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
 }
 
 /** Messages of a queue that were not processed by the end of the run. */
-const unprocessedMessages = (result: Result, queue: string): SourcedNumber =>
+export const unprocessedMessages = (result: Result, queue: string): SourcedNumber =>
   minus(sumAt(result, "books", queue, "owed"), sumAt(result, "books", queue, "written"));
 
 function isMuch({ books, scale }: Result, queue: string, left: number): boolean {

@@ -53,6 +53,19 @@ export function sizeParametersOf(scenario: Scenario): SizeParameter[] {
   });
 }
 
+/** The servers of a service in one region, if the scenario has a number for each region; otherwise the size as it is. */
+export function inRegion(scenario: Scenario, lever: SizeParameter, region: string): SizeParameter {
+  const key = `services.*.servers.${region}`;
+  const [place] = lever.key.endsWith(".servers") ? placesAt(scenario, key, lever.name) : [];
+  if (place === undefined || scenario.services?.[lever.name ?? ""]?.scaling !== undefined) return lever;
+  return {
+    ...lever,
+    what: `${lever.what} in ${region}`,
+    count: place.value,
+    size: { ...lever.size, keys: [key] },
+  };
+}
+
 const isOfAllSets = (name: string | undefined, { queues }: Scenario): boolean =>
   queuesByName(queues).get(name ?? "")?.isShared === true;
 

@@ -74,7 +74,7 @@ budgets: [{id: pages, figure: availability, min: 99%}]
 `);
     expect(texts).toEqual([
       expect.stringMatching(
-        /^No change that was tried is enough\. Consider a standby for web \(not simulated\)\.$/,
+        /^Each change that was tried helps too little, or does other harm\. Consider a standby for web \(not simulated\)\.$/,
       ),
     ]);
   },
@@ -106,7 +106,7 @@ budgets: [{id: claims, figure: availability, min: 99%}]
 `);
   expect(texts).toEqual([
     expect.stringMatching(
-      /^No change that was tried is enough\. Consider a standby for claims \(not simulated\)\.$/,
+      /^Each change that was tried helps too little, or does other harm\. Consider a standby for claims \(not simulated\)\.$/,
     ),
   ]);
 });

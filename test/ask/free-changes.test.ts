@@ -300,7 +300,7 @@ budgets: [{id: soon, figure: lateRecords, of: mails, max: 1%}]
   const read = (sets: readonly string[]) => withGoals(scenarioOf(text, sets));
   const own = await run(read([]));
   const { cures } = await curesOfRun(own, { read, window: {}, executor: inProcess() });
-  expect(cures[0]?.more[0]?.what).toBe("mails consumers");
+  expect(cures[0]?.more[0]?.what).toBe("consumers of mails");
   expect(2 * (cures[0]?.late ?? Number.NaN)).toBeLessThanOrEqual(own.books?.mails?.late ?? 0);
   expect(textsOn("help", { ...own, cures })[0]).toMatch(/ messages would have been late instead of /);
 });

@@ -1,23 +1,27 @@
-import { sum } from "d3-array";
-import { listText } from "../../result/listed.ts";
 import type { Result } from "../../result/result.ts";
+import { billOf } from "../../scenario/bill.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import { SEEDS } from "../base-run.ts";
 import { finestFor } from "../coarse-scale.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { type Overrides, pathOf } from "../overrides.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
-import { conditionsOf, leastFirst, setsIfLonger, settingFixes } from "../setting-changes/fixes.ts";
+import {
+  changesText,
+  conditionsOf,
+  leastFirst,
+  setsIfLonger,
+  settingFixes,
+} from "../setting-changes/fixes.ts";
 import type { CureSearch } from "./cure-list.ts";
+import { harmsQuietDay } from "./quiet-day.ts";
 
 /** A quick search tries changes without a price at a scale that allows this many runs, and uses this share of all runs for them. */
 const [FIRST_RUNS, FIRST_SHARE] = [6, 0.7];
 
 /** Adds changes without a price to the list of cures. */
-export async function findSettings(
-  { trials, scenario, list, coarse, isQuick }: CureSearch,
-  all: readonly SettingChange[],
-): Promise<void> {
+export async function findSettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
+  const { trials, scenario, list, coarse, isQuick } = search;
   if (list.open.length === 0 || all.length === 0) return;
   const { k: asked } = list.own.trial;
   // These searches take few runs, so a finer scale is affordable. A scale too coarse for a verdict would change queues and pools.
@@ -43,10 +47,12 @@ export async function findSettings(
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
       if (!way.goals.every((goal) => list.isKept(outcome, goal))) continue;
-      if (degradesForGood(outcome, await trials.result())) continue;
+      if (await harmsQuietDay(search, sets, k)) continue;
       const refuses = changes[0]?.refuses;
+      const cost = (billOf(trials.scenarioAt(sets))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
       const how = {
-        what: listText(changes.map(({ what }) => what)),
+        what: changesText(changes),
+        ...(cost > 0 && { cost }),
         ...(condition && { condition }),
         ...(isQuick &&
           changes.some(({ less }) => less !== undefined && less.to > less.from + 1) && { isUntuned: true }),
@@ -58,20 +64,6 @@ export async function findSettings(
       if (list.add(outcome, how, found, refuses)) break;
     }
   }
-}
-
-/** Share of the answers that a change may degrade beyond the share of the run that faults cover. */
-const DEGRADED_MAX = 0.5;
-
-/** Whether callers go on without an answer most of the time, also without a fault: a short time-out with retries can overload the called part. */
-function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }: Result): boolean {
-  if (incidents.length === 0 || !outcome.trial.sets.some((set) => set.endsWith(".whenFailed=goOn")))
-    return false;
-  const faultyMs = sum(incidents, ({ atMs, untilMs }) => (untilMs ?? clock.toMs) - atMs);
-  return (
-    outcome.totalOf("degraded") / outcome.people("asked") >
-    DEGRADED_MAX + faultyMs / (clock.toMs - clock.fromMs)
-  );
 }
 
 /** Moves changes to the end that concern only the parts of faults with less harm than another one. */

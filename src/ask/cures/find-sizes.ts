@@ -1,6 +1,7 @@
-import { hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
+import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
-import { sizeParametersOf } from "../../scenario/levers.ts";
+import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
@@ -25,6 +26,9 @@ import { NEARLY_PAID } from "./rank.ts";
 const QUICK = { around: [1.1, 1.5, 2.5], close: 1.2 };
 const THOROUGH = { around: [1.05, 1.3, 2, 4, 8, MOST], close: 1.06 };
 
+/** Networks, access servers and databases that are less busy at their peak are not enlarged. */
+const USED = 0.2;
+
 /** Adds larger sizes of saturated parts, then of others, to the list of cures. */
 export async function findSizes(search: CureSearch, result: Result): Promise<void> {
   const { trials, scenario, list, coarse, isQuick } = search;
@@ -33,22 +37,29 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const isOffered = advisableSizes(scenario, result);
   const saturated = [...new Set(undersizedParameters(scenario, result).flat())];
   const lacked = saturated.filter(isOffered);
-  const crowded = undersizedParameters(scenario, result, headroomByPart(result).filter(hasLittleHeadroom));
+  const rooms = headroomByPart(result);
+  const crowded = undersizedParameters(scenario, result, rooms.filter(hasLittleHeadroom));
   const slowed = saturated.filter(serversOfSlowed(scenario, result));
+  // More databases also mean more queues, and would seem to help for that reason.
+  const isUsed = ({ name, kinds }: SizeParameter) =>
+    name !== undefined || rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
   const rounds = [
     { levers: lacked, factor: MORE },
     { levers: [...new Set([...lacked, ...crowded.flat().filter(isOffered)])], factor: MOST },
-    ...(isQuick ? [] : [{ levers: sizeParametersOf(scenario).filter(isOffered), factor: MOST }]),
+    ...(isQuick
+      ? []
+      : [{ levers: sizeParametersOf(scenario).filter(isOffered).filter(isUsed), factor: MOST }]),
     { levers: slowed, factor: MORE },
   ];
   for (const k of isQuick ? [coarse] : new Set([coarse, asked])) {
     list.compareWith((await trials.run([{ sets: [], k, seeds: 1 }]))[0] as TrialOutcome);
     const hopeless = k === coarse ? [] : await size.lostWithPlenty(list.open);
-    for (const { levers, factor } of rounds) {
+    for (const { levers: all, factor } of rounds) {
+      const levers = all.map((lever) => whereNeeded(scenario, lever, rooms));
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
       // Servers are no cure for slowness, unless they meet a goal that nothing else meets.
-      if (levers === slowed && !list.missed.some((goal) => list.unmet.includes(goal))) break;
+      if (all === slowed && !list.missed.some((goal) => list.unmet.includes(goal))) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers) if (size.isPossible(lever, factor)) list.tried.add(`more ${lever.what}`);
       for (const ways of alternatives(list.maybe)) {
@@ -58,6 +69,13 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       }
     }
   }
+}
+
+/** Servers are added only in the region that lacks them, if that is a single one. */
+function whereNeeded(scenario: Scenario, lever: SizeParameter, rooms: readonly Headroom[]): SizeParameter {
+  const lacking = rooms.filter((room) => room.load.name === lever.name && hasLittleHeadroom(room));
+  const [region, ...others] = new Set(lacking.map(({ load }) => load.part.split(":")[1]));
+  return region === undefined || others.length > 0 ? lever : inRegion(scenario, lever, region);
 }
 
 /** Groups of sizes that meet the same goals, most goals first. Goals of an earlier group are skipped. */

@@ -19,12 +19,18 @@ export interface Disturbance {
   readonly faults: readonly Fault[];
   readonly atMs: number;
   readonly lastsMs: number;
+  /** Number of different times at which its faults or rounds begin. */
+  readonly starts: number;
 }
 
 /** The disturbance within a period, if there is one. */
 export function disturbanceOf(scenario: Scenario, fromMs: number, toMs: number): Disturbance | undefined {
   const span = { fromMs, toMs };
-  const faults = activeFaults(scenario).filter(({ at, for: lasts }) =>
+  // A rolling update has no duration of its own.
+  const lasting = activeFaults(scenario).filter(
+    (fault) => fault.kind !== "restartServers" || fault.batches !== undefined,
+  );
+  const faults = lasting.filter(({ at, for: lasts }) =>
     isWithin(at, lasts === undefined ? undefined : at + lasts, span),
   );
   const endOf = ({ at, for: lasts }: Fault) => (lasts === undefined ? toMs : at + lasts);
@@ -54,7 +60,7 @@ function disturbanceUntil(
   ends: readonly number[],
 ): Disturbance {
   const atMs = Math.min(...begins);
-  return { kind, faults, atMs, lastsMs: Math.max(...ends) - atMs };
+  return { kind, faults, atMs, lastsMs: Math.max(...ends) - atMs, starts: new Set(begins).size };
 }
 
 type Round = TrafficCurve["rounds"][number];

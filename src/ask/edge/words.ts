@@ -17,16 +17,16 @@ export interface TroubleWords {
 
 const HOW: Readonly<Record<string, string>> = { slow: "is slow", silent: "does not answer" };
 
-export function troubleWords({ kind, faults }: Disturbance): TroubleWords {
-  if (kind === "rush") return { one: "this rush", happens: "the rush lasts" };
+export function troubleWords({ kind, faults, starts }: Disturbance): TroubleWords {
+  const together = (count: number, noun: string) => ({
+    one: `its ${count} ${noun} (from the first start to the last end)`,
+    happens: `the ${noun} last`,
+  });
+  if (kind === "rush")
+    return starts === 1 ? { one: "this rush", happens: "the rush lasts" } : together(starts, "rushes");
   const [first] = faults;
   const isOne = first !== undefined && faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
-  return isOne
-    ? faultNoun(first)
-    : {
-        one: `its ${faults.length} faults (from the first start to the last end)`,
-        happens: "the faults last",
-      };
+  return isOne && starts === 1 ? faultNoun(first) : together(faults.length, "faults");
 }
 
 export function faultNoun(fault: Fault): TroubleWords {

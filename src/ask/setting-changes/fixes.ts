@@ -107,6 +107,12 @@ function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
 export const conditionsOf = ({ changes }: Pick<SettingFix, "changes">): string[] =>
   changes.flatMap(({ condition }) => condition ?? []);
 
+/** Changes in words. Each may have an "and" of its own. */
+export const changesText = (changes: readonly SettingChange[]): string =>
+  changes
+    .map(({ what }) => what)
+    .join(changes.some(({ what }) => what.includes(", and ")) ? "; and " : ", and ");
+
 const sharesPath = (one: SettingChange, other: SettingChange): boolean =>
   one.sets.some((set) => other.sets.map(pathOf).includes(pathOf(set)));
 

@@ -1,5 +1,9 @@
+import { lateQueues } from "../../result/late-messages.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { maxAt } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
 import { estimateLoad, partsOfFlow, utilisationOf } from "../../scenario/flow/flow.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../scenario/scenario.ts";
@@ -19,12 +23,23 @@ const SAFE = 0.8;
 
 /** A waiting room for each rush of people: all of them come in, but at an even rate. Only a scenario's author knows whether they can wait. */
 export const waitingRooms = (scenario: Scenario, result: Result): SettingChange[] =>
-  spreadRushes(scenario, result, true).map(({ name, lastsMs, waitMs, sets }) => ({
-    what: `a waiting room that spreads the rush of “${name}” requests over ${durationText(lastsMs)}`,
-    sets,
-    condition: `people may wait up to ${durationText(waitMs)}`,
-    isFeltByUsers: true,
-  }));
+  spreadRushes(scenario, result, true)
+    .filter(({ waitMs }) => waitMs <= waitMaxMs(result))
+    .map(({ name, lastsMs, waitMs, sets }) => ({
+      what: `a waiting room that spreads the rush of “${name}” requests over ${durationText(lastsMs)}`,
+      sets,
+      condition: `people may wait up to ${durationText(waitMs)}`,
+      isFeltByUsers: true,
+    }));
+
+/** If only messages are late, a longer wait than theirs merely moves the delay to where no goal measures it. */
+function waitMaxMs(result: Result): number {
+  const isOnlyLate =
+    lateQueues(result).length > 0 &&
+    unansweredRequests(result).value < REPORTED_MIN * result.scale.k &&
+    !result.goals?.some(({ figure, isKept }) => isKept === false && figure === "latency");
+  return isOnlyLate ? maxAt(result, "books", "*", "lagMs", "max").value : Number.POSITIVE_INFINITY;
+}
 
 /** A slower start of non-core requests that begin in a rush, such as the visits that an own newsletter causes. */
 export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>

@@ -18,7 +18,7 @@ import { goals } from "./goals.ts";
 import { money } from "./money.ts";
 import { next } from "./next.ts";
 import { parts } from "./parts.ts";
-import { picture } from "./picture.ts";
+import { picture, picturedStep } from "./picture.ts";
 import { published } from "./published.ts";
 import { requests } from "./requests.ts";
 import { why } from "./why.ts";
@@ -35,10 +35,10 @@ const FINDINGS_MAX = 4;
  */
 export function first(view: View, map?: Markup): Markup {
   const { result, clock, seeds } = view;
-  const { tone, who } = judgementOf(result);
+  const { tone } = judgementOf(result);
   const findings = findingsOf(result);
   const faults = faultGroupsOf(result);
-  const reactions = reactionsOf(result, faults, who.step);
+  const reactions = reactionsOf(result, faults, picturedStep(result));
   // The headline says that all goals were met, and the picture shows other runs.
   const isShown = (finding: Finding) =>
     finding.kind === "beside" ||

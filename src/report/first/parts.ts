@@ -3,7 +3,7 @@ import { numberWord } from "../../result/first/people-text.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, constant, msg, type Sentence, sumAt, withText } from "../../result/message.ts";
-import { percentText } from "../../result/number-text.ts";
+import { durationText, percentText } from "../../result/number-text.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
@@ -49,11 +49,11 @@ export function parts(view: View): Markup | null {
     return [
       html`<bdi>${capitalised(name)}</bdi><small><bdi>${more}</bdi></small>`,
       barOf(room.full.value, hasNoHeadroom(room) ? "full" : "did", true),
-      html`${sentence(busy(room))}${rejected(result, room)}`,
+      html`${sentence(busy(result, room))}${rejected(result, room)}`,
     ];
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
-<p>The busiest part of each kind at its peak${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that it rejected" : null}.${limits.length === 0 ? null : html` ${sentence(limits)}`}</p>
+<p>The busiest part of each kind at its peak${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that it lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits)}`}</p>
 ${tableMarkup({ caption: "", columns: [], rows: [...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
 
@@ -82,11 +82,15 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
       };
 }
 
-/** "61.9 % busy" */
-function busy({ full, lost, load }: Headroom): Sentence {
+/** "62 % busy for 40 s" */
+function busy({ series }: Result, { full, lost, load, span }: Headroom): Sentence {
   const isSpace = load.kind.how === "full";
-  if (full.value < FULL)
-    return msg`${withText(full, (share) => percentText(share, 2))} ${isSpace ? "full" : "busy"}`;
+  if (full.value < FULL) {
+    const share = withText(full, (value) => percentText(value, 2));
+    if (load.kind.mayLag !== undefined) return msg`${share} of what it can do in time`;
+    const lasts = withText(constant((span[1] - span[0]) * series.partWindowMs), durationText);
+    return msg`${share} ${isSpace ? "full" : "busy"} for ${lasts}`;
+  }
   return [
     withText(full, () =>
       lost === 0 && load.kind.mayLag !== undefined ? "fell behind" : isSpace ? "full" : "busy all the time",
@@ -94,10 +98,10 @@ function busy({ full, lost, load }: Headroom): Sentence {
   ];
 }
 
-/** "13 % rejected". An overload control rejects requests before the part is busy all the time. */
+/** "13 % rejected"; calls to a partner may also wait until they time out. An overload control rejects requests before the part is busy all the time. */
 function rejected(result: Result, room: Headroom): Markup | null {
   if (!hasNoHeadroom(room) || room.lost === 0) return null;
   const { kind, part } = room.load;
   const share = sumAt(result, "series", "parts", kind.family, part, kind.lost?.metric ?? "", room.lostIn);
-  return html`<small>${sentence(msg`${withText(share, (value) => percentText(value, 2))} rejected`)}</small>`;
+  return html`<small>${sentence(msg`${withText(share, (value) => percentText(value, 2))} ${kind.lost?.verb ?? "rejected"}`)}</small>`;
 }

@@ -1,4 +1,4 @@
-import { cumsum } from "d3-array";
+import { cumsum, greatest } from "d3-array";
 import { harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding } from "../../result/findings/finding.ts";
 import { perSecond, shareText } from "../../result/findings/finding-text.ts";
@@ -25,6 +25,7 @@ import {
 } from "../../result/message.ts";
 import type { Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { coreStepsOf } from "../../result/steps.ts";
 import { unansweredForChart, unansweredRequests } from "../../result/unanswered.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
@@ -40,6 +41,14 @@ const [REACTIONS_MAX, FULL_MAX] = [6, 3];
 /** Maximum length of the description of another run. */
 const DESCRIPTION_MAX = 200;
 
+/** The requests of the picture: of the core ones that suffered, those with most losses. */
+export function picturedStep(result: View["result"]): Step {
+  const { who } = judgementOf(result);
+  const core = coreStepsOf(result);
+  const shown = who.steps.filter((step) => step === who.step || core.includes(step));
+  return greatest(shown, (step) => unansweredRequests(result, step).value) ?? who.step;
+}
+
 /** The run in one picture: the harm of each fault, answered and unanswered requests, and what the system did under load. */
 export function picture(
   view: View,
@@ -48,9 +57,8 @@ export function picture(
   all: readonly Reaction[],
 ): Markup {
   const { result, clock } = view;
-  const { tone, who } = judgementOf(result);
-  const lostOf = (step: Step) => unansweredRequests(result, step).value;
-  const [step = who.step] = who.steps.toSorted((a, b) => lostOf(b) - lostOf(a));
+  const { tone } = judgementOf(result);
+  const step = picturedStep(result);
   const last = Math.max(0, ...faults.map((fault) => endOfHarm(result, fault)));
   const columns = columnsOf(result, step, last);
   const full = tone === "bad" ? partsFull(findings) : [];

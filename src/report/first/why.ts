@@ -11,6 +11,7 @@ import {
   withoutText,
   worseText,
 } from "../../result/findings/finding-text.ts";
+import { verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { askCommand } from "../../result/first/next-question.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
@@ -55,6 +56,9 @@ interface Row {
   readonly goals: readonly string[];
 }
 
+/** Whether only goals show the effect of a row's change, such as one on latency. */
+const isByGoals = ({ comparison, goals }: Row): boolean => comparison.effect === "none" && goals.length > 0;
+
 /** Causes and remedies in one table: each row is a run with one change, and all rows count the same requests. */
 export function why(
   { result, answers }: View,
@@ -65,10 +69,12 @@ export function why(
   const [first] = rows;
   if (first === undefined) return null;
   // Some rows may count only one kind of requests.
-  const { comparison: whole } = rows.find(({ comparison }) => comparison.only === undefined) ?? first;
+  const counted = rows.filter((row) => !isByGoals(row));
+  const { comparison: whole } =
+    counted.find(({ comparison }) => comparison.only === undefined) ?? counted[0] ?? first;
   const { measure, before } = whole;
   // A run without some requests is compared by the others.
-  const isMixed = rows.some(
+  const isMixed = counted.some(
     ({ comparison }) => comparison.measure !== measure || comparison.before.value !== before.value,
   );
   const missed = countAt(result, ["goals", "*", "isKept"], ["<", 0.5]);
@@ -102,15 +108,19 @@ ${tableMarkup({
       html`${barOf(LONGEST, "cost")}${sentence(msg`${withText(before, roundedCountText)}${isMixed ? msg` ${unitOf(whole)}` : []}`)}`,
       ...(missed.value > 0 ? [[withText(missed, goalsText)]] : []),
     ],
-    ...rows.map(({ name, comparison, goals }): PageCell[] => [
-      name,
-      cell(comparison, isMixed),
-      ...(missed.value > 0 ? [[withText(minus(missed, constant(goals.length)), goalsText)]] : []),
+    ...rows.map((row): PageCell[] => [
+      row.name,
+      isByGoals(row)
+        ? html`<span class="verdict">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals) }]), TEXT_MAX)}</span>`
+        : cell(row.comparison, isMixed),
+      ...(missed.value > 0 ? [[withText(minus(missed, constant(row.goals.length)), goalsText)]] : []),
     ]),
   ],
   marks: [
     { tone: "whole" },
-    ...rows.map(({ comparison }) => (comparison.effect === "none" ? { tone: "same" as const } : {})),
+    ...rows.map((row) =>
+      row.comparison.effect === "none" && !isByGoals(row) ? { tone: "same" as const } : {},
+    ),
   ],
   look: missed.value > 0 ? "why counted" : "why",
 })}
@@ -147,7 +157,13 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   function named(what: Sentence, comparison: Comparison, more: readonly Sentence[]): Markup {
-    const notes = [...more, ...worseText(result, comparison), ...doubtText(comparison)];
+    const { unconfirmedGoals: shaky = [] } = comparison;
+    const notes = [
+      ...more,
+      ...worseText(result, comparison),
+      ...doubtText(comparison),
+      ...(shaky.length === 0 ? [] : [msg`This ${{ name: verdictText("remedy", comparison, shaky) }}.`]),
+    ];
     return html`${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${notes.length === 0 ? null : html`<small>${sentence(joined(notes, " "), TEXT_MAX)}</small>`}`;
   }
 

@@ -37,7 +37,7 @@ function left({ result }: View): Markup {
   return html`<p class="lead">Headroom: <b>${sentence(short)}</b>; ${sentence(why)}.${isEstimate ? html` <code>${aboutFile(result.command, "capacity")}</code> finds the limit.` : null}</p>`;
 }
 
-const COLUMNS = ["part", "kind", "peak", "when", "rejected", "full at", "headroom"];
+const COLUMNS = ["part", "kind", "peak", "when", "lost", "full at", "headroom"];
 
 /** For each part its peak utilisation, its headroom, and the load at which it would be full. */
 export function capacity(view: View): Markup {

@@ -1,4 +1,4 @@
-import { type Headroom, headroomByPart } from "../../result/parts/headroom.ts";
+import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { PartKind } from "../../result/parts/kinds.ts";
 import type { Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
@@ -45,5 +45,6 @@ export function fullestOfEach(found: readonly Headroom[]): Headroom[] {
   return [...kinds.values()];
 }
 
-/** The headroom of all parts with some load, the fullest part first. */
-export const rooms = ({ result }: View): Headroom[] => headroomByPart(result);
+/** The headroom of all parts with some load, the fullest part first. A peak without the busiest windows would be too low. */
+export const rooms = ({ result }: View): Headroom[] =>
+  headroomByPart(result).filter((room) => !room.load.isPartial || hasNoHeadroom(room));

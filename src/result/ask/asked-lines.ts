@@ -10,7 +10,9 @@ export function askResultLines(asked: AskResult): string[] {
   return [
     ...[headline, ...(alerts === undefined ? details : timetableLines(alerts, details))].map(plainLine),
     ...(changed.length === 0 ? [] : ["", "To reproduce:"]),
-    ...changed.map(({ command }) => `  ${command}`),
+    ...changed.flatMap(({ what, command }) =>
+      changed.length === 1 ? [`  ${command}`] : [`  # ${plainLine(what)}`, `  ${command}`],
+    ),
     ...(edge?.check == null ? [] : ["", "To check this in CI:", `  ${edge.check}`]),
     "",
     `${runs} runs, ${countText(events)} events`,

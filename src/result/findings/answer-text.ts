@@ -4,8 +4,9 @@ import { durationText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
 import type { Finding, Question } from "./finding.ts";
-import { findingText, goalsText, triedText } from "./finding-text.ts";
+import { findingText, triedText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
+import { goalsText } from "./verdict-text.ts";
 
 /** The goals of runs with one value or change, by their state. */
 export interface Tested {
@@ -51,6 +52,8 @@ export type AnswerFinding =
   /** The system fails at today's load without any trouble, and is well at a share of it. */
   | { readonly kind: "overload"; readonly trouble: string; readonly wellAt: number | null }
   | { readonly kind: "noneMissed" }
+  /** Values that miss no further goal, and lose not many more requests. */
+  | { readonly kind: "noWorse"; readonly holds: string }
   /** No change of this kind helps: "switch". */
   | { readonly kind: "helpless"; readonly tried: string }
   /** The scenario has nothing that the question could vary. */
@@ -132,6 +135,8 @@ export function answerText(finding: AnswerFinding): string | string[] {
     }
     case "noneMissed":
       return NONE_MISSED;
+    case "noWorse":
+      return `Nothing gets much worse ${finding.holds}.`;
     case "helpless":
       return `No ${finding.tried} that was tried helps.`;
     case "lacking":
@@ -139,7 +144,7 @@ export function answerText(finding: AnswerFinding): string | string[] {
     case "wholeRun":
       return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
     case "assumedFault":
-      return `The scenario has no fault, so one was added: ${finding.trouble}.`;
+      return `The scenario has no fault with a duration, so one was added: ${finding.trouble}.`;
     case "assumedGoal":
       return `The scenario has no goal for its requests. Assumed is “${finding.goal}”: at least ${percentText(finding.min)} of them get an answer.`;
     default:

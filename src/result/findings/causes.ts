@@ -10,7 +10,7 @@ import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
 import { scenarioList } from "../resolved.ts";
 import type { Result } from "../result.ts";
-import { type Comparison, compareRerun, savedBy, savedLike, weightOf } from "./comparison.ts";
+import { type Comparison, compareRerun, isMinor, savedBy, savedLike, weightOf } from "./comparison.ts";
 import { harmAtTimeOf } from "./fault-harm.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { isAfterTraffic } from "./finding-text.ts";
@@ -66,7 +66,13 @@ export function causes(result: Result): Finding[] {
       result,
       changes.map((change) => causeOf(result, change, tried)),
     ),
-    ...(changes.length > 0 ? [] : tooSmall(result, helping)),
+    // A larger size may spare all requests, whatever caused the load. So it comes in only if changes explain little.
+    ...(changes.every(({ comparison, goals }) => isMinor(comparison, goals))
+      ? tooSmall(
+          result,
+          helping.filter(({ isSize }) => isSize),
+        )
+      : []),
   ];
   const unblamed = groups.filter((group) => !blamed.includes(group));
   // If harm is left without each cause, other faults may have done it.

@@ -357,6 +357,15 @@ export const savedBy = ({
 }: Pick<Comparison, "before" | "after" | "measure">): number =>
   measure === "answered" ? after.value - before.value : before.value - after.value;
 
+/** A cause is minor if it did less than this share of the harm. */
+const MINOR = 1 / 4;
+
+/** Whether a change meets no goal, and leaves most of the unanswered requests. */
+export const isMinor = (comparison: Comparison, goals: readonly string[]): boolean =>
+  goals.length === 0 &&
+  comparison.measure === "unanswered" &&
+  savedBy(comparison) < MINOR * comparison.before.value;
+
 /** A slow answer weighs this part of a missing one. */
 export const SLOW_WEIGHT = 0.1;
 

@@ -25,8 +25,9 @@ import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { type Comparison, savedBy } from "./comparison.ts";
+import { type Comparison, isMinor, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 
 /** Maximum number of kinds of requests that a sentence names. */
 const NAMED_MAX = 3;
@@ -125,7 +126,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
       const part = { name: partLabel(result, finding.part) };
-      return msg`No change that was tried is enough. Consider a standby for ${part} (not simulated).`;
+      return msg`Each change that was tried helps too little, or does other harm. Consider a standby for ${part} (not simulated).`;
     }
   }
 }
@@ -144,14 +145,6 @@ export function triedText(changes: readonly string[], most: number): string {
   const others = changes.length - shown.length;
   return `Tried: ${[...shown, ...(others > 0 ? [`and ${others} other changes`] : [])].join("; ")}.`;
 }
-
-/** An id may be any word, so it never stands bare in a sentence: the goal “up”, the goals “up” and “fast”. */
-export const goalsText = (ids: readonly string[], most?: number, word?: "or"): string =>
-  `the goal${ids.length === 1 ? "" : "s"} ${listText(
-    ids.map((id) => `“${id}”`),
-    most,
-    word,
-  )}`;
 
 /** "From 20:02:06 to 20:03:02, 9 in 10 requests went unanswered. In the whole run: 11,000 of 66,000." */
 function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence {
@@ -276,20 +269,24 @@ function outcome(result: Result, comparison: Comparison): Sentence {
   const about = comparison.isEstimate === true ? "about " : "";
   const counted = (noun: Sentence) =>
     msg`${after.value === 0 ? "no" : msg`${about}${is}`} ${inNumber(after, noun)}`;
-  const requests = counted(only === undefined ? ["requests"] : kinds(result, only));
-  return measure === "answered"
-    ? msg`${requests} would have been answered instead of ${was}`
-    : measure === "late"
-      ? msg`${counted(["messages"])} would have been ${lateWords(result)}${after.value === 0 ? [] : msg` instead of ${was}`}`
-      : measure === "missing"
-        ? after.value === 0
-          ? msg`the ${was} lost messages would have arrived`
-          : msg`${counted(["messages"])} would have been lost instead of ${was}`
-        : measure === "slow"
-          ? msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)} instead of ${was}`
-          : after.value === 0
-            ? msg`all ${only === undefined ? ["requests"] : kinds(result, only)} would have been answered`
-            : msg`${requests} would have gone unanswered instead of ${was}`;
+  const which = only === undefined ? ["requests"] : kinds(result, only);
+  const isNone = after.value === 0;
+  switch (measure) {
+    case "answered":
+      return msg`${counted(which)} would have been answered instead of ${was}`;
+    case "late":
+      return msg`${counted(["messages"])} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
+    case "missing":
+      return isNone
+        ? msg`the ${was} lost messages would have arrived`
+        : msg`${counted(["messages"])} would have been lost instead of ${was}`;
+    case "slow":
+      return msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)}${isNone ? msg`, where ${was} did` : msg` instead of ${was}`}`;
+    case "unanswered":
+      return isNone
+        ? msg`all ${which} would have been answered`
+        : msg`${counted(which)} would have gone unanswered instead of ${was}`;
+  }
 }
 
 /** A noun in the plural, or in the singular after "1". */
@@ -308,40 +305,24 @@ function sameText(result: Result, { without, missed }: FindingOf<"harmless">): S
     : outcome(result, without);
 }
 
-/** "This meets the goal “up”." No sentence without goals. */
-const verdict = (verb: string, ids: readonly string[]): Sentence[] =>
-  ids.length === 0 ? [] : [msg`This ${verb} ${{ name: goalsText(ids) }}.`];
-
-/** Goals that a change meets clearly, and those that its run would call undecided. */
-const byMargin = (goals: readonly string[], { closeGoals }: Comparison) => ({
-  clear: goals.filter((goal) => !closeGoals.includes(goal)),
-  close: goals.filter((goal) => closeGoals.includes(goal)),
-});
+/** "This meets the goal “up”." No sentence without a verdict. */
+const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ name: text }}.`]);
 
 /** The outcome of a change, and the goals that it meets. If it alters no count, or only how many requests clients send, the goals are enough. */
 function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
   const { effect, measure, after, worse } = comparison;
-  const { clear, close } = byMargin(goals, comparison);
+  const met = verdictText("cause", comparison, goals);
+  const { clear, shaky } = byCertainty(goals, comparison);
   if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
-    return joined(
-      [
-        clear.length === 0
-          ? msg`${{ name: goalsText(close) }} would only just have been met.`
-          : msg`${{ name: goalsText(clear) }} would have been met.`,
-        ...(clear.length === 0 ? [] : verdict("would only just have met", close)),
-        ...(effect === "none" ? doubtText(comparison) : []),
-      ],
-      " ",
-    );
+    return clear.length === goals.length
+      ? msg`${{ name: goalsText(goals) }} would have been met.`
+      : msg`the system ${{ name: met }}.`;
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
   // Of several changes, some may be needed only for a goal on latency.
   const isOfLatency = comparison.set.length > 1 && missed.some(({ unit }) => unit === "ms");
-  const isObvious =
-    goals.length === 0 || (after.value === 0 && goals.length === missed.length && !isOfLatency);
-  const meets = isObvious
-    ? []
-    : [...verdict("would have met", clear), ...verdict("would only just have met", close)];
+  const isObvious = after.value === 0 && goals.length === missed.length && !isOfLatency && shaky.length === 0;
+  const meets = isObvious ? [] : verdict(met);
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
@@ -365,7 +346,13 @@ function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;
   // Several faults are named by nouns, which "otherwise" cannot refer to.
   const otherwise = happened === what && faults.length > 1 ? "Without them" : "Otherwise";
-  return joined([msg`Cause: ${named}. ${otherwise}, ${then}`, ...contextText(result, finding)], " ");
+  return joined(
+    [
+      msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. ${otherwise}, ${then}`,
+      ...contextText(result, finding),
+    ],
+    " ",
+  );
 }
 
 /** What else the runs show about a cause. */
@@ -378,17 +365,15 @@ export function contextText(result: Result, { partner, overMs }: FindingOf<"caus
   ];
 }
 
-/** What other seeds did not confirm; no sentence if they confirmed all. */
+/** The effect with another seed that did not confirm it; no sentence if there is none. */
 export function doubtText(comparison: Comparison): Sentence[] {
-  const { doubt, unconfirmedGoals: goals = [] } = comparison;
-  const missed = `${goalsText(goals)} ${goals.length === 1 ? "was" : "were"} missed even so`;
-  if (doubt === undefined)
-    return goals.length === 0 ? [] : [msg`With other random numbers, ${{ name: missed }}.`];
+  const { doubt } = comparison;
+  if (doubt === undefined) return [];
   const { before, after } = doubt;
   const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
   const effect =
-    difference.value === 0
-      ? ["there was no difference"]
+    difference.value <= TENTH * Math.abs(savedBy(comparison))
+      ? ["it made hardly any difference"]
       : savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0
         ? msg`it was the other way round, by ${difference}`
         : msg`the difference was only ${difference}`;
@@ -456,13 +441,12 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       ? []
       : worseText(result, changed, changed.effect === "none" ? word : "But")),
   ];
-  if (finding.kind === "harmful") return joined([...counts("With it,"), ...verdict("misses", goals)], " ");
-  const { clear, close } = byMargin(goals, changed);
-  const verdicts = [
-    ...verdict("meets", clear),
-    ...verdict("only just meets", close),
-    ...verdict("still misses", finding.missed),
-  ];
+  if (finding.kind === "harmful")
+    return joined(
+      [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
+      " ",
+    );
+  const verdicts = verdict(verdictText("remedy", changed, goals, finding.missed));
   return joined(
     changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...counts("But")],
     " ",

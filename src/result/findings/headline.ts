@@ -41,7 +41,9 @@ const WORDS_MAX = 14;
 /** A cause that did less than this share of the harm is not among the main ones. */
 const MINOR = 0.1;
 /** The main causes together did at least this share of the harm. */
-const MOST = 0.5;
+const MOST = 0.6;
+/** A cause that did less than this share of the harm did only most of it. */
+const ALL = 0.9;
 /** A headline says how many requests a second a system with several faults answered, if they are at least this many. */
 const IMPRESSIVE = 10_000;
 
@@ -173,7 +175,7 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
   const measures = measuresOf(happened);
   const [small] = findings.flatMap((finding) => (finding.kind === "tooSmall" ? [finding] : []));
   if (small !== undefined && measures.includes(small.enlarged.measure))
-    return savedBy(small.enlarged) >= MOST * harmIn(small.enlarged) ? [msg`because of ${small.what}, `] : [];
+    return becauseOf(small.what, savedBy(small.enlarged) / harmIn(small.enlarged));
   const all = findings.flatMap((finding) =>
     finding.kind === "cause" && measures.includes(finding.without.measure) ? [finding] : [],
   );
@@ -191,7 +193,7 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
   const [first, second, ...others] = main;
   const saved = main.reduce((sum, { without }) => sum + savedBy(without), 0);
   if (first === undefined || others.length > 0 || saved < MOST * harm(first)) return [];
-  if (second === undefined) return causeText(result, first);
+  if (second === undefined) return causeText(result, first, saved / harm(first));
   const clauses = main.flatMap(({ happened }) => (happened === undefined ? [] : [happened]));
   const parts = hitParts(
     result,
@@ -206,19 +208,28 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
 }
 
 /** A single cause as the beginning of a headline. Of two faults, both parts are named. */
-function causeText(result: Result, { faults, happened, what }: FindingOf<"cause">): Sentence[] {
+function causeText(
+  result: Result,
+  { faults, happened, what }: FindingOf<"cause">,
+  share: number,
+): Sentence[] {
   const parts = hitParts(result, faults);
   if (parts.length === 2) return [troubleWith(parts)];
-  return [happened === undefined ? msg`because of ${what}, ` : msg`${happened}: `];
+  return happened === undefined ? becauseOf(what, share) : [msg`${happened}: `];
 }
+
+/** @param share the share of the harm that it did */
+const becauseOf = (what: Sentence, share: number): Sentence[] =>
+  share >= MOST ? [msg`${share < ALL ? "mostly " : ""}because of ${what}, `] : [];
 
 const troubleWith = (parts: readonly Sentence[]): Sentence => msg`trouble with ${joined(parts, " and ")}: `;
 
 /** The names of the parts that faults hit. */
 const hitParts = (result: Result, faults: readonly number[]): Sentence[] =>
-  [...new Set(faults.flatMap((at) => result.incidents?.[at]?.part ?? []))].map((part) => [
-    { name: `${part.includes(" > ") ? "calls from " : ""}${partLabel(result, part)}` },
-  ]);
+  [...new Set(faults.flatMap((at) => result.incidents?.[at]?.part ?? []))]
+    // After "calls from a to b", another name would read as a third end.
+    .sort((a, b) => Number(a.includes(" > ")) - Number(b.includes(" > ")))
+    .map((part) => [{ name: `${part.includes(" > ") ? "calls from " : ""}${partLabel(result, part)}` }]);
 
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 

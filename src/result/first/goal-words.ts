@@ -1,4 +1,4 @@
-import { figureText, limitText, roughFigureText, sliceText } from "../figure-text.ts";
+import { figureText, limitText, NO_ANSWER_COUNTS, roughFigureText, sliceText } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { windowsWithLosses } from "../loss-windows.ts";
 import {
@@ -14,6 +14,7 @@ import { durationText } from "../number-text.ts";
 import { isJsonRecord, type JsonRecord, scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Result, Step } from "../result.ts";
 import { coreStepsOf, customStep, stepsOf } from "../steps.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { calledFault } from "./fault-words.ts";
 import { partsText, wholeOf } from "./people-text.ts";
 import { familyWord, partLabel, requestNoun } from "./words.ts";
@@ -205,8 +206,15 @@ function quantileOf(context: GoalContext): Sentence {
 const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   latency: (of) => {
     const verb = textMember(of.budget, "clock") === "service" ? "handled" : "answered";
+    // Another goal may count the unanswered requests.
+    const isOfAnswered =
+      !isMinimum(of) &&
+      !of.goal.text.includes(NO_ANSWER_COUNTS) &&
+      unansweredRequests(of.result, textMember(of.budget, "step") as Step).value > 0;
     return {
-      text: msg`${quantileOf(of)} ${stepWords(of)} ${verb} within ${bound(of)}`,
+      text: isOfAnswered
+        ? msg`${quantileOf(of)} answered ${stepWords(of)} took at most ${bound(of)}`
+        : msg`${quantileOf(of)} ${stepWords(of)} ${verb} within ${bound(of)}`,
       value: inTimeOf(of),
     };
   },
@@ -246,7 +254,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
       text: msg`${quantileOf(of)} ${what} ${isPaid ? "made" : "written"} within ${bound(of)}`,
     };
   },
-  lateRecords: (of) => maximumShare(of, msg`${queueWord(of, "of")} messages late`),
+  lateRecords: (of) => maximumShare(of, msg`${queueWord(of, "of")} messages late or missing`),
   moneyRight: (of) => ({
     text: msg`all payments made ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
   }),
@@ -258,7 +266,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     value: ifNone(of),
   }),
   wrongRecords: (of) => ({
-    text: msg`no ${queueWord(of, "of")} missing or given twice${of.goal.max === 0 ? [] : msg`, but for ${bound(of)}`}`,
+    text: msg`no ${queueWord(of, "of")} ${isItem(of) ? "missing or given" : "message missing or handled"} twice${of.goal.max === 0 ? [] : msg`, but for ${bound(of)}`}`,
     value: ifNone(of),
   }),
   lapsed: (of) => maximumShare(of, msg`${stepWords(of)} too late for what was held`),
@@ -275,6 +283,9 @@ function neverRecovered({ result, goal, place }: GoalContext): Sentence | undefi
   const time = withText(sumAt(result, "goals", place, "value"), (ms) => durationText(ms, 2));
   return isOpen && goal.isKept === false && goal.max !== null ? msg`${time} or more` : undefined;
 }
+
+const isItem = ({ result, budget }: GoalContext): boolean =>
+  Object.hasOwn(result.items ?? {}, textMember(budget, "of"));
 
 /** The share answered in time, "57 in 100", if so many requests went unanswered that a latency says nothing. */
 function inTimeOf({ result, goal, place, budget }: GoalContext): Sentence | undefined {

@@ -130,7 +130,7 @@ function turnedAway(result: Result, step: Step): Reaction[] {
   });
   if (spans.length === 0) return [];
   // Parts reject more than these, but many of them are answered on another try.
-  const text = msg`${withText(refused, approximateCountText)} ${requestNoun(result, step)} were rejected for good`;
+  const text = msg`${withText(refused, approximateCountText)} ${requestNoun(result, step)} ended with a rejection`;
   return [{ text: capitaliseSentence(text), spans: mergedSpans(spans) }];
 }
 
@@ -143,7 +143,7 @@ function scaled(result: Result): Reaction[] {
   const first = stops.filter(({ part }, i) => stops.findIndex((other) => other.part === part) === i);
   return first.map(({ part, atMs, text }): Reaction => {
     const [what = ""] = text.split(":");
-    const rule = msg`By rule, ${{ name: partLabel(result, part) }} ${{ name: what }}${stops.filter((stop) => stop.part === part).length > 1 ? ", then more" : ""}`;
+    const rule = msg`By rule, ${{ name: partLabel(result, part) }} ${{ name: what }}${stops.filter((stop) => stop.part === part).length > 1 ? ", and others later" : ""}`;
     return { text: rule, spans: [{ fromMs: atMs, toMs: result.clock.endedMs }] };
   });
 }

@@ -40,21 +40,35 @@ export function headroomByPart(
   result: Result,
   isIncluded: (window: number) => boolean = () => true,
 ): Headroom[] {
-  const rank = (part: Headroom): number => (hasNoHeadroom(part) ? 1 + part.lost : part.full.value);
-  return partLoads(result)
-    .flatMap((load): Headroom[] => {
-      const stretches = stretchesOf(load.full, isIncluded);
-      const fullest = load.kind.mayLag === undefined ? busiest : highestBacklog;
-      const found = fullest(result, load, stretches);
-      if (found === undefined || found.full.value <= 0) return [];
-      let [lost, lostIn] = [0, 0];
-      load.lost.forEach((share, window) => {
-        if (share !== null && share > lost && isIncluded(window)) [lost, lostIn] = [share, window];
-      });
-      return [{ load, ...found, lost, lostIn }];
-    })
+  const all = partLoads(result).flatMap((load): Headroom[] => {
+    const stretches = stretchesOf(load.full, isIncluded);
+    const fullest = load.kind.mayLag === undefined ? busiest : fullestQueue;
+    const found = fullest(result, load, stretches);
+    if (found === undefined || found.full.value <= 0) return [];
+    let [lost, lostIn] = [0, 0];
+    load.lost.forEach((share, window) => {
+      if (share !== null && share > lost && isIncluded(window)) [lost, lostIn] = [share, window];
+    });
+    return [{ load, ...found, lost, lostIn }];
+  });
+  // A service rejects requests for lack of its fullest resource, not of the others.
+  const isFuller = (other: Headroom, { load, full }: Headroom) =>
+    load.kind.family === "services" &&
+    other.load.part === load.part &&
+    other.load.kind.lost === load.kind.lost &&
+    other.full.value > full.value;
+  return all
+    .map((room) =>
+      room.lost > 0 && all.some((other) => isFuller(other, room)) ? { ...room, lost: 0 } : room,
+    )
     .sort((a, b) => rank(b) - rank(a) || b.full.value - a.full.value || (a.load.part < b.load.part ? -1 : 1));
 }
+
+/** A part that rejects less than this share, and is not busy all the time, comes after those that are. */
+const FEW = 0.05;
+
+const rank = (part: Headroom): number =>
+  hasNoHeadroom(part) ? 1 + Math.max(part.lost, part.full.value >= FULL ? FEW : 0) : part.full.value;
 
 /** Ranges of neighbouring windows that are included and have a value. */
 function stretchesOf(values: PartLoad["full"], isIncluded: (window: number) => boolean): Span[] {
@@ -109,6 +123,19 @@ function noiseOf(full: PartLoad["full"], stretches: readonly Span[]): number {
   const middle = steps[Math.floor(steps.length / 2)] ?? 0;
   // The median difference of two normal values is 0.954 of their deviation.
   return (middle / 0.954) * (1 + Math.sqrt(2 * Math.log(steps.length + 1)));
+}
+
+/** A steady load can grow only until the consumers are busy all the time, whatever lag is allowed. */
+function fullestQueue(result: Result, load: PartLoad, stretches: readonly Span[]): FullestSpan {
+  const backlog = highestBacklog(result, load, stretches);
+  const { series, clock } = result;
+  const end = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs);
+  if (backlog === undefined || !stretches.some(([from, to]) => from === 0 && to >= end) || end === 0)
+    return backlog;
+  const { kind, part, metric } = load;
+  const span = [0, end] as const;
+  const mean = dividedBy(sumAt(result, "series", "parts", kind.family, part, metric, span), constant(end));
+  return mean.value > backlog.full.value && mean.value < FULL ? { span, full: mean } : backlog;
 }
 
 /**

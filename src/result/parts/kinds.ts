@@ -49,6 +49,8 @@ export interface PartKind {
   readonly lost?: {
     readonly metric: string;
     readonly how: string;
+    /** What happened to the lost work; default "rejected". */
+    readonly verb?: string;
     readonly count?: string;
     readonly except?: string;
   };
@@ -97,7 +99,8 @@ const BUSY_ROWS = { blamed: "the busiest rows of *", shared: "items.*.stock" };
 
 const CROWDED_OUT = {
   metric: "crowdedOutShare",
-  how: "keeping calls waiting too long",
+  how: "overloaded, and calls to it fail",
+  verb: "failed",
   count: "crowdedOutCount",
 };
 
@@ -268,8 +271,8 @@ export const PART_KINDS: readonly PartKind[] = [
     blamed: "too few consumers of *",
     mayLag: { came: "publishedRps", done: ["doneRps", "creditedRps"] },
     larger: [
-      counted("queues.*.consumers", "* consumers in each set"),
-      counted("queues.*.partitions", "* partitions in each set", {
+      counted("queues.*.consumers", "consumers of * in each set"),
+      counted("queues.*.partitions", "partitions of * in each set", {
         except: ["wallet", "lists", "orders", "avatars"],
       }),
     ],

@@ -16,6 +16,8 @@ export interface PartLoad {
   readonly full: Values;
   /** Share of work that was rejected or dropped. */
   readonly lost: Values;
+  /** Whether windows are left out in which it only waited for another resource of the part. */
+  readonly isPartial: boolean;
   /** For background work: the age of the oldest message, as a share of the allowed lag. */
   readonly late?: Values;
 }
@@ -52,6 +54,7 @@ export function partLoads(result: Result): PartLoad[] {
           part,
           name: nameOf(part),
           metric: available,
+          isPartial: cause.some(isCause),
           full: ownLoad(full),
           lost: ownLoad(rejected),
           ...(late && { late }),

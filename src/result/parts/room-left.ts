@@ -33,7 +33,7 @@ export function smallestHeadroom(result: Result): RoomLeft {
   const [fullest] = inAll;
   if (fullest === undefined) return { short: ["No data"], why: ["no part had any load"], isEstimate: false };
   if (!holds(result)) {
-    const why = msg`the current load is already too high; busiest part: ${partText(fullest)}, ${busyText(result, fullest)}`;
+    const why = msg`the run fails at the current load already; busiest part: ${partText(fullest)}, ${busyText(result, fullest)}`;
     return { short: ["None"], why, isEstimate: false };
   }
   // If parts of a kind were saturated during faults and all goals were met, that does not limit the kind.
@@ -44,7 +44,10 @@ export function smallestHeadroom(result: Result): RoomLeft {
   const least = limits.reduce((a, b) => (headroomFactor(b) < headroomFactor(a) ? b : a));
   const why = [msg`busiest part: ${partText(least)}, ${busyText(result, least)}`];
   const [first] = whole;
-  if (first !== undefined && headroomFactor(first) > MORE * headroomFactor(least))
+  // Between faults, a queue has more headroom merely because the time is shorter.
+  const isOfQueue =
+    first?.load.kind.mayLag !== undefined && !result.incidents?.some(({ part }) => part === first.load.part);
+  if (first !== undefined && !isOfQueue && headroomFactor(first) > MORE * headroomFactor(least))
     why.push(msg`${roomTold(first)} without the faults`);
   return {
     short: hasNoHeadroom(least) ? ["None"] : msg`At most ${roomTold(least)} load`,
@@ -84,7 +87,7 @@ function busyText(result: Result, part: Headroom): Sentence {
   const busy = mayLag === undefined ? msg`${share} busy` : msg`${share} of its capacity in time`;
   if (lost === 0) return busy;
   const away = sumAt(result, "series", "parts", family, load.part, rejecting?.metric ?? "", lostIn);
-  const turnedAway = msg`${withText(away, percentText)} rejected`;
+  const turnedAway = msg`${withText(away, percentText)} ${rejecting?.verb ?? "rejected"}`;
   return hasNoHeadroom(part) ? turnedAway : joined([busy, turnedAway], ", ");
 }
 

@@ -3,6 +3,7 @@ import type { Latencies, LatencyWindows } from "../../model/measure/latencies.ts
 import type { RequestCounts } from "../../model/measure/step-counts.ts";
 import { GRAB } from "../../model/workflow/step.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
 import { BUDGET_FIGURES } from "../../result/figures/budget-figures.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
@@ -177,7 +178,7 @@ export function observeLatency(
   const hasAny = parts.some(({ slices: all }) => all.some((times) => times.unanswered !== undefined));
   return {
     take: budget.figure === "latency" ? budget.quantile : "mean",
-    text: `${take} of the ${budget.clock} latency of ${budget.step}${hasAny ? `, no answer counting as ${durationText(unanswered.countsMs)}` : ""}`,
+    text: `${take} of the ${budget.clock} latency of ${budget.step}${hasAny ? `, ${NO_ANSWER_COUNTS} ${durationText(unanswered.countsMs)}` : ""}`,
     span,
     parts,
   };

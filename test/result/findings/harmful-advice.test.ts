@@ -100,3 +100,41 @@ budgets: [{id: fresh, figure: queueAge, queue: mails, max: 1s}]
     [],
   );
 });
+
+test("No advice loses requests on a day without faults.", async () => {
+  // The reader of the sentences runs each advice without the fault.
+  const all = await sentencesOf(`
+client: {retries: 0, timeout: {wifi: 3s, cellular: 3s}}
+traffic: {call: {background: [{from: 0s, to: 60s, rate: 200/s}]}}
+requests: {call: {does: [call: edge]}}
+services:
+  edge: {servers: 2, threads: 200, does: [call: core], calls: {core: {timeout: 1s, retries: 1}}}
+  core: {servers: 6, threads: 10, cores: 1, does: [logic: {exponential: 21ms}]}
+faults: [{kind: loseServers, service: core, servers: 2, at: 5s}]
+budgets: [{id: up, figure: availability, min: 99.9%}]
+`);
+  expect(advice(all).length).toBeGreaterThan(0);
+  expect(advice(all).filter((text) => text.includes("only 2 threads"))).toEqual([]);
+});
+
+test("Servers are added in the region that lacks them.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+regions: [{id: east, users: 50%, campuses: [e1]}, {id: west, users: 50%, campuses: [w1]}]
+traffic: {get: {background: [{from: 0s, to: 60s, rate: 120/s}]}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: {east: 3, west: 1}, threads: 4, cores: 1, does: [logic: 20ms]}}
+budgets: [{id: up, figure: availability, min: 99%}]
+`);
+  expect(advice(all)).toEqual([matching(/^What would help: 2 servers of web in west instead of 1\./)]);
+});
+
+test("Late messages get no waiting room in which people wait longer than the messages did.", async () => {
+  const all = await sentencesOf(`
+traffic: {ping: {rounds: [{name: rush, at: 2s, frames: [{after: 0s, rate: 100/s}, {after: 8s, rate: 100/s}, {after: 9s, rate: 0/s}]}]}}
+requests: {ping: {does: [publish: events]}}
+queues: {events: {consumers: {all: 1}, serviceTime: 20ms, allowedLag: 2s}}
+budgets: [{id: fresh, figure: queueAge, queue: events, max: 3s}]
+`);
+  expect(advice(all)).toEqual([matching(/^What would help: 2 consumers of events instead of 1\./)]);
+});

@@ -26,7 +26,7 @@ test("Of three faults, only the two that are each enough are the cause, and need
     "Cause: the failing partner bank and the failing partner card, each enough alone. Without them, all requests would have been answered.",
   );
   expect(all).toContain(
-    "No change that was tried is enough. Consider a standby for bank and card (not simulated).",
+    "Each change that was tried helps too little, or does other harm. Consider a standby for bank and card (not simulated).",
   );
   expect(all).toContainEqual(matching(/^Hardly a cause: without the slow partner sms, /));
 });
@@ -222,4 +222,20 @@ services: {store: {shards: 4, largest: 60%, threads: 4, cores: 1, does: [logic: 
 budgets: [{id: up, figure: availability, min: 99.9%}]
 `);
   expect(all).toContainEqual(matching(/ 1 of 4 shards of store is saturated/));
+});
+
+test("A cause of few losses is called minor, and does not hide the pool that is too small.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {quote: {background: [{from: 0s, to: 60s, rate: 180/s}]}}
+requests: {quote: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 200, does: [all: [call: ups, call: fedex]], calls: {ups: {pool: 12, whenFull: fail}, fedex: {timeout: 400ms, retries: 1}}}
+partners: {ups: {serviceTime: {exponential: 150ms}}, fedex: {serviceTime: {lognormal: {median: 230ms, p99: 1200ms}}}}
+budgets: [{id: up, figure: availability, min: 99.5%}]
+`);
+  expect(all.filter((text) => /^(Minor c|C)ause/.test(text))).toEqual([
+    matching(/^Cause: too few connections from each server of api to ups\./),
+    matching(/^Minor cause: the time-out of 400 ms /),
+  ]);
 });

@@ -125,8 +125,8 @@ test("replies to come back later do not count as requests rejected to save serve
     reactionsOf(refusing(refused), [], "shake")
       .map(({ text }) => plainText(text))
       .join();
-  expect(said({ access: 5e7 })).toContain("About 50 million shakes were rejected for good");
-  expect(said({ later: 5e7 })).not.toContain("rejected");
+  expect(said({ access: 5e7 })).toContain("About 50 million shakes ended with a rejection");
+  expect(said({ later: 5e7 })).not.toContain("reject");
 });
 
 test("the text of a goal has words for a fault, even if the scenario refers to the fault by its kind", () => {

@@ -3,11 +3,12 @@ import { approximateCountText } from "../../first/people-text.ts";
 import { hasLateCredits, type LateQueue, lateQueues } from "../../late-messages.ts";
 import { REPORTED_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
 import { LOSS_SHARES } from "../../losses.ts";
-import { msg, sumAt, withText, withTimeText } from "../../message.ts";
-import { countText, percentText } from "../../number-text.ts";
+import { minus, msg, sumAt, withText, withTimeText } from "../../message.ts";
+import { countText, durationText, percentText } from "../../number-text.ts";
 import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
+import { unprocessedMessages } from "../../undelivered.ts";
 import type { Moment } from "../finding.ts";
 import { count, isAfterTraffic } from "../finding-text.ts";
 import { lostBetween, type Trouble } from "./losses.ts";
@@ -27,7 +28,13 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const end = endOfLosses(result, last);
   const at = startOf(result, "stepWindowMs", end);
   const hasTrafficEnd = ({ atMs }: Window) => atMs < clock.toMs && atMs + WINDOW_MS >= clock.toMs;
-  const isOver = isQuiet(result, troubled, last, at.value);
+  // After an outage that hit most requests, a calm second is enough.
+  const hasEnded =
+    lost?.isOpenEnded === false &&
+    lost.share.value > LOSS_SHARES.most &&
+    at.value < clock.toMs &&
+    at.value - (lost.spells.at(-1)?.toMs.value ?? 0) <= QUIET.ms;
+  const isOver = hasEnded || isQuiet(result, troubled, last, at.value);
   const waiting = sumAt(result, "totals", "*", "inFlight");
   const isWaiting = last === windows.at(-1) && waiting.value / result.scale.k >= REPORTED_MIN;
   const text = msg`The run ends while ${withText(waiting, countText)} requests still wait for an answer`;
@@ -128,12 +135,18 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
   const name = { name: queue };
   if (result.books?.[queue]?.rightAgainAtMs === null) {
     const missing = sumAt(result, "books", queue, "missing");
-    const [noun, verb] = missing.value === 1 ? ["message", "is"] : ["messages", "are"];
+    const left = unprocessedMessages(result, queue);
+    const [noun, verb] = left.value === 1 ? ["message", "is"] : ["messages", "are"];
     const text =
       missing.value > 0
-        ? msg`The run ends while ${count(missing)} ${noun} of ${name} ${verb} missing`
+        ? msg`The run ends while ${count(left)} ${noun} of ${name} ${verb} not handled`
         : msg`The run ends before all records of ${name} are right`;
-    return moment(result, sumAt(result, "clock", "endedMs"), "open", text);
+    const waited = withText(
+      minus(sumAt(result, "clock", "endedMs"), sumAt(result, "clock", "toMs")),
+      durationText,
+    );
+    const detail = result.clock.endedMs > result.clock.toMs ? msg`${waited} after the traffic ended` : [];
+    return moment(result, sumAt(result, "clock", "endedMs"), "open", text, detail);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
   const came = msg`${withText(late, approximateCountText)} came late`;

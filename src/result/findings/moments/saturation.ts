@@ -1,4 +1,4 @@
-import { range } from "d3-array";
+import { max, range } from "d3-array";
 import { databaseWords, partLabel } from "../../first/words.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
@@ -82,7 +82,7 @@ function overloadsOf(
   const since = (window: number, by: string, above: number, text = how): SaturatedPart[] =>
     window < 0 ? [] : [{ load, window, metric: by, above, how: text }];
   if (late === undefined) {
-    const isHarmful = (window: number) => isHurt(result, windows, window);
+    const isHarmful = (window: number) => isHurt(result, windows, window) && !isBlip(lost, window);
     return [
       ...since(first(full, FULL), metric, FULL),
       ...since(
@@ -96,6 +96,15 @@ function overloadsOf(
   if (!lateQueues.includes(part)) return [];
   const isWorse = (window: number) => !catchesUp(result, load, window);
   return since(first(late, 1, isWorse), "oldestAgeMs", allowedLagMs(result, part).value);
+}
+
+/** Rejections that end before they reach this share of a part's worst ones are not the beginning of its overload. */
+const MINOR = 0.1;
+
+function isBlip(lost: PartLoad["lost"], window: number): boolean {
+  const since = lost.slice(window);
+  const end = since.findIndex((share) => !share);
+  return end >= 0 && (max(since.slice(0, end), Number) ?? 0) < MINOR * (max(since, Number) ?? 0);
 }
 
 /** Whether a fault of the part, or of a part that it calls, explains the window: during the fault, and shortly after. */
@@ -155,7 +164,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
         ? msg`requests wait in line for its busiest rows`
         : metric === load.metric
           ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} in use` : `${what} ${used}`}`}${growth(result, load, window)}`
-          : msg`${withText(maxAt(result, "series", "parts", family, part, metric, span), atMost)} of them${growth(result, load, window)}`;
+          : msg`${withText(maxAt(result, "series", "parts", family, part, metric, [window, load.lost.length]), atMost)} of them${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"

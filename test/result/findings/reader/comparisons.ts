@@ -78,6 +78,35 @@ function areGoals({ changed }: Compared, list: string, isSo: (goal: Goal) => boo
   );
 }
 
+/** Clauses on what a change does for goals. */
+const VERDICTS: readonly Form<Compared>[] = [
+  [
+    "(?:meets|would have met) (.+) only with some random numbers",
+    async (compared, list) => {
+      const missed = await missedWithOtherSeeds(compared);
+      const isShaky = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
+      return areGoals(compared, list, isShaky);
+    },
+  ],
+  ["(?:meets|would have met) (.+)", (compared, list) => areGoals(compared, list, isMet)],
+  [
+    "(?:only just meets|would only just have met) (.+)",
+    (compared, list) => areGoals(compared, list, isWithin),
+  ],
+  ["still misses (.+)", (compared, list) => areGoals(compared, list, (goal) => !isMet(goal))],
+];
+
+const clausesOf = (text: string): string[] =>
+  text.replace(/the goals? /, "").split(/, (?:and |but )?(?=would|meets|only just|still)/);
+
+async function areVerdicts(compared: Compared, text: string): Promise<Verdict> {
+  for (const clause of clausesOf(text)) {
+    const verdict = await checked(VERDICTS, compared, clause);
+    if (verdict !== true) return verdict;
+  }
+  return true;
+}
+
 const OUTCOMES: readonly Form<Compared>[] = [
   [
     "all (.+) would have been answered",
@@ -101,7 +130,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS} instead of ${COUNT}`,
     (compared, now, who, verb, was) => {
       const isBetter = (verb === "been answered") === numberIn(now) > numberIn(was);
-      if (!isBetter && compared.text.startsWith("Cause")) return "it is no better";
+      if (!isBetter && /^(Minor c|C)ause/.test(compared.text)) return "it is no better";
       return areCounts(compared, countOf(compared.own, who, verb), now, was);
     },
   ],
@@ -110,7 +139,11 @@ const OUTCOMES: readonly Form<Compared>[] = [
     (compared, was) => areCounts(compared, (run) => ofBooks(run, "missing"), "0", was),
   ],
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
-  [`${GOALS} would only just have been met`, (compared, list) => areGoals(compared, list, isWithin)],
+  ["the system (would .+)", areVerdicts],
+  [
+    `no answers would have taken over 10 s, where ${COUNT} did`,
+    (compared, was) => areCounts(compared, (run) => slowOf(run, 10_000), "0", was),
+  ],
   [
     `${GOALS} would have been missed, too`,
     (compared, list) => areGoals(compared, list, (goal) => !isWithin(goal)),
@@ -155,7 +188,7 @@ async function isEachEnough(compared: Compared): Promise<Verdict> {
   );
   for (const group of new Set(set.map(groupOf))) {
     const alone = await simulate(set.filter((change) => groupOf(change) !== group));
-    const isEnough = / would (only just )?have been met\./.test(compared.text)
+    const isEnough = / would have been met\.|, the system would /.test(compared.text)
       ? met.every(({ id }) => alone.goals?.find((goal) => goal.id === id)?.isKept !== true)
       : (count(alone) - count(changed)) / (count(own) - count(changed)) > 0.5;
     if (!isEnough) return `${group} is not enough`;
@@ -190,9 +223,10 @@ async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
 
 /** Whether each other seed has at least half of the effect, within rounding, and meets the same goals. */
 export async function isConfirmed(compared: Compared): Promise<Verdict> {
-  const met = [...compared.text.matchAll(/(?:meets|have met) the goals? ([^.]+)/g)].flatMap(
-    ([, list = ""]) => idsIn(list).ids,
-  );
+  const [, verdicts = ""] = /This ((?:would|meets|only just) [^.]+)/.exec(compared.text) ?? [];
+  const met = clausesOf(verdicts)
+    .filter((clause) => !clause.startsWith("still"))
+    .flatMap((clause) => idsIn(clause.replace(/^[^“]+/, "")).ids);
   const missed = (await missedWithOtherSeeds(compared)).filter((id) => met.includes(id));
   if (missed.length > 0) return `other seeds miss ${missed}`;
   const count = measureIn(compared);
@@ -208,11 +242,20 @@ export async function isConfirmed(compared: Compared): Promise<Verdict> {
 /** Sentences of a cause or a remedy. */
 export const COMPARISONS: readonly Form<Compared>[] = [
   [
-    "Cause: (.+), each enough alone",
+    "(?:Minor c|C)ause: (.+), each enough alone",
     (compared, what) =>
       namesFaults(compared, what) === true ? isEachEnough(compared) : namesFaults(compared, what),
   ],
   ["Cause: (.+)", namesFaults],
+  [
+    "Minor cause: (.+)",
+    (compared, what) => {
+      const count = measureIn(compared);
+      return count(compared.changed) > 0.7 * count(compared.own)
+        ? namesFaults(compared, what)
+        : "it is a main one";
+    },
+  ],
   [
     `(?:But|And|Then) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
     ({ own, changed }, who, verb, now, was) => {
@@ -225,32 +268,21 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|Hardly a cause: without) .+?, ((?:all|no|as many|about|the goals?|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
+    String.raw`(?:With|Without|Hardly a cause: without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
+  ["This ((?:would|meets|only just|still) .+)", areVerdicts],
   [
-    `This (?:would only just have met|only just meets) ${GOALS}`,
-    (compared, list) => areGoals(compared, list, isWithin),
-  ],
-  [`This (?:meets|would have met) ${GOALS}`, (compared, list) => areGoals(compared, list, isMet)],
-  [
-    `This still misses ${GOALS}`,
-    (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== true),
-  ],
-  [
-    `With other random numbers, (?:there was no difference|(?:the difference was only|it was the other way round, by) ${COUNT})`,
+    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT})`,
     async (compared, difference) => {
       const all = await withOtherSeeds(compared);
+      const count = measureIn(compared);
+      const effect = Math.abs(count(compared.own) - count(compared.changed));
       const isSaid = ({ before, after }: (typeof all)[number]) =>
-        difference === "" ? before === after : isNear(difference, Math.abs(after - before));
+        difference === ""
+          ? Math.abs(after - before) <= 0.11 * effect
+          : isNear(difference, Math.abs(after - before));
       return all.some(isSaid) || JSON.stringify(all);
-    },
-  ],
-  [
-    `With other random numbers, ${GOALS} (?:was|were) missed even so`,
-    async (compared, list) => {
-      const missed = await missedWithOtherSeeds(compared);
-      return idsIn(list).ids.every((id) => missed.includes(id)) || `only ${missed} are`;
     },
   ],
   [

@@ -32,9 +32,11 @@ async function verdictsOn(
   if (question === "when")
     return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
   const [, standby] =
-    /^No change that was tried is enough\. Consider a standby for (.+) \(not simulated\)\.$/.exec(text) ?? [];
+    /^Each change that was tried helps too little, or does other harm\. Consider a standby for (.+) \(not simulated\)\.$/.exec(
+      text,
+    ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
-  if (!/^(?:Cause|Hardly a cause|What would help): /.test(text))
+  if (!/^(?:Cause|Minor cause|Hardly a cause|What would help): /.test(text))
     return [areTimesWhole(own, text), ...(await eachSentence(COUNTS, own, text))];
   if (set.length === 0) return ["no run proves it"];
   const compared = { own, changed: await simulate(set), set, text, simulate };
@@ -43,10 +45,10 @@ async function verdictsOn(
   const hasCounts = / instead of [\d.,]+(?: \w+illion)?\.| would have been (?:answered|late)/.test(
     text.slice(text.indexOf(". ")),
   );
-  const isSaidSure = isSure && hasCounts && !text.includes("With other random numbers");
+  const isSaidSure = isSure && hasCounts && !text.includes(" random numbers");
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
-    text.startsWith("What would help") ? hasNoSideEffect(compared) : true,
+    text.startsWith("What would help") ? await hasNoSideEffect(compared) : true,
     isSaidSure ? await isConfirmed(compared) : true,
   ];
 }

@@ -1,5 +1,5 @@
 import type { Compared } from "./comparisons.ts";
-import { type Json, lostOf, ofBooks, type Verdict } from "./figures.ts";
+import { type Json, lostOf, ofBooks, offeredOf, type Verdict } from "./figures.ts";
 
 /** More than chance explains, with a margin. */
 const isMore = (after: number, before: number, k: number): boolean =>
@@ -8,8 +8,21 @@ const isMore = (after: number, before: number, k: number): boolean =>
 const stockOf = ({ scenario }: Json): number =>
   Object.values(scenario.resolved.items ?? {}).reduce((sum, { count, stock = 0 }) => sum + count * stock, 0);
 
-/** Advice breaks no goal, loses or repeats no messages, and sells nothing that does not exist. */
-export function hasNoSideEffect({ own, changed }: Compared): Verdict {
+/** Advice that stays in force does not lose requests on a day without faults. */
+async function sparesQuietDay({ own, set, simulate }: Compared): Promise<Verdict> {
+  const off = (own.scenario.resolved.faults ?? []).map((_, place) => `faults.${place}.off=true`);
+  if (off.length === 0 || set.some((change) => /^(actions|switches|faults|traffic)\b/.test(change)))
+    return true;
+  const [before, after] = [await simulate(off), await simulate([...off, ...set])];
+  const isWorse =
+    isMore(lostOf(after), lostOf(before), own.scale.k) &&
+    lostOf(after) - lostOf(before) > 0.002 * offeredOf(after);
+  return !isWorse || `without faults, ${lostOf(after)} requests are lost instead of ${lostOf(before)}`;
+}
+
+/** Advice breaks no goal, loses or repeats no messages, sells nothing that does not exist, and spares ordinary days. */
+export async function hasNoSideEffect(compared: Compared): Promise<Verdict> {
+  const { own, changed } = compared;
   const { k } = own.scale;
   const broken = (changed.goals ?? []).filter(
     ({ id, isKept }) => isKept === false && own.goals?.some((goal) => goal.id === id && goal.isKept === true),
@@ -20,5 +33,5 @@ export function hasNoSideEffect({ own, changed }: Compared): Verdict {
   for (const name of ["missing", "writtenTwice"] as const)
     if (isMore(ofBooks(changed, name) - saved, ofBooks(own, name), k))
       return `${name}: ${ofBooks(changed, name)} instead of ${ofBooks(own, name)}`;
-  return stockOf(changed) <= stockOf(own) || "it adds stock";
+  return stockOf(changed) > stockOf(own) ? "it adds stock" : sparesQuietDay(compared);
 }

@@ -1,0 +1,48 @@
+import { LOSS_SHARES } from "../../result/losses.ts";
+import { isClearlyMore } from "../../result/significance.ts";
+import { isActiveFault } from "../../scenario/names.ts";
+import type { TrialOutcome } from "../outcome.ts";
+import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
+import { segmentOf } from "../suspects.ts";
+import type { CureSearch } from "./cure-list.ts";
+
+/** Changes that apply only while the trouble lasts, or to the fault itself. */
+const OF_TROUBLE = /^(actions|switches|faults|traffic)\b/;
+
+/**
+ * Whether a lasting change does harm on a day without faults: it misses a goal, loses requests or degrades answers. A tight limit, or a short
+ * time-out with retries, may help in an outage, and fail all other days.
+ *
+ * @param k the scale, 1/k
+ */
+export async function harmsQuietDay(
+  { trials, scenario }: Pick<CureSearch, "trials" | "scenario">,
+  change: Overrides,
+  k: number,
+): Promise<boolean> {
+  const off = scenario.faults.flatMap((fault, place) =>
+    isActiveFault(fault) ? [`faults.${segmentOf(scenario, place)}.off=true`] : [],
+  );
+  if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
+  const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  const after = await run(mergeOverrides(off, change));
+  // Most changes do no harm at all, which needs no second run.
+  if (after === undefined || !isWorse(after)) return false;
+  const before = await run(off);
+  return before === undefined || isWorse(after, before);
+}
+
+/** @param before the run to compare with; default: a flawless one */
+function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
+  const isMore = (count: (outcome: TrialOutcome) => number, share: number) => {
+    const was = before === undefined ? 0 : count(before);
+    return (
+      isClearlyMore(count(after), was, after.trial.k) && count(after) - was > share * after.people("asked")
+    );
+  };
+  return (
+    after.goalsThatAre("missed").some((goal) => before?.stateOf(goal) !== "missed") ||
+    isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
+    isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.many)
+  );
+}

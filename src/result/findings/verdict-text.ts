@@ -1,0 +1,56 @@
+import { listText } from "../listed.ts";
+import type { Comparison } from "./comparison.ts";
+
+const quoted = (ids: readonly string[], most?: number, word?: "or"): string =>
+  listText(
+    ids.map((id) => `“${id}”`),
+    most,
+    word,
+  );
+
+/** An id may be any word, so it never stands bare in a sentence: the goal “up”, the goals “up” and “fast”. */
+export const goalsText = (ids: readonly string[], most?: number, word?: "or"): string =>
+  `the goal${ids.length === 1 ? "" : "s"} ${quoted(ids, most, word)}`;
+
+/** Verbs for goals that a change meets clearly, for those that its run would call undecided, and for those that other seeds miss. */
+const VERBS = {
+  remedy: { clear: "meets *", close: "only just meets *", shaky: "meets * only with some random numbers" },
+  cause: {
+    clear: "would have met *",
+    close: "would only just have met *",
+    shaky: "would have met * only with some random numbers",
+  },
+};
+
+/** The goals that a change meets, by how sure that is. */
+export function byCertainty(goals: readonly string[], { closeGoals, unconfirmedGoals = [] }: Comparison) {
+  const confirmed = goals.filter((goal) => !unconfirmedGoals.includes(goal));
+  return {
+    clear: confirmed.filter((goal) => !closeGoals.includes(goal)),
+    close: confirmed.filter((goal) => closeGoals.includes(goal)),
+    shaky: goals.filter((goal) => unconfirmedGoals.includes(goal)),
+  };
+}
+
+/** What a change does for goals, after a subject: "meets the goal “up”, but still misses “fast”". Empty without goals. */
+export function verdictText(
+  of: keyof typeof VERBS,
+  comparison: Comparison,
+  met: readonly string[],
+  missed: readonly string[] = [],
+): string {
+  const { clear, close, shaky } = byCertainty(met, comparison);
+  const verbs = VERBS[of];
+  const clauses = (
+    [
+      [verbs.clear, clear],
+      [verbs.close, close],
+      [verbs.shaky, shaky],
+      ["still misses *", missed],
+    ] as const
+  )
+    .filter(([, ids]) => ids.length > 0)
+    .map(([verb, ids], i) => verb.replace("*", () => (i === 0 ? goalsText(ids) : quoted(ids))));
+  const last = clauses.length > 1 ? `, ${missed.length > 0 ? "but" : "and"} ${clauses.pop()}` : "";
+  return `${clauses.join(", ")}${last}`;
+}
