@@ -108,8 +108,8 @@ export async function settings(
     [...byFactor].flatMap(([factor, outcome]) => (factor > 1 && mustNotGrow(dial) ? [] : [outcome]));
   const goalsKeptIn = (outcome: TrialOutcome) =>
     screen.goals.filter((goal) => outcome.stateOf(goal) === "kept");
-  // If seeds disagree on a goal, chance would decide the ends of its range.
-  const isDecided = (goal: string) => own.stateOf(goal) !== "edge";
+  // If a goal is at its limit, chance would decide the ends of its range.
+  const isDecided = (goal: string) => own.stateOf(goal) !== "edge" && !own.closeGoals.includes(goal);
 
   const decidesGoal = (dial: NumberParameter) =>
     [...(tried.get(dial)?.values() ?? [])].some(
@@ -193,10 +193,13 @@ export async function settings(
       if (fails === null) return undefined;
       let end = holds ?? 1;
       for (let step = 0; step < STEPS_MAX; step++, end = Math.max(1, end / CLOSE)) {
-        const value = await valueAt(dial, middle * end ** way);
+        const factor = middle * end ** way;
+        // The current value stays in its range.
+        if (isIn && factor ** way < 1) break;
+        const value = await valueAt(dial, factor);
         if (isGood(value.outcome)) return value;
       }
-      return valueAt(dial, middle);
+      return valueAt(dial, isIn ? 1 : middle);
     };
     const from = await endOf(-1, first, factors[good.from - 1]);
     const to = await endOf(1, last, factors[good.from + good.length]);

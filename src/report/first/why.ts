@@ -111,7 +111,7 @@ ${tableMarkup({
     ...rows.map((row): PageCell[] => [
       row.name,
       isByGoals(row)
-        ? html`<span class="verdict">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals) }]), TEXT_MAX)}</span>`
+        ? html`<span class="by-goals">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals) }]), TEXT_MAX)}</span>`
         : cell(row.comparison, isMixed),
       ...(missed.value > 0 ? [[withText(minus(missed, constant(row.goals.length)), goalsText)]] : []),
     ]),
