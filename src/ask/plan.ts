@@ -1,8 +1,8 @@
 import { timeOfDay } from "../result/clock-text.ts";
 import type { Cure } from "../result/cures.ts";
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { effectText } from "../result/findings/change-text.ts";
 import type { Finding, FindingOf } from "../result/findings/finding.ts";
-import { effectText } from "../result/findings/finding-text.ts";
 import { harmful, remedies } from "../result/findings/remedies.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";

@@ -1,6 +1,7 @@
+import { lateWords, perSecond } from "../../result/findings/count-text.ts";
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { harmText, lateWords, perSecond } from "../../result/findings/finding-text.ts";
+import { harmText } from "../../result/findings/finding-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";

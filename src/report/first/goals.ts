@@ -1,6 +1,6 @@
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { withoutText } from "../../result/findings/change-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { withoutText } from "../../result/findings/finding-text.ts";
 import { aloneText } from "../../result/first/alone-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import {

@@ -1,4 +1,4 @@
-import { shareText } from "../../result/findings/finding-text.ts";
+import { shareText } from "../../result/findings/count-text.ts";
 import { timesOf, timeText } from "../../result/first/at-servers.ts";
 import { cameBack, degradedAnswers, missingFeatureText } from "../../result/first/left-out.ts";
 import { requestNoun } from "../../result/first/words.ts";

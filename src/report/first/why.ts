@@ -1,16 +1,14 @@
-import type { Comparison, Measure } from "../../result/findings/comparison.ts";
-import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import {
   conditionsText,
   contextText,
   doubtText,
-  findingText,
-  kinds,
-  lateWords,
-  pairOf,
   withoutText,
   worseText,
-} from "../../result/findings/finding-text.ts";
+} from "../../result/findings/change-text.ts";
+import type { Comparison, Measure } from "../../result/findings/comparison.ts";
+import { kinds, lateWords, pairOf } from "../../result/findings/count-text.ts";
+import type { Finding, FindingOf } from "../../result/findings/finding.ts";
+import { findingText } from "../../result/findings/finding-text.ts";
 import { verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { askCommand } from "../../result/first/next-question.ts";

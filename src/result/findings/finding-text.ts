@@ -1,66 +1,43 @@
 import { sum } from "d3-array";
-import { amountText } from "../bill.ts";
 import { missingFeatureText } from "../first/left-out.ts";
-import { magnitudeText, roundedCountText } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
 import { listText } from "../listed.ts";
-import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
+import { REPORTED_MIN } from "../loss-windows.ts";
 import {
   capitalised,
   capitaliseSentence,
   constant,
   joined,
-  minus,
   msg,
-  plainText,
   type Sentence,
   type SourcedNumber,
   sumAt,
   withText,
   withTimeText,
 } from "../message.ts";
-import { countText, durationText, wholeText } from "../number-text.ts";
+import { durationText } from "../number-text.ts";
 import { keysSentence, needsTold } from "../parts/needs.ts";
 import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { type Comparison, isMinor, savedBy } from "./comparison.ts";
+import { cause, effectText, moreText, outcomeAndGoals, remedy, sameText } from "./change-text.ts";
+import {
+  count,
+  inNumber,
+  kinds,
+  lateWords,
+  NAMED_MAX,
+  pairOf,
+  partOf,
+  perSecond,
+  SHARE_MIN,
+  shareText,
+} from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 
-/** Maximum number of kinds of requests that a sentence names. */
-const NAMED_MAX = 3;
-/** A smaller share than 1 in 100 says less than the count beside it. */
-export const SHARE_MIN = 0.01;
-const NEARLY_ALL = 0.975;
-const TENTH = 0.1;
 /** Losses during this share of a run have no time of their own. */
 const WHOLE_RUN = 0.9;
-/** Shares that people say. Others are rounded to one of these. */
-const SPOKEN = [
-  ...[
-    [1, 10],
-    [1, 8],
-    [1, 6],
-    [1, 5],
-    [1, 4],
-    [3, 10],
-    [1, 3],
-    [2, 5],
-    [1, 2],
-    [3, 5],
-    [2, 3],
-    [7, 10],
-  ],
-  ...[
-    [3, 4],
-    [4, 5],
-    [9, 10],
-    [19, 20],
-  ],
-] as [number, number][];
-
 /** A finding in words, the same in the terminal, on the page and in JSON. */
 export function findingText(result: Result, finding: Finding): Sentence {
   switch (finding.kind) {
@@ -131,14 +108,6 @@ export function findingText(result: Result, finding: Finding): Sentence {
   }
 }
 
-/** "ten times as many", if the shortage has named the same size. */
-function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
-  const [, few, size] = /^too (few|little) (.+)$/.exec(plainText(what)) ?? [];
-  return plainText(more) === `ten times the ${size}`
-    ? [`ten times as ${few === "few" ? "many" : "much"}`]
-    : more;
-}
-
 /** Changes may contain commas. */
 export function triedText(changes: readonly string[], most: number): string {
   const shown = changes.length > most ? changes.slice(0, most - 1) : changes;
@@ -200,48 +169,6 @@ export const areAlike = ({ spells, steps }: FindingOf<"unanswered">): boolean =>
 export const isAfterTraffic = ({ clock }: Result, { spells }: FindingOf<"unanswered">): boolean =>
   spells.every(({ fromMs }) => fromMs.value >= clock.toMs);
 
-/** "9 in 10", "nearly all" */
-export const shareText = (share: SourcedNumber) =>
-  withText(share, (part) =>
-    part >= NEARLY_ALL
-      ? "nearly all"
-      : part === 0
-        ? "no"
-        : part < TENTH
-          ? `1 in ${roundWhole(1 / part)}`
-          : tenthsText(part),
-  );
-
-/** A number from 10 to 100 as people say it: 12, 25, 40. */
-const roundWhole = (whole: number): number => (whole < 15 ? Math.round(whole) : 5 * Math.round(whole / 5));
-
-/** A share as people say it: "half of the", "2 in 3", "9 in 10". */
-function tenthsText(share: number): string {
-  const [part, whole] = SPOKEN.toSorted(
-    ([a, b], [c, d]) => Math.abs(a / b - share) - Math.abs(c / d - share),
-  )[0] ?? [1, 1];
-  return `${part} in ${whole}`;
-}
-
-/** "browse and buy requests"; "requests" if these are all kinds, or too many to name. */
-export function kinds(result: Result, steps: readonly Step[]): Sentence {
-  const all = stepsOf(result).filter((step) => result.totals[step].offered > 0);
-  if (steps.length === all.length && all.length > 1) return ["requests"];
-  if (steps.length > NAMED_MAX) return ["requests"];
-  const labels = steps.map((step) => requestNoun(result, step));
-  const isPlain = labels.every((label) => label.at(-1) === " requests");
-  const named = isPlain
-    ? labels.map((label, i) => (i < labels.length - 1 ? label.slice(0, -1) : label))
-    : labels;
-  return named.flatMap((label, i) => (i === 0 ? label : [i === named.length - 1 ? " and " : ", ", ...label]));
-}
-
-/** Messages that never arrive are counted with the late ones. */
-export const lateWords = (result: Result): string =>
-  (hasPackets(result) ? result.money.missingCredits : sumAt(result, "books", "*", "missing").value) > 0
-    ? "late or missing"
-    : "late";
-
 const messages = (result: Result, queue: string): Sentence =>
   hasPackets(result) ? ["payments"] : msg`messages of ${{ name: partLabel(result, queue) }}`;
 
@@ -261,197 +188,6 @@ export const metText = (of: SourcedNumber, noun: "goal" | "expectation") =>
   withText(of, (all) =>
     all === 1 ? `The ${noun} was met` : all === 2 ? `Both ${noun}s were met` : `All ${all} ${noun}s were met`,
   );
-
-/** What changed requests would have gone through: "1,200 requests would have gone unanswered instead of 11,000". */
-function outcome(result: Result, comparison: Comparison): Sentence {
-  const { before, after, measure, only } = comparison;
-  const [is, was] = pairOf(after, before);
-  const about = comparison.isEstimate === true ? "about " : "";
-  const counted = (noun: Sentence) =>
-    msg`${after.value === 0 ? "no" : msg`${about}${is}`} ${inNumber(after, noun)}`;
-  const which = only === undefined ? ["requests"] : kinds(result, only);
-  const isNone = after.value === 0;
-  switch (measure) {
-    case "answered":
-      return msg`${counted(which)} would have been answered instead of ${was}`;
-    case "late":
-      return msg`${counted(["messages"])} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
-    case "missing":
-      return isNone
-        ? msg`the ${was} lost messages would have arrived`
-        : msg`${counted(["messages"])} would have been lost instead of ${was}`;
-    case "slow":
-      return msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)}${isNone ? msg`, where ${was} did` : msg` instead of ${was}`}`;
-    case "unanswered":
-      return isNone
-        ? msg`all ${which} would have been answered`
-        : msg`${counted(which)} would have gone unanswered instead of ${was}`;
-  }
-}
-
-/** A noun in the plural, or in the singular after "1". */
-function inNumber({ value }: SourcedNumber, noun: Sentence): Sentence {
-  const last = noun.at(-1);
-  return roundedCountText(value) === "1" && typeof last === "string" && last.endsWith("s")
-    ? [...noun.slice(0, -1), last.slice(0, -1)]
-    : noun;
-}
-
-/** The counts of two runs whose difference may be chance, or else the goals that both miss. */
-function sameText(result: Result, { without, missed }: FindingOf<"harmless">): Sentence {
-  if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed, too`;
-  return without.after.value === without.before.value
-    ? ["as many requests would have gone unanswered"]
-    : outcome(result, without);
-}
-
-/** "This meets the goal “up”." No sentence without a verdict. */
-const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ name: text }}.`]);
-
-/** The outcome of a change, and the goals that it meets. If it alters no count, or only how many requests clients send, the goals are enough. */
-function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
-  const { effect, measure, after, worse } = comparison;
-  const met = verdictText("cause", comparison, goals);
-  const { clear, shaky } = byCertainty(goals, comparison);
-  if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
-    return clear.length === goals.length
-      ? msg`${{ name: goalsText(goals) }} would have been met.`
-      : msg`the system ${{ name: met }}.`;
-  const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
-  // Without any loss, nobody needs to hear that the only goals are met.
-  // Of several changes, some may be needed only for a goal on latency.
-  const isOfLatency = comparison.set.length > 1 && missed.some(({ unit }) => unit === "ms");
-  const isObvious = after.value === 0 && goals.length === missed.length && !isOfLatency && shaky.length === 0;
-  const meets = isObvious ? [] : verdict(met);
-  return joined(
-    [
-      msg`${outcome(result, comparison)}.`,
-      ...meets,
-      ...worseText(result, comparison),
-      ...doubtText(comparison),
-    ],
-    " ",
-  );
-}
-
-/** The change whose run proves a cause: "without the cut line". */
-export const withoutText = ({ what, shortage }: FindingOf<"cause">): Sentence =>
-  msg`without ${what}${shortage === undefined ? [] : msg` and with ${shortage.more}`}`;
-
-function cause(result: Result, finding: FindingOf<"cause">): Sentence {
-  const { what, happened = what, isEachEnough, isAmbiguous, shortage, faults, without, goals } = finding;
-  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${isEachEnough ? ", each enough alone" : ""}`;
-  const then = outcomeAndGoals(result, without, goals);
-  if (shortage !== undefined)
-    return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;
-  // Several faults are named by nouns, which "otherwise" cannot refer to.
-  const otherwise = happened === what && faults.length > 1 ? "Without them" : "Otherwise";
-  return joined(
-    [
-      msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. ${otherwise}, ${then}`,
-      ...contextText(result, finding),
-    ],
-    " ",
-  );
-}
-
-/** What else the runs show about a cause. */
-export function contextText(result: Result, { partner, overMs }: FindingOf<"cause">): Sentence[] {
-  return [
-    ...(partner === undefined ? [] : [msg`It did harm only together with ${partner}.`]),
-    ...(overMs === undefined
-      ? []
-      : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`]),
-  ];
-}
-
-/** The effect with another seed that did not confirm it; no sentence if there is none. */
-export function doubtText(comparison: Comparison): Sentence[] {
-  const { doubt } = comparison;
-  if (doubt === undefined) return [];
-  const { before, after } = doubt;
-  const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
-  const effect =
-    difference.value <= TENTH * Math.abs(savedBy(comparison))
-      ? ["it made hardly any difference"]
-      : savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0
-        ? msg`it was the other way round, by ${difference}`
-        : msg`the difference was only ${difference}`;
-  return [msg`With other random numbers, ${effect}.`];
-}
-
-/** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
-export function worseText(
-  result: Result,
-  { worse, moreLate, measure }: Comparison,
-  word = "But",
-): Sentence[] {
-  const each = worse.map(({ step, before, after, how }) => {
-    const [is, was] = pairOf(after, before);
-    const fared =
-      how === "unanswered"
-        ? ["gone unanswered"]
-        : msg`taken over ${withText(constant(LONG_MS), durationText)}`;
-    return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
-  });
-  const [is, was] = moreLate === undefined ? [] : pairOf(moreLate.after, moreLate.before);
-  const how = measure === "missing" ? "late" : lateWords(result);
-  const late = is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
-  return [...each, ...late].map((one, i) => msg`${i === 0 ? word : "And"} ${one}`);
-}
-
-/** What else a reader has to know of a remedy: its condition, its price, and its limit. */
-export function conditionsText({
-  condition,
-  cost,
-  isForThisOnly,
-  isGenerous,
-  missed,
-  degraded,
-}: FindingOf<"remedy">): Sentence[] {
-  const [some, all] = degraded === undefined ? [] : pairOf(degraded.count, degraded.of);
-  return [
-    ...(some && all ? [msg`${some} of ${all} requests would have got a degraded answer.`] : []),
-    ...(condition === undefined ? [] : [msg`Only if ${{ name: condition }}.`]),
-    ...(cost === undefined
-      ? []
-      : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
-    ...(isGenerous && missed.length === 0 ? [["A smaller increase may be enough."]] : []),
-    ...(isForThisOnly ? [["It helps less if the trouble is longer or worse."]] : []),
-  ];
-}
-
-const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
-  joined(
-    [
-      msg`What would help: ${finding.what}.`,
-      effectText(result, finding),
-      ...conditionsText(finding),
-      ...doubtText(finding.changed),
-    ],
-    " ",
-  );
-
-/** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
-export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
-  const { changed, goals } = finding;
-  const counts = (word: string) => [
-    ...(changed.effect === "none" ? [] : [msg`${word} ${outcome(result, changed)}.`]),
-    ...(changed.effect === "worse"
-      ? []
-      : worseText(result, changed, changed.effect === "none" ? word : "But")),
-  ];
-  if (finding.kind === "harmful")
-    return joined(
-      [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
-      " ",
-    );
-  const verdicts = verdict(verdictText("remedy", changed, goals, finding.missed));
-  return joined(
-    changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...counts("But")],
-    " ",
-  );
-}
 
 /** Harm after its count, with a verb: "payments were late", "requests went unanswered" */
 function harmClause(result: Result, harm: Pick<FaultHarm, "kind" | "of">): Sentence {
@@ -497,44 +233,4 @@ export function harmText(
     case "slow":
       return msg`or more answers took over ${withText(constant(1000), durationText)}`;
   }
-}
-
-export const count = (number: SourcedNumber) => withText(number, roundedCountText);
-
-/** Requests or messages, and how many there were in all. */
-interface Part {
-  readonly count: SourcedNumber;
-  readonly of: SourcedNumber;
-}
-
-/** "11,000", or its order of magnitude if a coarse scale tells no more. */
-const roughCount = ({ scale: { k } }: Result, { count: part, of }: Part) =>
-  isRough(part.value, of.value, k) ? withText(part, magnitudeText) : count(part);
-
-/** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
-function partOf(result: Result, part: Part): Sentence {
-  const some = roughCount(result, part);
-  if (some.text === count(part.of).text)
-    return joined(
-      pairOf(part.count, part.of).map((one) => [one]),
-      " of ",
-    );
-  return msg`${some}${/\d/.test(some.text) ? "" : " out"} of ${count(part.of)}`;
-}
-
-/** "11,000 requests", "hundreds of thousands of requests" */
-export function several(result: Result, part: Part, noun: Sentence): Sentence {
-  const many = roughCount(result, part);
-  return msg`${many}${/\d/.test(many.text) ? " " : " of "}${noun}`;
-}
-
-/** A number of requests a second, which may be small. */
-export const perSecond = (number: SourcedNumber) =>
-  withText(number, (value) => (value < 10 ? countText(value, 2) : roundedCountText(value)));
-
-/** Two counts, with all digits if two digits do not distinguish them. */
-export function pairOf(a: SourcedNumber, b: SourcedNumber) {
-  const isSame = a.value !== b.value && roundedCountText(a.value) === roundedCountText(b.value);
-  const text = isSame ? (value: number) => wholeText(Math.round(value)) : roundedCountText;
-  return [withText(a, text), withText(b, text)] as const;
 }

@@ -10,7 +10,7 @@ export type Question = (typeof QUESTIONS)[number];
 
 /**
  * What a run and its experiments have shown. Each kind needs its own evidence: a count, or two runs that differ in one change. Only
- * `finding-text.ts` and `headline.ts` make sentences of findings, so that all media use the same words for the same evidence. Moments bring
+ * the files `*-text.ts` and `headline.ts` make sentences of findings, so that all media use the same words for the same evidence. Moments bring
  * their own words.
  */
 export type Finding = {

@@ -25,8 +25,8 @@ import { hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { SLOW_WEIGHT } from "./comparison.ts";
+import { SHARE_MIN } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { SHARE_MIN } from "./finding-text.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { type Spell, spellsOf } from "./spells.ts";
 

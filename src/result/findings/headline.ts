@@ -22,18 +22,9 @@ import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { clauseOf, isWithin } from "./causes.ts";
 import { type Comparison, type Measure, savedBy } from "./comparison.ts";
+import { count, kinds, lateWords, SHARE_MIN, several, shareText } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import {
-  areAlike,
-  count,
-  isAfterTraffic,
-  kinds,
-  lateWords,
-  metText,
-  SHARE_MIN,
-  several,
-  shareText,
-} from "./finding-text.ts";
+import { areAlike, isAfterTraffic, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 
 /** A headline that a person would say aloud has at most this many words. */

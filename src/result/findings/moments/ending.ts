@@ -9,8 +9,9 @@ import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
 import { unprocessedMessages } from "../../undelivered.ts";
+import { count } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
-import { count, isAfterTraffic } from "../finding-text.ts";
+import { isAfterTraffic } from "../finding-text.ts";
 import { lostBetween, type Trouble } from "./losses.ts";
 import { answeredIn, moment, requests, startOf, windowAt } from "./moment.ts";
 

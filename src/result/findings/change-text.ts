@@ -1,0 +1,210 @@
+import { amountText } from "../bill.ts";
+import { requestNoun } from "../first/words.ts";
+import { LONG_MS } from "../loss-windows.ts";
+import {
+  constant,
+  joined,
+  minus,
+  msg,
+  plainText,
+  type Sentence,
+  withText,
+  withTimeText,
+} from "../message.ts";
+import { durationText } from "../number-text.ts";
+import type { Result } from "../result.ts";
+import { type Comparison, isMinor, savedBy } from "./comparison.ts";
+import { count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
+import type { FindingOf } from "./finding.ts";
+import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
+
+/** "ten times as many", if the shortage has named the same size. */
+export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
+  const [, few, size] = /^too (few|little) (.+)$/.exec(plainText(what)) ?? [];
+  return plainText(more) === `ten times the ${size}`
+    ? [`ten times as ${few === "few" ? "many" : "much"}`]
+    : more;
+}
+
+/** What changed requests would have gone through: "1,200 requests would have gone unanswered instead of 11,000". */
+function outcome(result: Result, comparison: Comparison): Sentence {
+  const { before, after, measure, only } = comparison;
+  const [is, was] = pairOf(after, before);
+  const about = comparison.isEstimate === true ? "about " : "";
+  const counted = (noun: Sentence) =>
+    msg`${after.value === 0 ? "no" : msg`${about}${is}`} ${inNumber(after, noun)}`;
+  const which = only === undefined ? ["requests"] : kinds(result, only);
+  const isNone = after.value === 0;
+  switch (measure) {
+    case "answered":
+      return msg`${counted(which)} would have been answered instead of ${was}`;
+    case "late":
+      return msg`${counted(["messages"])} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
+    case "missing":
+      return isNone
+        ? msg`the ${was} lost messages would have arrived`
+        : msg`${counted(["messages"])} would have been lost instead of ${was}`;
+    case "slow":
+      return msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)}${isNone ? msg`, where ${was} did` : msg` instead of ${was}`}`;
+    case "unanswered":
+      return isNone
+        ? msg`all ${which} would have been answered`
+        : msg`${counted(which)} would have gone unanswered instead of ${was}`;
+  }
+}
+
+/** The counts of two runs whose difference may be chance, or else the goals that both miss. */
+export function sameText(result: Result, { without, missed }: FindingOf<"harmless">): Sentence {
+  if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed, too`;
+  return without.after.value === without.before.value
+    ? ["as many requests would have gone unanswered"]
+    : outcome(result, without);
+}
+
+/** "This meets the goal “up”." No sentence without a verdict. */
+const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ name: text }}.`]);
+
+/** The outcome of a change, and the goals that it meets. If it alters no count, or only how many requests clients send, the goals are enough. */
+export function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
+  const { effect, measure, after, worse } = comparison;
+  const met = verdictText("cause", comparison, goals);
+  const { clear, shaky } = byCertainty(goals, comparison);
+  if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
+    return clear.length === goals.length
+      ? msg`${{ name: goalsText(goals) }} would have been met.`
+      : msg`the system ${{ name: met }}.`;
+  const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
+  // Without any loss, nobody needs to hear that the only goals are met.
+  // Of several changes, some may be needed only for a goal on latency.
+  const isOfLatency = comparison.set.length > 1 && missed.some(({ unit }) => unit === "ms");
+  const isObvious = after.value === 0 && goals.length === missed.length && !isOfLatency && shaky.length === 0;
+  const meets = isObvious ? [] : verdict(met);
+  return joined(
+    [
+      msg`${outcome(result, comparison)}.`,
+      ...meets,
+      ...worseText(result, comparison),
+      ...doubtText(comparison),
+    ],
+    " ",
+  );
+}
+
+/** The change whose run proves a cause: "without the cut line". */
+export const withoutText = ({ what, shortage }: FindingOf<"cause">): Sentence =>
+  msg`without ${what}${shortage === undefined ? [] : msg` and with ${shortage.more}`}`;
+
+export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
+  const { what, happened = what, isEachEnough, isAmbiguous, shortage, faults, without, goals } = finding;
+  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${isEachEnough ? ", each enough alone" : ""}`;
+  const then = outcomeAndGoals(result, without, goals);
+  if (shortage !== undefined)
+    return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;
+  // Several faults are named by nouns, which "otherwise" cannot refer to.
+  const otherwise = happened === what && faults.length > 1 ? "Without them" : "Otherwise";
+  return joined(
+    [
+      msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. ${otherwise}, ${then}`,
+      ...contextText(result, finding),
+    ],
+    " ",
+  );
+}
+
+/** What else the runs show about a cause. */
+export function contextText(result: Result, { partner, overMs }: FindingOf<"cause">): Sentence[] {
+  return [
+    ...(partner === undefined ? [] : [msg`It did harm only together with ${partner}.`]),
+    ...(overMs === undefined
+      ? []
+      : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`]),
+  ];
+}
+
+/** The effect with another seed that did not confirm it; no sentence if there is none. */
+export function doubtText(comparison: Comparison): Sentence[] {
+  const { doubt } = comparison;
+  if (doubt === undefined) return [];
+  const { before, after } = doubt;
+  const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
+  const effect =
+    difference.value <= TENTH * Math.abs(savedBy(comparison))
+      ? ["it made hardly any difference"]
+      : savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0
+        ? msg`it was the other way round, by ${difference}`
+        : msg`the difference was only ${difference}`;
+  return [msg`With other random numbers, ${effect}.`];
+}
+
+/** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
+export function worseText(
+  result: Result,
+  { worse, moreLate, measure }: Comparison,
+  word = "But",
+): Sentence[] {
+  const each = worse.map(({ step, before, after, how }) => {
+    const [is, was] = pairOf(after, before);
+    const fared =
+      how === "unanswered"
+        ? ["gone unanswered"]
+        : msg`taken over ${withText(constant(LONG_MS), durationText)}`;
+    return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
+  });
+  const [is, was] = moreLate === undefined ? [] : pairOf(moreLate.after, moreLate.before);
+  const how = measure === "missing" ? "late" : lateWords(result);
+  const late = is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
+  return [...each, ...late].map((one, i) => msg`${i === 0 ? word : "And"} ${one}`);
+}
+
+/** What else a reader has to know of a remedy: its condition, its price, and its limit. */
+export function conditionsText({
+  condition,
+  cost,
+  isForThisOnly,
+  isGenerous,
+  missed,
+  degraded,
+}: FindingOf<"remedy">): Sentence[] {
+  const [some, all] = degraded === undefined ? [] : pairOf(degraded.count, degraded.of);
+  return [
+    ...(some && all ? [msg`${some} of ${all} requests would have got a degraded answer.`] : []),
+    ...(condition === undefined ? [] : [msg`Only if ${{ name: condition }}.`]),
+    ...(cost === undefined
+      ? []
+      : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
+    ...(isGenerous && missed.length === 0 ? [["A smaller increase may be enough."]] : []),
+    ...(isForThisOnly ? [["It helps less if the trouble is longer or worse."]] : []),
+  ];
+}
+
+export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
+  joined(
+    [
+      msg`What would help: ${finding.what}.`,
+      effectText(result, finding),
+      ...conditionsText(finding),
+      ...doubtText(finding.changed),
+    ],
+    " ",
+  );
+
+/** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
+export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
+  const { changed, goals } = finding;
+  const counts = (word: string) => [
+    ...(changed.effect === "none" ? [] : [msg`${word} ${outcome(result, changed)}.`]),
+    ...(changed.effect === "worse"
+      ? []
+      : worseText(result, changed, changed.effect === "none" ? word : "But")),
+  ];
+  if (finding.kind === "harmful")
+    return joined(
+      [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
+      " ",
+    );
+  const verdicts = verdict(verdictText("remedy", changed, goals, finding.missed));
+  return joined(
+    changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...counts("But")],
+    " ",
+  );
+}
