@@ -1,3 +1,4 @@
+import { timeOfDay } from "../result/clock-text.ts";
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import { durationText } from "../result/number-text.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
@@ -29,6 +30,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const what = "fault whose duration could be varied";
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
+  const { one } = faultNoun(fault);
+  const isRepeated = scenario.faults.some(
+    (other) => other !== fault && !other.off && faultNoun(other).one === one,
+  );
+  const trouble = isRepeated ? `${one} at ${timeOfDay(scenario.run.from, fault.at)}` : one;
   const mostMs = window.toMs - fault.at;
   const firstMs = Math.min(fault.for ?? USUAL_MS, mostMs);
   const keyOf = (i: number) => `faults.${segmentOf(scenario, i)}`;
@@ -40,6 +46,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const run = async (sets: readonly string[]) =>
     (await trials.run([{ sets, k: window.k, seeds: SEEDS }]))[0] as TrialOutcome;
   const without = await run([`${keyOf(place)}.off=true`]);
+  const unseen = without.goalsThatAre("unseen");
   const isMissedAnyway = unmetIn(without).length > 0;
   const isAlone = isMissedAnyway && others.length > 0;
   const tries = new Map<number, TrialOutcome>();
@@ -66,12 +73,18 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tone: longestMs === null ? "bad" : "good",
     findings: [
       ...(isMissedAnyway
-        ? [{ kind: "limit", fails: testedAt(`even without ${faultNoun(fault).one}`, without) } as const]
+        ? [{ kind: "limit", fails: testedAt(`even without ${trouble}`, without) } as const]
         : []),
-      {
-        ...lastingLimit(faultNoun(fault).one, longestMs, missedMs, failed),
-        ...(isAlone ? { given: "without the other faults" } : {}),
-      },
+      ...(isMissedAnyway && !isAlone && longestMs === null
+        ? []
+        : [
+            {
+              ...lastingLimit(trouble, longestMs, missedMs, failed),
+              isOfOthers: unseen.length > 0,
+              ...(isAlone ? { given: "without the other faults" } : {}),
+            },
+          ]),
+      { kind: "unseen", all: unseen },
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
     ],
     tries: [

@@ -7,7 +7,7 @@ import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { AnswerDetails, Experiment } from "./answer-details.ts";
+import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Bracket, bracketOf } from "./limit/bracket.ts";
 import { findEdge } from "./limit/edge.ts";
@@ -74,6 +74,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     findings: [
       ...findingsOf(as, apart[0]),
       ...(without === undefined ? [] : findingsOf(without, ["without the faults", ...apart].join(", and "))),
+      { kind: "unseen", all: (without ?? as).own.goalsThatAre("unseen") },
     ],
     tries: [
       { what: "as it was", outcome: as.own },
@@ -98,7 +99,7 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
     : ((await trials.run([{ ...trialAt(1, asked, SEEDS), until }])) as [TrialOutcome]);
   const missed = own.goalsThatAre("missed");
   const [least] = missed.length === 0 ? [] : await trials.run([trialAt(1 / MOST, asked, 1)]);
-  const never = missed.filter((goal) => least?.stateOf(goal) === "missed");
+  const never = missed.filter((goal) => least?.stateOf(goal) === "missed" && !least.isClose(goal));
   // Less load is no easier for a goal on the rate of answers.
   const ofRate = never.filter((goal) => figureOf(goal, scenario) === "goodput");
   const byChance = [...own.readings.keys()].filter(
@@ -106,7 +107,8 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   );
   const known = { never, ofRate, byChance, own };
   const limits = limitsOf(scenario).filter(
-    ({ id }) => ![...never, ...byChance].some((goal) => goal.split("[")[0] === id),
+    ({ id }) =>
+      ![...never, ...byChance, ...own.goalsThatAre("unseen")].some((goal) => goal.split("[")[0] === id),
   );
   if (!limits.some((limit) => limit.severity === "error" && isJudged(limit)))
     return { ...known, limit: undefined, beyond: undefined };
@@ -129,8 +131,10 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const guess = await guessed(testedAt(k, seenAlike));
   const tested = testedAt(asked, limits);
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
-  if (typeof found === "string")
-    return { ...known, limit: undefined, beyond: found === "all hold" ? "most" : "least" };
+  if (typeof found === "string") {
+    const first = tested.broken(1 / MOST).map(({ id }) => id);
+    return { ...known, first, limit: undefined, beyond: found === "all hold" ? "most" : "least" };
+  }
   const bracket = bracketOf(tested, found.good, found.bad);
   // A run that ends early shows only one missed goal.
   const complete = testedAt(asked, limits, true);
@@ -193,13 +197,13 @@ function toneOf({ never, byChance, limit, beyond }: Room): AnswerDetails["tone"]
 
 /** Goals that are missed at any load, then the limit of the others. */
 function findingsOf(
-  { never, ofRate, byChance, limit, first = [], beyond, why }: Room,
+  { never, ofRate, byChance, limit, first = [], beyond, why, own }: Room,
   given?: string,
 ): AnswerFinding[] {
   const common = {
     kind: "limit",
     ...(given && { given }),
-    isOfOthers: never.length + byChance.length > 0,
+    isOfOthers: never.length + byChance.length + own.goalsThatAre("unseen").length > 0,
   } as const;
   const least = "even at an eighth of the current load";
   const atAny = never.filter((goal) => !ofRate.includes(goal));
@@ -212,7 +216,15 @@ function findingsOf(
           { ...common, fails: { at: "at the current load", missed: [], undecided: byChance } },
           { kind: "byChance", all: byChance } as const,
         ]),
-    ...(beyond === "least" ? [{ ...common, fails: { at: least, missed: [] } }] : []),
+    ...(beyond === "least"
+      ? [
+          // A low load may have too few requests for a verdict.
+          {
+            ...common,
+            fails: first.length > 0 ? { at: least, missed: first } : testedAt("at the current load", own),
+          },
+        ]
+      : []),
     ...(beyond === "most" ? [{ ...common, holds: `even at ${MOST} times the current load` }] : []),
     ...(limit === undefined
       ? []
@@ -229,7 +241,7 @@ function findingsOf(
 const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boolean =>
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
 
-/** "with 17 % more load", "at up to 91 % of the current load"; if it is less certain, "with 27 to 46 % more load". */
+/** "with about 17 % more load", "at up to about 91 % of the current load"; if it is less certain, "with 27 to 46 % more load". */
 function limitWords({ at, low, high }: Bracket): string {
   const percent = (share: number) => percentText(share, 2);
   const times = (factor: number) => factorText(Math.max(0, factor), 2);
@@ -238,8 +250,10 @@ function limitWords({ at, low, high }: Bracket): string {
     return low > 1 && high < 2
       ? `with ${percent(low - 1).replace(/ %$/, "")} to ${percent(high - 1)} more load`
       : `at up to ${times(low)} to ${times(high)} times the current load`;
-  if (at < 1) return `at up to ${percent(at)} of the current load`;
-  return at < 2 ? `with ${percent(at - 1)} more load` : `at up to ${times(at)} times the current load`;
+  if (at < 1) return `at up to about ${percent(at)} of the current load`;
+  return at < 2
+    ? `with about ${percent(at - 1)} more load`
+    : `at up to about ${times(at)} times the current load`;
 }
 
 const roomData = ({ limit, first = [], never }: Room) => ({

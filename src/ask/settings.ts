@@ -33,7 +33,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         return missed.length === 0 ? { kind: "limit", holds } : { kind: "noWorse", holds };
       }),
     {
-      ...{ kind: "idle", tried: " at an eighth to 8 times the current value" },
+      ...{
+        kind: missed.length === 0 ? "idle" : "noFix",
+        tried: " at an eighth to 8 times the current value",
+      },
       // Without a goal that could be judged, nothing is known of any effect.
       all: screen.goals.length === 0 ? [] : free.map(({ path }) => path),
     },

@@ -1,4 +1,4 @@
-import { type Figure, type Observation, unansweredIn } from "../result/figures/figure.ts";
+import { beyondIn, type Figure, type Observation, unansweredIn } from "../result/figures/figure.ts";
 import type { Shown } from "../result/figures/worst.ts";
 import { binStart, LogBinSum, positionOf, ZEROS } from "../stats/log-bins.ts";
 import {
@@ -34,7 +34,8 @@ export function cellsOf(figures: readonly Figure[]): Cell[] {
         .filter((observation) => observation !== undefined);
       const samples = seen.reduce((sum, { samples }) => sum + samples, 0);
       const unanswered = seen.reduce((sum, observation) => sum + unansweredIn(observation), 0);
-      return { part, slice, samples, unanswered, ...mergeObservations(seen, first) };
+      const beyond = seen.reduce((sum, observation) => sum + beyondIn(observation), 0);
+      return { part, slice, samples, unanswered, beyond, ...mergeObservations(seen, first) };
     }),
   );
 }

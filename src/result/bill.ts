@@ -1,5 +1,7 @@
 import { z } from "zod";
 import { countText, wholeText } from "./number-text.ts";
+import { isJsonRecord, scenarioValue } from "./resolved.ts";
+import type { Result } from "./result.ts";
 import { clip } from "./terminal-text.ts";
 
 /** The cost of a system, in the scenario's currency and period. */
@@ -40,12 +42,20 @@ export function amountText(amount: number): string {
 }
 
 /** "Costs 96,760 EUR/month, of that 48,000 for 12 sets" */
-export function billLines(bill: Bill | undefined): string[] {
+export function billLines(bill: Bill | undefined, isMaximum = false): string[] {
   if (bill === undefined) return [];
   const [dearest] = [...bill.items].sort((a, b) => b.total - a.total);
   const most =
     dearest === undefined || bill.items.length === 1
       ? ""
       : `, of that ${amountText(dearest.total)} for ${countText(dearest.count)} ${dearest.of}`;
-  return [clip(`Costs ${costText(bill.total, bill.unit)}${most}`)];
+  return [clip(`Costs ${isMaximum ? "at most " : ""}${costText(bill.total, bill.unit)}${most}`)];
+}
+
+/** Whether a rule scales some service. The bill counts its largest number of servers. */
+export function hasScaling(result: Result): boolean {
+  const services = scenarioValue(result, "services");
+  return (
+    isJsonRecord(services) && Object.values(services).some((one) => isJsonRecord(one) && "scaling" in one)
+  );
 }

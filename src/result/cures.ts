@@ -32,7 +32,7 @@ export const cureSchema = z.strictObject({
   waitedBy: z.record(z.string(), z.number().nonnegative()).optional(),
   /** Number of answers that lack something; absent without any, and in older results. */
   degraded: z.number().nonnegative().optional(),
-  /** Number of messages that are still late, if late messages were the problem. */
+  /** Number of messages that are still late, if any are, with or without it. */
   late: z.number().nonnegative().optional(),
   /** Those among them that never arrive. */
   missing: z.number().nonnegative().optional(),

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { billLines } from "./bill.ts";
+import { billLines, hasScaling } from "./bill.ts";
 import { timeOfDay } from "./clock-text.ts";
 import type { Finding, Moment, Question } from "./findings/finding.ts";
 import { findingText } from "./findings/finding-text.ts";
@@ -94,7 +94,7 @@ export function details(
   const about = fitting([aboutLine(result) ?? []].flat(), CHAIN_MIN + 1);
   const chain = chainLines(result, Math.max(CHAIN_MIN, room));
   room -= chain.length;
-  const answered = fitting([...answeredOfAll(result), ...billLines(result.costs)]);
+  const answered = fitting([...answeredOfAll(result), ...billLines(result.costs, hasScaling(result))]);
   const limits = tone === "bad" ? plainText(defaultLimits(result)) : "";
   const known = [...(limits === "" ? [] : [limits]), ...notes].flatMap((note) => whole(wrapped(note)));
   const more = fitting([...load(result), ...staleness(result)]);

@@ -1,7 +1,13 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { sliceText } from "../result/figure-text.ts";
 import { budgetFigure } from "../result/figures/budget-figures.ts";
-import { asksForGood, type Figure, type Observation, unansweredIn } from "../result/figures/figure.ts";
+import {
+  asksForGood,
+  beyondIn,
+  type Figure,
+  type Observation,
+  unansweredIn,
+} from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { decisive, judgeable, type Shown, worstIn } from "../result/figures/worst.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
@@ -165,6 +171,7 @@ function valuesBySlice({ parts, take }: Figure): Shown[] {
       value: figureOf(observation, take),
       samples: observation.samples,
       unanswered: unansweredIn(observation),
+      beyond: beyondIn(observation),
     })),
   );
 }

@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import { z } from "zod";
 import type { DistributionSpec } from "../kernel/distribution.ts";
 import { countText, rateText } from "../result/number-text.ts";
 import type { Assumption } from "../result/result.ts";
@@ -34,15 +34,31 @@ export function assumptionsOf(scenario: Scenario): Assumption[] {
   const isNeutral = scenario.defaults === "neutral";
   const defaults = isNeutral ? neutral() : gala();
   const parameters = parametersOf(scenario).filter(({ source }) => source !== NAME);
+  const unchanged = defaultPaths(scenario);
   return parameters.map((leaf) => {
     const [published, usual] = [gala().get(leaf.path), defaults.get(leaf.path)];
     if (isNeutral && leaf.value === (described().get(leaf.path) ?? ofNamedPart(leaf.path)))
       return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
+    // The reference has no parts with the scenario's own names.
+    if (usual === undefined && leaf.mark !== "yours" && unchanged.has(leaf.path)) return leaf;
     if (usual !== leaf.value)
       return { ...leaf, mark: "yours", source: `this scenario; reference: ${usual ?? "none"}` };
     return published === leaf.value ? leaf : { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
   });
 }
+
+/** The keys of a scenario's own parts whose values are the defaults of the file language. */
+function defaultPaths(scenario: Scenario): ReadonlySet<string> {
+  const paths = new Set<string>();
+  eachValue(scenario, (path, value, _, schema) => {
+    if (!OWN_PARTS.test(path)) return;
+    const { data } = z.safeParse(schema, undefined, ONCE);
+    if (JSON.stringify(data) === JSON.stringify(value)) paths.add(path);
+  });
+  return paths;
+}
+
+const OWN_PARTS = /^(services|partners|queues|items|requests)\./;
 
 /** Every parameter that may affect the result, including those without a source, such as the number of units of an item. */
 export function parametersOf(scenario: Scenario): Assumption[] {
@@ -104,7 +120,7 @@ function clockOf({ run }: Scenario): Clock {
   return { originMs: isQuantity(originMs) ? originMs : 0, lengthMs: run.to };
 }
 
-type Visit = (path: string, value: unknown, leaf: LeafRecord) => void;
+type Visit = (path: string, value: unknown, leaf: LeafRecord, schema: z.core.$ZodType) => void;
 
 /** Visits every value of a scenario that may affect figures, in the order of the file language. */
 export function eachValue(scenario: Scenario, visit: Visit): void {
@@ -121,7 +137,7 @@ function collect(value: unknown, schema: z.core.$ZodType, path: string, visit: V
   if (value === undefined) return;
   const leaf = leafOf(schema);
   if (leaf !== undefined) {
-    visit(path, value, leaf);
+    visit(path, value, leaf, schema);
     return;
   }
   if (Array.isArray(value)) {

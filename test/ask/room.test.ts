@@ -33,9 +33,9 @@ test("Headroom is measured with the faults and without, at the own scale of the 
   expect(new Set(scales)).toEqual(new Set([1000, 4000]));
   expect(found).toMatchObject({
     tone: "good",
-    headline: "All goals are met with 17 % more load. Above that, the goal “core” is missed.",
+    headline: "All goals are met with about 17 % more load. Above that, the goal “core” is missed.",
     told: [
-      "Without the faults, all goals are met with 56 % more load. Above that, the goal “core” is missed.",
+      "Without the faults, all goals are met with about 56 % more load. Above that, the goal “core” is missed.",
     ],
   });
 });
@@ -51,7 +51,7 @@ test("Headroom is negative if a goal is missed at the current load, and goals mi
     tone: "bad",
     headline: "Even at an eighth of the current load, the goal “packets” is missed.",
     told: [
-      "The other goals are met at up to 91 % of the current load. Above that, the goal “core” is missed.",
+      "The other goals are met at up to about 91 % of the current load. Above that, the goal “core” is missed.",
     ],
   });
 });
@@ -77,7 +77,9 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
     tone: "bad",
     headline: "Even at an eighth of the current load, the goals “core” and “packets” are missed.",
     told: [
-      expect.stringMatching(/^Without the faults, all goals are met at up to 2 times the current load\./),
+      expect.stringMatching(
+        /^Without the faults, all goals are met at up to about 2 times the current load\./,
+      ),
     ],
   });
 });

@@ -40,7 +40,7 @@ budgets: [{id: fast, figure: latency, step: page, max: 500ms}]`,
   [
     "queue mails",
     100,
-    "more mails consumers in each set",
+    "more consumers of mails in each set",
     `
 sets: {count: 2}
 traffic: {order: {background: [{from: 0s, to: 30s, rate: 60/s}]}}

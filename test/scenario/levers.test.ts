@@ -40,7 +40,7 @@ test("a scenario has a size parameter for each number that enlarges a part, unle
     "partners.provider.connections": [90, "connections to provider"],
     "partners.stamps.limit": [5, "rate limit of stamps"],
     "services.web.calls.db.pool": [7, "connections from each server of web to db"],
-    "queues.mails.consumers": [3, "mails consumers in each database"],
+    "queues.mails.consumers": [3, "consumers of mails in each database"],
   });
   expect(sizes).not.toHaveProperty("partners.provider.limit");
   expect(sizes).not.toHaveProperty("partners.stamps.connections");

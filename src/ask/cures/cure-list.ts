@@ -119,6 +119,9 @@ export function cureRecord(
     unanswered: Object.values(unansweredBy).reduce((sum, count) => sum + count, 0),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
-    ...(lossOf(own) === "late" && { late: Math.round(outcome.people("late")), missing }),
+    ...(own.people("late") + outcome.people("late") > 0 && {
+      late: Math.round(outcome.people("late")),
+      missing,
+    }),
   };
 }

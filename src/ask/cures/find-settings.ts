@@ -47,7 +47,11 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
       if (!way.goals.every((goal) => list.isKept(outcome, goal))) continue;
-      if (await harmsQuietDay(search, sets, k)) continue;
+      if (await harmsQuietDay(search, sets, k)) {
+        for (const { what } of changes)
+          if (list.tried.delete(what)) list.tried.add(`${what} (harmful without the fault)`);
+        continue;
+      }
       const refuses = changes[0]?.refuses;
       const cost = (billOf(trials.scenarioAt(sets))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
       const how = {

@@ -168,7 +168,9 @@ export function isRegression(
   after: TrialOutcome,
   refuses: readonly string[] = [],
 ): boolean {
-  if (before.goalsThatAre("kept").some((goal) => after.stateOf(goal) === "missed")) return true;
+  const isBroken = (goal: string) =>
+    before.goalsThatAre("kept").includes(goal) || (before.stateOf(goal) === "edge" && !after.isClose(goal));
+  if (after.goalsThatAre("missed").some(isBroken)) return true;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
   const sells = after.totalOf("sold");
   if (sells > 0 && isClearlyMore(before.totalOf("sold"), sells, before.trial.k)) return true;

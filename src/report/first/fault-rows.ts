@@ -2,6 +2,7 @@ import { lateWords, perSecond } from "../../result/findings/count-text.ts";
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { harmText } from "../../result/findings/finding-text.ts";
+import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
@@ -127,6 +128,8 @@ function harmMarkup(
   finding: Finding | undefined,
   harm: HarmAtTime | undefined,
 ): Markup | null {
+  if (finding?.kind === "cause" && finding.without.effect === "none")
+    return sentence(msg`${{ name: goalsText(finding.goals) }} missed because of it`, TEXT_MAX);
   if (finding?.kind === "cause") {
     const { without, isEachEnough, isAmbiguous, faults, partner } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);

@@ -2,7 +2,7 @@ import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
 import { numberWord } from "../../result/first/people-text.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
 import { listText } from "../../result/listed.ts";
-import { capitalised, constant, msg, type Sentence, sumAt, withText } from "../../result/message.ts";
+import { capitalised, constant, msg, type Sentence, sumAt, times, withText } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
@@ -83,12 +83,15 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
 }
 
 /** "62 % busy for 40 s" */
-function busy({ series }: Result, { full, lost, load, span }: Headroom): Sentence {
+function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
   const isSpace = load.kind.how === "full";
   if (full.value < FULL) {
     const share = withText(full, (value) => percentText(value, 2));
     if (load.kind.mayLag !== undefined) return msg`${share} of what it can do in time`;
-    const lasts = withText(constant((span[1] - span[0]) * series.partWindowMs), durationText);
+    const lasts = withText(
+      times(constant(span[1] - span[0]), sumAt(result, "series", "partWindowMs")),
+      durationText,
+    );
     return msg`${share} ${isSpace ? "full" : "busy"} for ${lasts}`;
   }
   return [

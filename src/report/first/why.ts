@@ -52,10 +52,13 @@ interface Row {
   readonly name: Markup;
   readonly comparison: Comparison;
   readonly goals: readonly string[];
+  /** Goals that are known to be missed with it. */
+  readonly missed?: readonly string[];
 }
 
 /** Whether only goals show the effect of a row's change, such as one on latency. */
-const isByGoals = ({ comparison, goals }: Row): boolean => comparison.effect === "none" && goals.length > 0;
+const isByGoals = ({ comparison, goals, missed = [] }: Row): boolean =>
+  comparison.effect === "none" && goals.length + missed.length > 0;
 
 /** Causes and remedies in one table: each row is a run with one change, and all rows count the same requests. */
 export function why(
@@ -109,9 +112,9 @@ ${tableMarkup({
     ...rows.map((row): PageCell[] => [
       row.name,
       isByGoals(row)
-        ? html`<span class="by-goals">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals) }]), TEXT_MAX)}</span>`
+        ? html`<span class="by-goals">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals, row.missed) }]), TEXT_MAX)}</span>`
         : cell(row.comparison, isMixed),
-      ...(missed.value > 0 ? [[withText(minus(missed, constant(row.goals.length)), goalsText)]] : []),
+      ...(missed.value > 0 ? [stillMissed(row)] : []),
     ]),
   ],
   marks: [
@@ -137,7 +140,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       case "harmless":
         return {
           name: html`${badges(all, hit)}${named(msg`Without ${joined(finding.what, " and ")}`, finding.without, [])}`,
-          ...{ comparison: finding.without, goals: [] },
+          ...{ comparison: finding.without, goals: [], missed: finding.missed },
         };
       case "tooSmall":
         return {
@@ -147,11 +150,21 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       case "remedy":
         return {
           name: named(finding.what, finding.changed, conditionsText(finding as FindingOf<"remedy">)),
-          ...{ comparison: finding.changed, goals: finding.goals },
+          ...{ comparison: finding.changed, goals: finding.goals, missed: finding.missed },
         };
       default:
         return undefined;
     }
+  }
+
+  /** A goal that is not met may be undecided. */
+  function stillMissed({ comparison, goals, missed: known }: Row): Sentence {
+    const left = minus(missed, constant(goals.length));
+    return known === undefined ||
+      known.length === left.value ||
+      (goals.length === 0 && comparison.effect === "none")
+      ? [withText(left, goalsText)]
+      : msg`up to ${withText(left, countText)}`;
   }
 
   function named(what: Sentence, comparison: Comparison, more: readonly Sentence[]): Markup {
@@ -160,7 +173,9 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       ...more,
       ...worseText(result, comparison),
       ...doubtText(comparison),
-      ...(shaky.length === 0 ? [] : [msg`This ${{ name: verdictText("remedy", comparison, shaky) }}.`]),
+      ...(shaky.length === 0 || comparison.effect === "none"
+        ? []
+        : [msg`This ${{ name: verdictText("remedy", comparison, shaky) }}.`]),
     ];
     return html`${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${notes.length === 0 ? null : html`<small>${sentence(joined(notes, " "), TEXT_MAX)}</small>`}`;
   }

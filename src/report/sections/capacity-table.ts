@@ -1,4 +1,4 @@
-import { amountText, costText } from "../../result/bill.ts";
+import { amountText, costText, hasScaling } from "../../result/bill.ts";
 import { aboutFile } from "../../result/command-text.ts";
 import { withText } from "../../result/message.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
@@ -66,7 +66,7 @@ export function costs({ result }: View): Markup | null {
   const { costs: bill } = result;
   if (bill === undefined) return null;
   const total = (value: number | null) => (value === null ? "no data" : costText(value, bill.unit));
-  return html`<p class="lead">The layout costs <bdi>${resultFigure(result, "costs.total", total)}</bdi>.</p>
+  return html`<p class="lead">The layout costs ${hasScaling(result) ? "at most " : null}<bdi>${resultFigure(result, "costs.total", total)}</bdi>.</p>
 ${tableMarkup({
   caption: `Costs in ${bill.unit}`,
   columns: ["part", "number", "cost of each", "total"],

@@ -17,6 +17,8 @@ const observation = z.discriminatedUnion("kind", [
     samples: z.number(),
     /** Requests among them without an answer, which count as too late. */
     unanswered: z.number().optional(),
+    /** Values above the budget's maximum, if the budget has several slices or parts, and there are any. */
+    beyond: z.number().optional(),
   }),
   z.strictObject({
     kind: z.literal("ratio"),
@@ -103,6 +105,8 @@ export type Figure = z.infer<typeof figureSchema>;
 /** Unanswered requests that a latency includes. */
 export const unansweredIn = (seen: Observation): number =>
   seen.kind === "times" ? (seen.unanswered ?? 0) : 0;
+
+export const beyondIn = (seen: Observation): number => (seen.kind === "times" ? (seen.beyond ?? 0) : 0);
 
 export type FigureUnit = Figure["unit"];
 

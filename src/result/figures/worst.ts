@@ -9,16 +9,22 @@ export interface Shown {
   readonly samples: number;
   /** Unanswered requests among the samples. */
   readonly unanswered?: number;
+  /** Samples above the limit. */
+  readonly beyond?: number;
 }
 
-/** Values with enough samples to be judged. If all requests went unanswered, `BEYOND_MIN` are enough. */
+/**
+ * Values with enough samples to be judged. An outage leaves few samples, and must not hide for that: `BEYOND_MIN` are enough if they are above
+ * the limit, or if all requests went unanswered.
+ */
 export function judgeable<S extends Shown>(
   shown: readonly S[],
   { samplesMin }: Pick<Figure, "samplesMin">,
 ): S[] {
   return shown.filter(
-    ({ samples, value, unanswered = 0 }) =>
-      !Number.isNaN(value) && (samples >= samplesMin || (unanswered === samples && unanswered >= BEYOND_MIN)),
+    ({ samples, value, unanswered = 0, beyond = 0 }) =>
+      !Number.isNaN(value) &&
+      (samples >= samplesMin || beyond >= BEYOND_MIN || (unanswered === samples && unanswered >= BEYOND_MIN)),
   );
 }
 

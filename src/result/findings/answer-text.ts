@@ -93,6 +93,10 @@ const LISTED = {
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
   idle: (all, tried = "") => `No effect on any goal${tried}: ${names(all)}.`,
+  /** Values that meet no missed goal. They may still do harm. */
+  noFix: (all, tried = "") => `Alone, none of these meets a missed goal${tried}: ${names(all)}.`,
+  /** Goals with too few requests for a figure. */
+  unseen: (all) => `Not judged, for lack of requests: ${names(all)}.`,
   /** Values that decide a goal when halved or doubled. */
   decisive: (all) => `Halved or doubled, these decide a goal, too: ${names(all)}.`,
   /** Changes that do as much as the one before. */
@@ -152,7 +156,7 @@ export function answerText(finding: AnswerFinding): string | string[] {
   }
 }
 
-/** "All goals are met with 17 % more load. Above that, the goal “core” is missed." */
+/** "All goals are met with about 17 % more load. Above that, the goal “core” is missed." */
 function limitText(finding: Extract<AnswerFinding, { kind: "limit" }>): string {
   const { given, holds, fails, isOfOthers = false, isConfirmed = true } = finding;
   const met = holds === undefined ? [] : [`${isOfOthers ? "the other" : "all"} goals are met ${holds}`];

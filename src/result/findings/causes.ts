@@ -267,7 +267,7 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   const isSame = after.value >= (1 - ENOUGH) * before.value;
   const isMissed = (id: string) => result.goals?.some((goal) => goal.id === id && goal.isKept === false);
   const missed = isSame && before.value > 0 ? [] : proof.rerun.missed.filter(isMissed);
-  if (!isSame && missed.length === 0) return [];
+  if ((!isSame || before.value === 0) && missed.length === 0) return [];
   return [
     {
       ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },

@@ -160,6 +160,7 @@ export function worseText(
 export function conditionsText({
   condition,
   cost,
+  changed,
   isForThisOnly,
   isGenerous,
   missed,
@@ -172,6 +173,10 @@ export function conditionsText({
     ...(cost === undefined
       ? []
       : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
+    // The bill counts the maximum.
+    ...(changed.set.some((set) => set.includes(".scaling.min=")) && cost === undefined
+      ? [["The added servers cost money in quiet hours, too."]]
+      : []),
     ...(isGenerous && missed.length === 0 ? [["A smaller increase may be enough."]] : []),
     ...(isForThisOnly ? [["It helps less if the trouble is longer or worse."]] : []),
   ];

@@ -52,6 +52,8 @@ export interface Comparison extends Change {
   readonly moreLate?: Change;
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
+  /** Whether it saves most of the unanswered requests of some kind. */
+  readonly isMainForOneKind: boolean;
   /** Kinds of which more go unanswered, and not as many more are answered, or of which more answers take over 10 s that took less before. */
   readonly worse: readonly (Change & { readonly step: Step; readonly how: "unanswered" | "slow" })[];
 }
@@ -312,7 +314,9 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   return {
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },
-    ...(moreLate !== undefined && told !== moreLate && { moreLate }),
+    ...(moreLate !== undefined &&
+      told !== moreLate && { moreLate: found.length > 0 ? withoutLost(moreLate, before, after) : moreLate }),
+    isMainForOneKind: ofOneKind.some((one) => 2 * one.after.value < one.before.value),
     worse: steps.flatMap((step) => {
       const ofStep = change(lostOf([step]), "fewer", WORTH_SAYING * gain);
       const [was, is] = answeredOf([step]) ?? [];
@@ -337,6 +341,12 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   } as unknown as Comparison;
 }
 
+const withoutLost = (late: Change, before: Account, after: Account): Change => ({
+  ...late,
+  before: minus(late.before, before.missing ?? constant(0)),
+  after: minus(late.after, after.missing ?? constant(0)),
+});
+
 /** Whether the number of all requests changed so much that the unanswered ones do not tell what a change is worth. */
 function countsAnswers(
   unanswered: Change,
@@ -360,10 +370,11 @@ export const savedBy = ({
 /** A cause is minor if it did less than this share of the harm. */
 const MINOR = 1 / 4;
 
-/** Whether a change meets no goal, and leaves most of the unanswered requests. */
+/** Whether a change meets no goal, and leaves most of the unanswered requests of every kind. */
 export const isMinor = (comparison: Comparison, goals: readonly string[]): boolean =>
   goals.length === 0 &&
   comparison.measure === "unanswered" &&
+  !comparison.isMainForOneKind &&
   savedBy(comparison) < MINOR * comparison.before.value;
 
 /** A slow answer weighs this part of a missing one. */

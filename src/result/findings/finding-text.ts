@@ -65,6 +65,10 @@ export function findingText(result: Result, finding: Finding): Sentence {
         : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return capitaliseSentence(msg`${late} ${messages(result, finding.queue)} were ${how}.`);
     }
+    case "twice":
+      return capitaliseSentence(
+        msg`${partOf(result, finding)} ${messages(result, finding.queue)} were handled twice.`,
+      );
     case "unfinished":
       return msg`At the end, ${finding.what}.`;
     case "goals":
@@ -82,7 +86,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "during":
       return msg`At the time of ${finding.what}, ${count(finding.count)} ${harmClause(result, finding.harm)}.`;
     case "harmless":
-      return msg`Hardly a cause: without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
+      return msg`${finding.missed.length > 0 ? "Not the only cause" : "Hardly a cause"}: without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
       return remedy(result, finding);
     case "harmful": {

@@ -62,6 +62,13 @@ export type Finding = {
       readonly isForGood: boolean;
     }
   | {
+      /** Messages that were handled twice. */
+      readonly kind: "twice";
+      readonly queue: string;
+      readonly count: SourcedNumber;
+      readonly of: SourcedNumber;
+    }
+  | {
       /** Work that was not done when the run ended: "400 messages of mails were still not handled". */
       readonly kind: "unfinished";
       readonly what: Sentence;

@@ -34,6 +34,8 @@ import { type Spell, spellsOf } from "./spells.ts";
 const SPELLS_MAX = 2;
 /** Losses go on to the end if a spell ends at most this long before the traffic, and requests fail after it [ms]. */
 const LAST_MS = 2000;
+/** An outage that only eases to this part of its share of unanswered requests has not ended. */
+const STILL_BAD = 0.25;
 /** Kinds of requests with less than this share of the losses are not named. */
 const NAMED_MIN = 0.02;
 /** Kinds of requests share a sentence if at least this part of the share that the most affected kind lost is lost of them, too. */
@@ -44,6 +46,7 @@ export const harms = (result: Result): Finding[] => [
   ...noVerdict(result),
   ...requestFindings(result),
   ...late(result),
+  ...twice(result),
   ...unfinished(result),
   ...slow(result),
   ...reduced(result),
@@ -123,7 +126,13 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
   // The last moments of the traffic may have fewer losses by chance.
   const last = windowAt(result, trafficEnd.value) - 1;
   const isLostAtLast = start(to).value >= trafficEnd.value - LAST_MS && (lostByWindow[last] ?? 0) > 0;
-  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast;
+  const shareOf = (spell: Spell) => {
+    const lost = sum(lostByWindow.slice(...spell));
+    return lost / (lost + sum(answers, (counts) => sum(counts.slice(...spell))));
+  };
+  const isStillBad =
+    (lostByWindow[last] ?? 0) > 0 && shareOf([to, last + 1]) >= STILL_BAD * shareOf(all.at(-1) as Spell);
+  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad;
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
     ([first, end]): Spell => [first, isOpenEnded && end === to ? Math.max(end, last + 1) : end],
   );
@@ -184,6 +193,18 @@ function late(result: Result): FindingOf<"late">[] {
     return [{ question: "what", kind: "late", queue, count, of, limitMs, isForGood, weight: count.value }];
   });
 }
+
+/** Of the scenario's own queues. The gala's reconciliation takes repeated payments back. */
+const twice = (result: Result): Finding[] =>
+  Object.keys(hasPackets(result) ? {} : (result.books ?? {})).flatMap((queue): Finding[] => {
+    const [count, of] = [
+      sumAt(result, "books", queue, "writtenTwice"),
+      sumAt(result, "books", queue, "owed"),
+    ];
+    return count.value < 2 || isFew(result, count)
+      ? []
+      : [{ question: "what", kind: "twice", queue, count, of, weight: count.value }];
+  });
 
 function unfinished(result: Result): Finding[] {
   const told = late(result).flatMap((one) => (one.isForGood ? [one.queue] : []));

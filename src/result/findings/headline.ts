@@ -73,7 +73,7 @@ function nearlyAll(result: Result, findings: readonly Finding[]): Sentence[] | u
     sumAt(result, "totals", "*", "offered"),
     unansweredRequests(result).value > 0,
   );
-  const other = findings.find(({ kind }) => kind === "late" || kind === "slow");
+  const other = findings.find(({ kind }) => kind === "late" || kind === "twice" || kind === "slow");
   const harm = other === undefined ? [] : happenedIn(result, other);
   return [
     ...harm.map((one) => msg`${all}, but ${one}`),
@@ -117,6 +117,8 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
             msg`${count(finding.count)} messages were ${how}`,
           ];
     }
+    case "twice":
+      return [msg`${count(finding.count)} messages were handled twice`];
     case "slow": {
       const took = msg`took over ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return [

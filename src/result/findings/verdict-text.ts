@@ -14,11 +14,11 @@ export const goalsText = (ids: readonly string[], most?: number, word?: "or"): s
 
 /** Verbs for goals that a change meets clearly, for those that its run would call undecided, and for those that other seeds miss. */
 const VERBS = {
-  remedy: { clear: "meets *", close: "only just meets *", shaky: "meets * only with some random numbers" },
+  remedy: { clear: "meets *", close: "only just meets *", shaky: "meets * (not with all random numbers)" },
   cause: {
     clear: "would have met *",
     close: "would only just have met *",
-    shaky: "would have met * only with some random numbers",
+    shaky: "would have met * (not with all random numbers)",
   },
 };
 

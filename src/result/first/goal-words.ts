@@ -114,7 +114,9 @@ function figureOf({ result, goal: { value, max, min, unit, between }, place }: G
   if (value === null) return NO_DATA;
   const rough = (...path: Key[]) =>
     withText(sumAt(result, "goals", place, ...path), (figure) => roughFigureText(figure, unit, max, min));
-  return between === undefined ? [rough("value")] : msg`${rough("between", 0)} to ${rough("between", 1)}`;
+  return between === undefined
+    ? [rough("value")]
+    : msg`${rough("between", 0)} to ${rough("between", 1)}, by chance`;
 }
 
 const NO_DATA: Sentence = ["no data"];

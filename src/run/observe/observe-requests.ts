@@ -22,6 +22,7 @@ import type { Budget } from "../../scenario/scenario.ts";
 import { share } from "../../scenario/units/unit.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { Histogram } from "../../stats/histogram.ts";
+import { LogBinSum } from "../../stats/log-bins.ts";
 import { countsOf, latenciesOf } from "../collect-steps.ts";
 import { isBad } from "../recovery/recovered.ts";
 import { type BudgetMeasurements, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
@@ -170,9 +171,14 @@ export function observeLatency(
   const fine = budget.when === undefined && budget.slices === undefined;
   const slices = slicesOf(span, budget.slices?.each);
   const unanswered = new Unanswered(budget, world);
-  const parts = usersOf(budget, world).map(({ part, counts, latencies }) => {
+  const users = usersOf(budget, world);
+  const limit = budget.figure === "latency" && users.length * slices.length > 1 ? budget.max : undefined;
+  const parts = users.map(({ part, counts, latencies }) => {
     const timed = fine ? [wholeRun(budget, latencies, world)] : inWindows(budget, latencies, slices, world);
-    return { part, slices: timed.map((times, i) => unanswered.among(times, counts, slices[i] as Span)) };
+    return {
+      part,
+      slices: timed.map((times, i) => withBeyond(unanswered.among(times, counts, slices[i] as Span), limit)),
+    };
   });
   const take = budget.figure === "latency" ? quantileText(budget.quantile) : "mean";
   const hasAny = parts.some(({ slices: all }) => all.some((times) => times.unanswered !== undefined));
@@ -182,6 +188,15 @@ export function observeLatency(
     span,
     parts,
   };
+}
+
+/** Adds how many latencies are above a limit. */
+function withBeyond(times: Times, limitMs: number | undefined): Times {
+  if (limitMs === undefined || times.samples === 0) return times;
+  const all = new LogBinSum(times.binsAnOctave);
+  all.add(times);
+  const beyond = Math.floor(times.samples * (1 - all.shareUpTo(limitMs)));
+  return beyond > 0 ? { ...times, beyond } : times;
 }
 
 function wholeRun(

@@ -239,3 +239,17 @@ budgets: [{id: up, figure: availability, min: 99.5%}]
     matching(/^Minor cause: the time-out of 400 ms /),
   ]);
 });
+
+test("A goal on every 10 s is missed in an outage that leaves few answers.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {feed: {background: [{from: 0s, to: 60s, rate: 130/s}]}}
+requests: {feed: {does: [call: app]}}
+services: {app: {threads: 10, queue: 50, does: [wait: 10ms]}}
+faults: [{kind: grayService, service: app, delay: 3s, at: 20s, for: 7s}]
+budgets:
+  - {id: up, figure: availability, min: 50%}
+  - {id: fast, figure: latency, step: feed, max: 1s, slices: {each: 10s}}
+`);
+  expect(all).toContain("Goal missed: fast (1 of 2).");
+});

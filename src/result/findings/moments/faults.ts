@@ -163,7 +163,7 @@ function reactionTo(result: Result, place: number): Sentence[] {
     ...fatesOf(result, part),
     ...(avoidedAfterMs !== null
       ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
-      : foundAfterMs !== null
+      : foundAfterMs !== null && kind !== "restartServers"
         ? [msg`detected after ${withText(after("foundAfterMs"), durationText)}`]
         : []),
   ];

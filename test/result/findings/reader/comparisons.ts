@@ -81,7 +81,7 @@ function areGoals({ changed }: Compared, list: string, isSo: (goal: Goal) => boo
 /** Clauses on what a change does for goals. */
 const VERDICTS: readonly Form<Compared>[] = [
   [
-    "(?:meets|would have met) (.+) only with some random numbers",
+    "(?:meets|would have met) (.+) \\(not with all random numbers\\)",
     async (compared, list) => {
       const missed = await missedWithOtherSeeds(compared);
       const isShaky = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
@@ -258,8 +258,10 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   [
     `(?:But|And|Then) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
-    ({ own, changed }, who, verb, now, was) => {
-      const count = countOf(own, who, verb);
+    ({ own, changed, text }, who, verb, now, was) => {
+      const all = countOf(own, who, verb);
+      const isOfArrived = verb === "been late" && / lost messages | been lost /.test(text);
+      const count = (run: Json) => all(run) - (isOfArrived ? ofBooks(run, "missing") : 0);
       return (
         (isNear(now, count(changed)) && isNear(was, count(own)) && count(changed) > count(own)) ||
         `${count(changed)} instead of ${count(own)}`
@@ -268,7 +270,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|Hardly a cause: without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
+    String.raw`(?:With|Without|(?:Hardly a|Not the only) cause: without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   ["This ((?:would|meets|only just|still) .+)", areVerdicts],
@@ -322,7 +324,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|Only if .+|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|Only if .+|The added servers cost money in quiet hours, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

@@ -172,6 +172,13 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    `${PART} messages of (.+) were handled twice`,
+    (own, part, whole, queue) => {
+      const { writtenTwice = 0, owed = 0 } = own.books?.[queue] ?? {};
+      return isPart(own, [part, whole], writtenTwice, owed);
+    },
+  ],
+  [
     `${PART} messages of (.+) were never handled`,
     (own, part, whole, queue) => {
       const { missing = 0, owed = 0 } = own.books?.[queue] ?? {};
