@@ -69,12 +69,18 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     warnings.length === 0
       ? []
       : [`apart from ${listText(warnings)}, which only ${warnings.length === 1 ? "warns" : "warn"}`];
+  const [unseen = [], unseenWithout = []] = [as, without].map((room) => room?.own.goalsThatAre("unseen"));
   return {
     tone: toneOf(as),
     findings: [
       ...findingsOf(as, apart[0]),
       ...(without === undefined ? [] : findingsOf(without, ["without the faults", ...apart].join(", and "))),
-      { kind: "unseen", all: (without ?? as).own.goalsThatAre("unseen") },
+      { kind: "unseen", all: unseen },
+      {
+        kind: "unseen",
+        tried: " without the faults",
+        all: unseenWithout.filter((goal) => !unseen.includes(goal)),
+      },
     ],
     tries: [
       { what: "as it was", outcome: as.own },

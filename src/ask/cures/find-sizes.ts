@@ -5,6 +5,8 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
+import type { Overrides } from "../overrides.ts";
+import { isRegression } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
   advisableSizes,
@@ -126,12 +128,28 @@ async function addCheapest(
     if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
     const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));
     const cost = size.costOf({ ...way, factor });
-    const others = isQuick ? [] : ranked.slice(ranked.indexOf(way) + 1);
+    const others = isQuick ? [] : await harmless(search, size, ranked.slice(ranked.indexOf(way) + 1), k);
     const [condition] = way.levers.flatMap((lever) => conditionOf(scenario, lever) ?? []);
     const how = { more, ...(condition && { condition }), ...(cost === undefined ? {} : { cost }) };
     if (condition === undefined) await addFewerServers(search, size, way, factor);
     if (list.add(outcome, how, { way: { ...way, factor }, others }) && condition === undefined) return;
   }
+}
+
+/** The sizes that do no other harm at scale 1/k. */
+async function harmless(
+  { trials }: CureSearch,
+  size: Sizing,
+  ways: readonly ResizeFix[],
+  k: number,
+): Promise<ResizeFix[]> {
+  const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  const found: ResizeFix[] = [];
+  for (const way of ways) {
+    const [before, after] = [await run([]), await run(size.setsOf(way.levers, way.factor))];
+    if (before !== undefined && after !== undefined && !isRegression(before, after)) found.push(way);
+  }
+  return found;
 }
 
 /**

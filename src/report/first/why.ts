@@ -191,7 +191,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     const text =
       isSame && only === undefined
         ? [withText(after, () => "the same")]
-        : msg`${now}${only === undefined ? [] : msg` ${unitOf(comparison)}`}, ${isSame ? "as before" : "within chance"}`;
+        : msg`${withText(after, roundedCountText)}${only === undefined ? [] : msg` ${unitOf(comparison)}`}, ${isSame ? "as before" : "within chance"}`;
     return html`<span class="same">${bar}${sentence(text)}</span>`;
   }
 

@@ -96,7 +96,7 @@ const LISTED = {
   /** Values that meet no missed goal. They may still do harm. */
   noFix: (all, tried = "") => `Alone, none of these meets a missed goal${tried}: ${names(all)}.`,
   /** Goals with too few requests for a figure. */
-  unseen: (all) => `Not judged, for lack of requests: ${names(all)}.`,
+  unseen: (all, tried = "") => `Not judged${tried}, for lack of requests: ${names(all)}.`,
   /** Values that decide a goal when halved or doubled. */
   decisive: (all) => `Halved or doubled, these decide a goal, too: ${names(all)}.`,
   /** Changes that do as much as the one before. */
@@ -198,7 +198,7 @@ function recoveryText(finding: Extract<AnswerFinding, { kind: "recovery" }>): st
     back === "" && down !== "" ? `The system does not recover from ${down} of ${trouble}.` : "",
     unsure === "" ? "" : `It is not sure whether the system recovers from ${unsure} of ${trouble}.`,
     isShort ? "Longer durations were not tried." : "",
-    afterMs === undefined ? "" : `Recovery takes up to ${durationText(afterMs, 2)}.`,
+    afterMs === undefined ? "" : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
   ];
   return sentences.filter((sentence) => sentence !== "").join(" ");
 }

@@ -134,6 +134,12 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     last !== undefined &&
     lost?.isOpenEnded === true &&
     !isAfterTraffic(result, lost) &&
+    // An outage that began before its faults is not their aftermath.
+    places.some(
+      (place) =>
+        (result.incidents?.[place]?.atMs ?? 0) <=
+        (lost.spells.at(-1)?.fromMs.value ?? 0) + result.series.stepWindowMs,
+    ) &&
     endOf(last) + RECOVERY_MS <= result.clock.toMs;
   return causes.map((cause) => {
     if (first === undefined || !whole.includes(cause)) return cause;

@@ -18,7 +18,7 @@ const BEYOND = 2;
 
 /**
  * Adds requests without an answer to a latency figure, as answered too late, unless another budget counts them in the same part of the run.
- * So "99 of 100 answered within 400 ms" is missed if 2 get no answer. If no request was answered at all, they always count. A latency in
+ * So "99 of 100 answered within 400 ms" is missed if 2 get no answer. If none was answered, or a minority in a slice, they always count. A latency in
  * the service leaves out requests that the carrier's network lost, because the service cannot answer them.
  */
 export class Unanswered {
@@ -26,6 +26,7 @@ export class Unanswered {
   readonly countsMs: number;
   private readonly step: number;
   private readonly clock: LatencyBudget["clock"];
+  private readonly isSliced: boolean;
   private readonly counted: { refused: boolean; failed: boolean };
 
   constructor(budget: LatencyBudget, world: WorldSnapshot) {
@@ -34,6 +35,7 @@ export class Unanswered {
     const { max, min } = budget;
     this.step = steps.lastIndexOf(budget.step);
     this.clock = budget.clock;
+    this.isSliced = budget.slices !== undefined;
     // A minimum on latencies concerns answered requests only.
     this.countsMs = max === undefined || min !== undefined ? 0 : Math.max(wifi, cellular, BEYOND * max);
     const countedBy = (figure: ShareBudget["figure"]) =>
@@ -54,7 +56,7 @@ export class Unanswered {
         ? sum(counts, ({ lostByCarrier }) => countBetween(lostByCarrier, [this.step], slice))
         : 0;
     const failed = all - lostOutside;
-    const isSilent = times.samples === 0;
+    const isSilent = times.samples === 0 || (this.isSliced && times.samples < refused + failed);
     const unanswered =
       (this.counted.refused && !isSilent ? 0 : refused) + (this.counted.failed && !isSilent ? 0 : failed);
     if (unanswered === 0) return times;

@@ -83,7 +83,7 @@ test("The answer says from which length on a goal is missed, and from which the 
     /^All goals are met with up to \d(\.\d)? s of the slow partner bank\. With \d(\.\d)? s, the goal “answered” is missed\.$/,
   );
   expect(told[0]).toMatch(
-    /^The system recovers from 1\d s of the slow partner bank, but not from 2\d s\. Recovery takes up to 1 min\.$/,
+    /^The system recovers from 1\d s of the slow partner bank, but not from 2\d s\. In these runs, recovery took up to 1 min\.$/,
   );
   expect(edge?.check).toMatch(/--set faults\.grayPartner\.for=1\ds --set 'budgets=\[.*figure: recovery/);
   expect(tone).toBe("warn");

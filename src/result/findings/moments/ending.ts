@@ -138,10 +138,13 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     const missing = sumAt(result, "books", queue, "missing");
     const left = unprocessedMessages(result, queue);
     const [noun, verb] = left.value === 1 ? ["message", "is"] : ["messages", "are"];
+    const { lost = 0, dead = 0 } = result.books?.[queue] ?? {};
     const text =
-      missing.value > 0
-        ? msg`The run ends while ${count(left)} ${noun} of ${name} ${verb} not handled`
-        : msg`The run ends before all records of ${name} are right`;
+      left.value > 0 && lost + dead >= left.value
+        ? msg`The run ends; ${count(left)} ${noun} of ${name} ${verb} lost or given up`
+        : missing.value > 0
+          ? msg`The run ends while ${count(left)} ${noun} of ${name} ${verb} not handled`
+          : msg`The run ends before all records of ${name} are right`;
     const waited = withText(
       minus(sumAt(result, "clock", "endedMs"), sumAt(result, "clock", "toMs")),
       durationText,
