@@ -1,7 +1,5 @@
 import { z } from "zod";
 import { countText, wholeText } from "./number-text.ts";
-import { isJsonRecord, scenarioValue } from "./resolved.ts";
-import type { Result } from "./result.ts";
 import { clip } from "./terminal-text.ts";
 
 /** The cost of a system, in the scenario's currency and period. */
@@ -50,12 +48,4 @@ export function billLines(bill: Bill | undefined, isMaximum = false): string[] {
       ? ""
       : `, of that ${amountText(dearest.total)} for ${countText(dearest.count)} ${dearest.of}`;
   return [clip(`Costs ${isMaximum ? "at most " : ""}${costText(bill.total, bill.unit)}${most}`)];
-}
-
-/** Whether a rule scales some service. The bill counts its largest number of servers. */
-export function hasScaling(result: Result): boolean {
-  const services = scenarioValue(result, "services");
-  return (
-    isJsonRecord(services) && Object.values(services).some((one) => isJsonRecord(one) && "scaling" in one)
-  );
 }

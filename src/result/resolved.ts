@@ -24,3 +24,11 @@ export const textMember = (record: JsonRecord, name: string): string =>
 
 export const numberMember = (record: JsonRecord, name: string): number | null =>
   typeof record[name] === "number" ? record[name] : null;
+
+/** Whether a rule scales some service. The bill counts its largest number of servers. */
+export function hasScaling(result: Result): boolean {
+  const services = scenarioValue(result, "services");
+  return (
+    isJsonRecord(services) && Object.values(services).some((one) => isJsonRecord(one) && "scaling" in one)
+  );
+}

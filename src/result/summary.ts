@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { billLines, hasScaling } from "./bill.ts";
+import { billLines } from "./bill.ts";
 import { timeOfDay } from "./clock-text.ts";
 import type { Finding, Moment, Question } from "./findings/finding.ts";
 import { findingText } from "./findings/finding-text.ts";
@@ -12,6 +12,7 @@ import { judgementOf } from "./judgement.ts";
 import { plainText } from "./message.ts";
 import { countText, durationText, factorText, moneyText, percentText, rateText } from "./number-text.ts";
 import { defaultLimits } from "./parts/needs.ts";
+import { hasScaling } from "./resolved.ts";
 import type { Result, Step } from "./result.ts";
 import { coreStepsOf, groupTotals, hasPackets, isAllCore, stepsOf } from "./steps.ts";
 import { COLOURS, terminalTable } from "./terminal-table.ts";

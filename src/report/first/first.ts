@@ -45,7 +45,7 @@ export function first(view: View, map?: Markup): Markup {
     (finding.kind === "goals" && finding.weight > 0 && finding.partly === undefined);
   const below = findings
     .filter((finding) => finding.question === "what" && !isShown(finding))
-    .slice(0, FINDINGS_MAX)
+    .filter(({ kind }, i) => i < FINDINGS_MAX || kind === "goals")
     .map((finding) => findingText(result, finding));
   const { before } = view;
   const top =

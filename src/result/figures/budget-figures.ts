@@ -90,7 +90,7 @@ export const BUDGET_FIGURES = {
   recovery: figure(
     "ms",
     "less",
-    "Time from a fault's start, or a round's end, to the last second in which too few requests were answered",
+    "Time from a fault's start, or a round's end, to the last second in which too few requests were answered, for whatever reason; 0 if the fault is off",
   ),
 };
 

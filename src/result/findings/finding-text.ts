@@ -53,7 +53,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       const limit = withText(finding.limitMs, (ms) => durationText(ms));
       const [slow, all] = pairOf(finding.count, finding.of);
       const answered = unansweredRequests(result, finding.step).value > 0 ? "answered " : "";
-      return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took over ${limit}.`;
+      return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took over ${limit}${finding.isAtServers ? " at the servers" : ""}.`;
     }
     case "reduced":
       return msg`${count(finding.count)} of ${count(finding.of)} ${requestNoun(result, finding.step)} were answered ${missingFeatureText(result, finding.step)}.`;

@@ -76,6 +76,8 @@ export type Finding = {
   | {
       /** Answers that took longer than a missed goal allows, and all answers. */
       readonly kind: "slow";
+      /** Whether the time leaves out the users' network. */
+      readonly isAtServers: boolean;
       readonly step: Step;
       readonly count: SourcedNumber;
       readonly of: SourcedNumber;

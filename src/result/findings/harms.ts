@@ -214,18 +214,36 @@ function unfinished(result: Result): Finding[] {
 
 /** Unanswered requests are not among the slow ones: each request counts in one finding. */
 const slow = (result: Result): Finding[] =>
-  (result.goals ?? []).flatMap((goal, place): Finding[] => {
-    const budget = budgetOf(result, goal) ?? {};
-    const step = stepsOf(result).find((name) => name === budget.step);
-    if (goal.isKept !== false || goal.unit !== "ms" || goal.max === null || step === undefined) return [];
-    const clock = budget.clock === "service" ? "service" : "client";
-    const count = slowerThan(result, step, goal.max, clock);
-    const of = sumAt(result, "totals", step, "answered", "*");
-    const limitMs = sumAt(result, "goals", place, "max");
-    return count.value === 0
-      ? []
-      : [{ question: "what", kind: "slow", step, count, of, limitMs, weight: SLOW_WEIGHT * count.value }];
-  });
+  distinct(
+    (result.goals ?? []).flatMap((goal, place): FindingOf<"slow">[] => {
+      const budget = budgetOf(result, goal) ?? {};
+      const step = stepsOf(result).find((name) => name === budget.step);
+      if (goal.isKept !== false || goal.unit !== "ms" || goal.max === null || step === undefined) return [];
+      const clock = budget.clock === "service" ? "service" : "client";
+      const count = slowerThan(result, step, goal.max, clock);
+      const of = sumAt(result, "totals", step, "answered", "*");
+      const limitMs = sumAt(result, "goals", place, "max");
+      return count.value === 0
+        ? []
+        : [
+            {
+              question: "what",
+              kind: "slow",
+              isAtServers: clock === "service",
+              step,
+              count,
+              of,
+              limitMs,
+              weight: SLOW_WEIGHT * count.value,
+            },
+          ];
+    }),
+  );
+
+/** Several goals may have the same limit. */
+const distinct = (all: readonly FindingOf<"slow">[]) => [
+  ...new Map(all.map((one) => [`${one.step} ${one.limitMs.value} ${one.count.value}`, one])).values(),
+];
 
 function reduced(result: Result): Finding[] {
   const most = mostReduced(result);
@@ -247,9 +265,13 @@ function goals(result: Result): Finding[] {
   const [missed, undecided] = [idsOf(false), idsOf(null)];
   const of = countAt(result, ["goals", "*", "id"]);
   const peak = rateOf(busiest);
-  const areClaims = goals.some((goal) => isClaim(result, goal));
+  const hasClaims = goals.some((goal) => isClaim(result, goal));
+  // An ordinary goal that is missed stays a goal, whatever else the file expects.
+  const areClaims =
+    hasClaims &&
+    (missed.length === 0 || goals.some((goal) => goal.isKept === false && isClaim(result, goal)));
   // Goals come first if they were met. They may be too lax for a harm, or expect it.
-  const isGood = missed.length === 0 && !areClaims && judgementOf(result).tone !== "bad";
+  const isGood = missed.length === 0 && !hasClaims && judgementOf(result).tone !== "bad";
   const weight = isGood ? Number.MAX_VALUE : 0;
   const alone = partlyMet(result);
   return [

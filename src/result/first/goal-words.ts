@@ -1,6 +1,6 @@
 import { figureText, limitText, NO_ANSWER_COUNTS, roughFigureText, sliceText } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
-import { windowsWithLosses } from "../loss-windows.ts";
+import { windowsOf, windowsWithLosses } from "../loss-windows.ts";
 import {
   type FormattedNumber,
   type Key,
@@ -40,10 +40,20 @@ export function goalWords(result: Result, place: number): GoalWords {
   const { text, value } = wording?.(context) ?? { text: msg`${{ name: goal.text }}, ${limitOf(context)}` };
   const used = usedInTime(goal, budget) ?? usedOf(goal);
   return {
-    text: msg`${text}${budget === undefined ? [] : whenText(result, budget)}`,
+    // A goal's own text names its slices already.
+    text: msg`${text}${budget === undefined || (wording === undefined && budget.slices !== undefined) ? [] : whenText(result, budget)}${partText(context)}`,
     value: value ?? figureOf(context),
     ...(used === undefined ? {} : { used }),
   };
+}
+
+/** " (room)" for one of several parts that are each judged, " (worst region)" if that one decides. */
+function partText({ result, goal, budget }: GoalContext): Sentence {
+  const [, part] = /\[(.+)\]$/s.exec(goal.id) ?? [];
+  if (part !== undefined && budget.judge !== "eachStep") return msg` (${{ name: partLabel(result, part) }})`;
+  return budget.judge === "worst" && ("steps" in budget || "step" in budget)
+    ? [` (worst ${budget.carriers === undefined ? "region" : "carrier"})`]
+    : [];
 }
 
 /** The figure that a goal limits. Older results name it only in the budget. */
@@ -111,7 +121,7 @@ function bound({ result, goal: { max, unit }, place }: GoalPlace): FormattedNumb
 
 /** The run's figure; the range over seeds if it is uncertain. */
 function figureOf({ result, goal: { value, max, min, unit, between }, place }: GoalPlace): Sentence {
-  if (value === null) return NO_DATA;
+  if (value === null) return unit === "ms" ? ["too few samples"] : NO_DATA;
   const rough = (...path: Key[]) =>
     withText(sumAt(result, "goals", place, ...path), (figure) => roughFigureText(figure, unit, max, min));
   return between === undefined
@@ -215,7 +225,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
       unansweredRequests(of.result, textMember(of.budget, "step") as Step).value > 0;
     return {
       text: isOfAnswered
-        ? msg`${quantileOf(of)} answered ${stepWords(of)} took at most ${bound(of)}`
+        ? msg`${quantileOf(of)} answered ${stepWords(of)} took at most ${bound(of)}${verb === "handled" ? " at the servers" : ""}`
         : msg`${quantileOf(of)} ${stepWords(of)} ${verb} within ${bound(of)}`,
       value: inTimeOf(of),
     };
@@ -223,7 +233,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   meanLatency: (of) => ({
     text: isMinimum(of)
       ? msg`${stepWords(of)} answered after ${bound(of)} or more on average`
-      : msg`${stepWords(of)} answered within ${bound(of)} on average`,
+      : msg`${stepWords(of)} answered within ${bound(of)} on average${unansweredText(of)}`,
   }),
   availability: (of) => {
     const isFull = textMember(of.budget, "answers") === "full";
@@ -234,6 +244,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   },
   refused: (of) => maximumShare(of, msg`${requestsOf(of)} refused`),
   failed: (of) => maximumShare(of, msg`${requestsOf(of)} failed`),
+  goodput: (of) => ({ text: msg`${requestsOf(of)} answered at ${atMost(of)} ${bound(of)}` }),
   amplification: (of) => ({
     text: msg`${atMost(of)} ${bound(of)} attempts for each request`,
   }),
@@ -261,29 +272,37 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     text: msg`all payments made ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
   }),
   allRight: (of) => ({
-    text: msg`${isMinimum(of) ? "some" : "no"} ${queueWord(of, "of")} message late after ${bound(of)}${since(of.result, of.budget)}`,
+    text: msg`all ${queueWord(of, "of")} messages caught up ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
   }),
   ledgerError: (of) => ({
     text: msg`no money missing${of.goal.max === 0 ? [] : msg`, but for ${bound(of)}`}`,
     value: ifNone(of),
   }),
   wrongRecords: (of) => ({
-    text: msg`no ${queueWord(of, "of")} ${isItem(of) ? "missing or given" : "message missing or handled"} twice${of.goal.max === 0 ? [] : msg`, but for ${bound(of)}`}`,
+    text: msg`${of.goal.max === 0 ? ["no"] : msg`${atMost(of)} ${bound(of)}`} ${queueWord(of, "of")} ${isItem(of) ? "missing or given" : "messages missing or handled"} twice`,
     value: ifNone(of),
   }),
   lapsed: (of) => maximumShare(of, msg`${stepWords(of)} too late for what was held`),
   utilisation: (of) => ({ text: msg`${partsOf(of)} ${atMost(of)} ${bound(of)} busy` }),
   recovery: (of) => ({
-    text: msg`${requestsOf(of)} answered again ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
+    text: msg`${requestsOf(of)} answered again for good ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
     value: neverRecovered(of),
   }),
 };
 
 /** If requests failed until the traffic ended, the figure is only the time until then. */
-function neverRecovered({ result, goal, place }: GoalContext): Sentence | undefined {
-  const isOpen = (windowsWithLosses(result).at(-1)?.toMs ?? 0) >= result.clock.toMs;
+function neverRecovered({ result, goal, place, budget: { steps } }: GoalContext): Sentence | undefined {
+  const judged = Array.isArray(steps) ? steps.map((step) => customStep(String(step))) : coreStepsOf(result);
+  const isOpen =
+    (windowsWithLosses(result, windowsOf(result, judged)).at(-1)?.toMs ?? 0) >= result.clock.toMs;
   const time = withText(sumAt(result, "goals", place, "value"), (ms) => durationText(ms, 2));
   return isOpen && goal.isKept === false && goal.max !== null ? msg`${time} or more` : undefined;
+}
+
+/** A few unanswered requests raise a mean by far. */
+function unansweredText({ goal }: GoalContext): Sentence {
+  const [counting] = new RegExp(`${NO_ANSWER_COUNTS} [^,]+`).exec(goal.text) ?? [];
+  return counting === undefined ? [] : msg`, ${{ name: counting }}`;
 }
 
 const isItem = ({ result, budget }: GoalContext): boolean =>
@@ -332,11 +351,18 @@ function whenText(result: Result, budget: JsonRecord): Sentence {
   const { slices, when } = budget;
   const at = scenarioList(result, "budgets").indexOf(budget);
   const each = sumAt(result, "scenario", "resolved", "budgets", at, "slices", "each");
-  const slice = isJsonRecord(slices) ? msg`, in every ${withText(each, sliceText)}` : [];
+  const bad = sumAt(result, "scenario", "resolved", "budgets", at, "slices", "bad");
+  const except =
+    bad.value > 0
+      ? msg` except the worst ${withText(bad, (count) => (count === 1 ? "one" : String(count)))}`
+      : [];
+  const slice = isJsonRecord(slices) ? msg`, in every ${withText(each, sliceText)}${except}` : [];
   if (!isJsonRecord(when)) return slice;
   const [during, after] = [textMember(when, "during"), textMember(when, "after")];
   if (during !== "") return msg`${slice} during ${{ name: `“${calledFault(result, during)}”` }}`;
-  if (after !== "") return msg`${slice} after ${{ name: `“${calledFault(result, after)}”` }}`;
+  const lasts = withText(sumAt(result, "scenario", "resolved", "budgets", at, "when", "for"), durationText);
+  if (after !== "")
+    return msg`${slice}${lasts.value > 0 ? msg` in the ${lasts}` : []} after ${{ name: `“${calledFault(result, after)}”` }}`;
   const moment = (name: string): Sentence =>
     typeof when[name] === "number"
       ? msg` ${name} ${withTimeText(result, sumAt(result, "scenario", "resolved", "budgets", at, "when", name))}`

@@ -9,7 +9,8 @@ export function notesOnUncoveredRequests({
 }: Pick<Scenario, "requests" | "budgets">): string[] {
   if (budgets.length === 0) return [];
   const covered = budgets.flatMap((budget): readonly string[] => {
-    if ("steps" in budget && budgetFigure(budget.figure)?.tells === "whether") return [budget.steps].flat();
+    const isOfAnswers = budget.figure === "recovery" || budgetFigure(budget.figure)?.tells === "whether";
+    if ("steps" in budget && isOfAnswers) return [budget.steps].flat();
     // A request without an answer counts as too slow for a latency's `max`.
     return "clock" in budget && budget.max !== undefined && budget.min === undefined ? [budget.step] : [];
   });

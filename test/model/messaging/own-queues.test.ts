@@ -201,7 +201,7 @@ describe("A queue of all sets", () => {
   test("can get more consumers as a cure.", () => {
     const scenario = scenarioOf(PARCELS, [...places, "queues.labels.consumers={all: 2}"]);
     const lever = sizeParametersOf(scenario).find(({ key }) => key === "queues.labels.consumers");
-    expect(lever).toMatchObject({ count: 2, what: "labels consumers" });
+    expect(lever).toMatchObject({ count: 2, what: "consumers of labels" });
     expect(resizeOverrides(scenario, lever as SizeParameter, 5)).toEqual([
       "queues.labels.consumers={all: 5}",
     ]);

@@ -1,5 +1,5 @@
 import { listText } from "../../listed.ts";
-import { LOSS_SHARES, lossShareText } from "../../losses.ts";
+import { lossShareText } from "../../losses.ts";
 import { constant, maxAt, msg, withText } from "../../message.ts";
 import { durationText } from "../../number-text.ts";
 import type { Result } from "../../result.ts";
@@ -28,12 +28,14 @@ export function throttled(result: Result): Moment[] {
   const names = throttledServices(result);
   const [first = ""] = names;
   if (first === "") return [];
+  const most = maxAt(result, "series", "parts", "services", "*", "throttledShare");
+  // The sentence tells the largest share, so its time is that of a similar one.
+  const least = Math.max(THROTTLED_MIN, most.value / 2);
   const windows = Object.values(services).flatMap(({ throttledShare = [] }) => {
-    const window = throttledShare.findIndex((share) => (share ?? 0) >= THROTTLED_MIN);
+    const window = throttledShare.findIndex((share) => (share ?? 0) >= least);
     return window < 0 ? [] : [window];
   });
-  const most = maxAt(result, "series", "parts", "services", "*", "throttledShare");
-  const periods = msg`${most.value >= LOSS_SHARES.nearlyAll ? "at times " : ""}in ${withText(most, upToText)} periods of ${withText(constant(PERIOD_MS), durationText)}`;
+  const periods = msg`in ${withText(most, upToText)} periods of ${withText(constant(PERIOD_MS), durationText)}`;
   const isOne = names.length === 1;
   const limits = msg`CPU limit${isOne ? "" : "s"} of ${{ name: listText(names) }}`;
   const start = startOf(result, "partWindowMs", Math.min(...windows));

@@ -154,7 +154,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, all) => (lostOf(own) === 0 && isNear(all, offeredOf(own))) || `${lostOf(own)} were not`,
   ],
   [
-    `${COUNT} of ${COUNT} (?:answered )?(.+) took over ${DURATION}`,
+    `${COUNT} of ${COUNT} (?:answered )?(.+) took over ${DURATION}(?: at the servers)?`,
     (own, slow, all, who, limit) => {
       const kinds = kindsIn(own, who);
       const counts = [slowOf(own, msIn(limit), kinds), slowOf(own, msIn(limit), kinds, "service")];
