@@ -15,7 +15,9 @@ export function peopleOf(result: Result): People {
   const degraded = sumAt(result, "totals", "*", "answered", "degraded").value;
   const sold = sum(Object.values(items), ({ kept, noneLeft }) => (noneLeft > 0 ? kept : 0));
   const missing = sum(Object.values(books), (book) => book.missing);
+  const twice = sumAt(result, "books", "*", "writtenTwice").value;
   return {
+    ...(twice > 0 && { twice }),
     ...(missing > 0 && { missing }),
     ...(degraded > 0 && { degraded }),
     ...(sold > 0 && { sold }),
@@ -30,16 +32,18 @@ export function peopleOf(result: Result): People {
 }
 
 /**
- * Whether a change makes messages go missing, beyond those of requests that it saves. They count as late ones, but are worse.
+ * Whether a change makes more messages go missing or come twice than it saves requests. Both are worse than late ones.
  *
  * @param k the scale, 1/k
  */
 export function losesMessages(before: Losses, after: Losses, k: number): boolean {
   const saved = Math.max(0, sum(Object.values(before.unanswered)) - sum(Object.values(after.unanswered)));
-  return isClearlyMore((after.missing ?? 0) - saved, before.missing ?? 0, k);
+  return (["missing", "twice"] as const).some((name) =>
+    isClearlyMore((after[name] ?? 0) - saved, before[name] ?? 0, k),
+  );
 }
 
-type Losses = Pick<People, "unanswered" | "missing">;
+type Losses = Pick<People, "unanswered" | "missing" | "twice">;
 
 const positive = (counts: readonly (readonly [string, number])[]): Record<string, number> =>
   Object.fromEntries(counts.filter(([, count]) => count > 0));

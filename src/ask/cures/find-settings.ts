@@ -14,7 +14,7 @@ import {
   settingFixes,
 } from "../setting-changes/fixes.ts";
 import type { CureSearch } from "./cure-list.ts";
-import { harmsQuietDay } from "./quiet-day.ts";
+import { degradesForGood, harmsQuietDay } from "./quiet-day.ts";
 
 /** A quick search tries changes without a price at a scale that allows this many runs, and uses this share of all runs for them. */
 const [FIRST_RUNS, FIRST_SHARE] = [6, 0.7];
@@ -47,9 +47,9 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
       if (!way.goals.every((goal) => list.isKept(outcome, goal))) continue;
-      if (await harmsQuietDay(search, sets, k)) {
+      if (degradesForGood(outcome, await trials.result()) || (await harmsQuietDay(search, sets, k))) {
         for (const { what } of changes)
-          if (list.tried.delete(what)) list.tried.add(`${what} (harmful without the fault)`);
+          if (list.tried.delete(what)) list.tried.add(`${what} (harmful outside the fault)`);
         continue;
       }
       const refuses = changes[0]?.refuses;

@@ -1,4 +1,6 @@
+import { sum } from "d3-array";
 import { LOSS_SHARES } from "../../result/losses.ts";
+import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import type { TrialOutcome } from "../outcome.ts";
@@ -30,6 +32,20 @@ export async function harmsQuietDay(
   if (after === undefined || !isWorse(after)) return false;
   const before = await run(off);
   return before === undefined || isWorse(after, before);
+}
+
+/** Share of the answers that a change may degrade beyond the share of the run that faults cover. */
+const DEGRADED_MAX = 0.4;
+
+/** Whether callers go on without an answer long after the faults. Then the change hides an overload that does not end. */
+export function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }: Result): boolean {
+  if (incidents.length === 0 || !outcome.trial.sets.some((set) => set.endsWith(".whenFailed=goOn")))
+    return false;
+  const faultyMs = sum(incidents, ({ atMs, untilMs }) => (untilMs ?? clock.toMs) - atMs);
+  return (
+    outcome.totalOf("degraded") / outcome.people("asked") >
+    DEGRADED_MAX + faultyMs / (clock.toMs - clock.fromMs)
+  );
 }
 
 /** @param before the run to compare with; default: a flawless one */

@@ -9,6 +9,9 @@ import { MessageRing, NO_MESSAGE } from "./message-ring.ts";
 import { Partitions } from "./partitions.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
+/** The messages of a batch behind a call without answer or time-out have their turn later than this, that is never [ms]. */
+const NEVER_MS = 1e14;
+
 /** What a queue counts, in simulated messages. At any time, published = acked + dead + lost + depth + onDisk. */
 class QueueCounts {
   readonly name: string;
@@ -509,10 +512,7 @@ export class MessageQueue extends QueueCounts {
     // A partner may do its work after the consumer has stopped waiting.
     const effectMs = partner === undefined ? atMs : atMs + (partner.effectMs - partner.doneMs);
     const succeeds =
-      isDone &&
-      draw >= options.failure &&
-      effectMs < Number.POSITIVE_INFINITY &&
-      !isPoison(message, options.poison);
+      isDone && draw >= options.failure && effectMs < NEVER_MS && !isPoison(message, options.poison);
     const { visibilityTimeout = Number.POSITIVE_INFINITY } = options;
     if (succeeds && !options.consume(message, effectMs)) this.duplicates++;
     const tries = ring.tries(number);

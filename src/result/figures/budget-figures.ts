@@ -81,7 +81,12 @@ export const BUDGET_FIGURES = {
   lapsed: figure("share", "less", "Share of the answers that say that the hold on a unit has expired"),
   ledgerError: figure("fen", "less", "Money missing from the books, and double credits never taken back"),
   count: figure("count", "less", "Any count in result.json"),
-  utilisation: figure("share", "less", "The highest utilisation in any 10 s", BY_MINUTE),
+  utilisation: figure(
+    "share",
+    "less",
+    "The highest utilisation in any 10 s; of a service, the mean of its running servers, even if some get no requests",
+    BY_MINUTE,
+  ),
   blastRadius: figure(
     "share",
     "less",

@@ -55,7 +55,7 @@ function outcome(result: Result, comparison: Comparison): Sentence {
 
 /** The counts of two runs whose difference may be chance, or else the goals that both miss. */
 export function sameText(result: Result, { without, missed }: FindingOf<"harmless">): Sentence {
-  if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed, too`;
+  if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed`;
   return without.after.value === without.before.value
     ? ["as many requests would have gone unanswered"]
     : outcome(result, without);

@@ -86,7 +86,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "during":
       return msg`At the time of ${finding.what}, ${count(finding.count)} ${harmClause(result, finding.harm)}.`;
     case "harmless":
-      return msg`${finding.missed.length > 0 ? "Not the only cause" : "Hardly a cause"}: without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
+      return msg`${finding.missed.length > 0 ? "Even" : "Hardly a cause:"} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
       return remedy(result, finding);
     case "harmful": {

@@ -58,7 +58,7 @@ export type Finding = {
       readonly count: SourcedNumber;
       readonly of: SourcedNumber;
       readonly limitMs: SourcedNumber;
-      /** Whether all of them were lost or given up, so that none of them came late. */
+      /** Whether none of them arrived at all. */
       readonly isForGood: boolean;
     }
   | {

@@ -134,7 +134,10 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
     (lostByWindow[last] ?? 0) > 0 && shareOf([to, last + 1]) >= STILL_BAD * shareOf(all.at(-1) as Spell);
   const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad;
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
-    ([first, end]): Spell => [first, isOpenEnded && end === to ? Math.max(end, last + 1) : end],
+    ([first, end]): Spell => [
+      first,
+      isOpenEnded && end === to ? Math.max(end, Math.min(last + 1, lostByWindow.length)) : end,
+    ],
   );
   const answeredIn = (step: Step, spell: Spell) =>
     ["full", "degraded"].map((name) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
@@ -187,8 +190,7 @@ function late(result: Result): FindingOf<"late">[] {
     const count = counts.reduce(plus);
     const of = sumAt(result, "books", queue, "owed");
     if (count.value === 0 || isFew(result, count)) return [];
-    const { late: delayed, lost = 0, dead = 0 } = result.books?.[queue] ?? {};
-    const isForGood = !isGala && delayed === 0 && lost + dead >= count.value;
+    const isForGood = !isGala && result.books?.[queue]?.late === 0;
     const limitMs = allowedLagMs(result, queue);
     return [{ question: "what", kind: "late", queue, count, of, limitMs, isForGood, weight: count.value }];
   });
@@ -198,7 +200,7 @@ function late(result: Result): FindingOf<"late">[] {
 const twice = (result: Result): Finding[] =>
   Object.keys(hasPackets(result) ? {} : (result.books ?? {})).flatMap((queue): Finding[] => {
     const [count, of] = [
-      sumAt(result, "books", queue, "writtenTwice"),
+      plus(sumAt(result, "books", queue, "writtenTwice"), sumAt(result, "books", queue, "publishedTwice")),
       sumAt(result, "books", queue, "owed"),
     ];
     return count.value < 2 || isFew(result, count)
@@ -266,10 +268,11 @@ function goals(result: Result): Finding[] {
   const of = countAt(result, ["goals", "*", "id"]);
   const peak = rateOf(busiest);
   const hasClaims = goals.some((goal) => isClaim(result, goal));
-  // An ordinary goal that is missed stays a goal, whatever else the file expects.
-  const areClaims =
-    hasClaims &&
-    (missed.length === 0 || goals.some((goal) => goal.isKept === false && isClaim(result, goal)));
+  // An ordinary goal stays a goal, whatever else the file expects.
+  const named = missed.length > 0 ? missed : undecided;
+  const areClaims = goals.some(
+    (goal) => isClaim(result, goal) && (named.length === 0 || named.includes(goal.id)),
+  );
   // Goals come first if they were met. They may be too lax for a harm, or expect it.
   const isGood = missed.length === 0 && !hasClaims && judgementOf(result).tone !== "bad";
   const weight = isGood ? Number.MAX_VALUE : 0;

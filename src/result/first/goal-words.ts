@@ -120,8 +120,8 @@ function bound({ result, goal: { max, unit }, place }: GoalPlace): FormattedNumb
 }
 
 /** The run's figure; the range over seeds if it is uncertain. */
-function figureOf({ result, goal: { value, max, min, unit, between }, place }: GoalPlace): Sentence {
-  if (value === null) return unit === "ms" ? ["too few samples"] : NO_DATA;
+function figureOf({ result, goal: { value, max, min, unit, between, figure }, place }: GoalPlace): Sentence {
+  if (value === null) return figure === "latency" ? ["too few requests"] : NO_DATA;
   const rough = (...path: Key[]) =>
     withText(sumAt(result, "goals", place, ...path), (figure) => roughFigureText(figure, unit, max, min));
   return between === undefined

@@ -250,15 +250,19 @@ export function observeRecovery(
   const counts = world.edges.flatMap((edge) => edge.counts);
   const span = inStepWindows({ fromMs, toMs });
   let lastBadMs = fromMs;
+  let lastMs = fromMs;
   let samples = 0;
   for (const second of slicesOf(span, STEP_WINDOW_MS)) {
     const { offered, full, degraded } = outcomesIn(counts, steps, second);
     if (offered > 0) samples++;
+    if (offered > 0) lastMs = second.toMs;
     const answered = budget.answers === "full" ? full : full + degraded;
     if (isBad(answered, offered, budget.good)) lastBadMs = second.toMs;
   }
   const isOver = budget.fault !== undefined && isLeftOut(scenario, budget.fault);
-  const value = samples === 0 || fromMs < whole.fromMs ? null : isOver ? 0 : lastBadMs - fromMs;
+  // If the last requests failed, the time until then can break a maximum, but not meet it.
+  const isOpen = !isOver && lastBadMs === lastMs && lastBadMs - fromMs <= (budget.max ?? -1);
+  const value = samples === 0 || fromMs < whole.fromMs || isOpen ? null : isOver ? 0 : lastBadMs - fromMs;
   return {
     text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again`,
     span,

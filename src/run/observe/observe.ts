@@ -287,9 +287,11 @@ function observeOwn(budget: OwnBudget, { result }: ObservedRun, span: Span): Bud
         level(wrongRecords(result, budget.of)),
       );
     case "soldOut": {
-      // If it is never sold out, the whole run counts.
-      const atMs = result.items?.[budget.of]?.soldOutAtMs ?? span.toMs;
-      return observedAs(`time until ${budget.of} is sold out`, level(Math.max(0, atMs - span.fromMs)));
+      // If it is never sold out, the whole run counts. That can break a maximum, but not meet it.
+      const atMs = result.items?.[budget.of]?.soldOutAtMs ?? null;
+      const tookMs = Math.max(0, (atMs ?? span.toMs) - span.fromMs);
+      const value = atMs === null && tookMs <= (budget.max ?? -1) ? null : tookMs;
+      return observedAs(`time until ${budget.of} is sold out`, { kind: "level", value, samples: 1 });
     }
     case "lapsed":
       return observedAs(

@@ -20,6 +20,7 @@ import { countText, durationText, percentText } from "../../number-text.ts";
 import { PART_KINDS } from "../../parts/kinds.ts";
 import { scenarioValue } from "../../resolved.ts";
 import type { Incident, Result } from "../../result.ts";
+import { hasPackets } from "../../steps.ts";
 import type { Moment } from "../finding.ts";
 import { eventAt, moment } from "./moment.ts";
 
@@ -130,8 +131,9 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
   const answered = dividedBy(sum("blast", "inside", "answered"), needed);
   const share = answered.value === 1 ? "all" : msg`${withText(answered, percentText)} of`;
   const requests = sum("touched", "requests");
-  // A service may call a database several times for one request.
-  const noun = Object.keys(result.services ?? {}).length > 0 ? "calls" : "requests";
+  // A service may call a database several times for one request, and a client may try several times.
+  const noun =
+    Object.keys(result.services ?? {}).length > 0 ? "calls" : hasPackets(result) ? "requests" : "attempts";
   return [
     ...(needed.value / k >= REPORTED_MIN
       ? [msg`${share} ${withText(needed, countText)} ${noun} that needed it were answered`]

@@ -145,7 +145,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     (compared, was) => areCounts(compared, (run) => slowOf(run, 10_000), "0", was),
   ],
   [
-    `${GOALS} would have been missed, too`,
+    `${GOALS} would have been missed`,
     (compared, list) => areGoals(compared, list, (goal) => !isWithin(goal)),
   ],
 ];
@@ -270,7 +270,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|(?:Hardly a|Not the only) cause: without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
+    String.raw`(?:With|Without|(?:Hardly a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   ["This ((?:would|meets|only just|still) .+)", areVerdicts],

@@ -174,8 +174,8 @@ export const COUNTS: readonly Form<Json>[] = [
   [
     `${PART} messages of (.+) were handled twice`,
     (own, part, whole, queue) => {
-      const { writtenTwice = 0, owed = 0 } = own.books?.[queue] ?? {};
-      return isPart(own, [part, whole], writtenTwice, owed);
+      const { writtenTwice = 0, publishedTwice = 0, owed = 0 } = own.books?.[queue] ?? {};
+      return isPart(own, [part, whole], writtenTwice + publishedTwice, owed);
     },
   ],
   [

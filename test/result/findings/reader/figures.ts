@@ -49,6 +49,7 @@ export interface Json {
         readonly late: number;
         readonly missing: number;
         readonly owed: number;
+        readonly publishedTwice?: number;
         readonly writtenTwice?: number;
       }
     >

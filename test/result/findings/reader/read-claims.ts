@@ -21,7 +21,7 @@ export async function falseClaims(own: Json, simulate: Simulate): Promise<string
 }
 
 const isInNumber = (text: string): Verdict =>
-  !/(?<![\d,.]|in )1 (?!in |of |s )(?:\w+ )?(?:requests|messages|answers|servers|calls)\b/.test(text) ||
+  !/(?<![\d,.]|in )1 (?!in |of |s |k )(?:\w+ )?(?:requests|messages|answers|servers|calls)\b/.test(text) ||
   "one is no plural";
 
 async function verdictsOn(
@@ -36,7 +36,7 @@ async function verdictsOn(
       text,
     ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
-  if (!/^(?:Cause|Minor cause|Hardly a cause|Not the only cause|What would help): /.test(text))
+  if (!/^(?:(?:Cause|Minor cause|Hardly a cause|What would help):|Even without) /.test(text))
     return [areTimesWhole(own, text), ...(await eachSentence(COUNTS, own, text))];
   if (set.length === 0) return ["no run proves it"];
   const compared = { own, changed: await simulate(set), set, text, simulate };

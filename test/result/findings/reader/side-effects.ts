@@ -27,7 +27,9 @@ export async function hasNoSideEffect(compared: Compared): Promise<Verdict> {
   const broken = (changed.goals ?? []).filter(
     ({ id, isKept }) => isKept === false && own.goals?.some((goal) => goal.id === id && goal.isKept === true),
   );
-  if (broken.length > 0) return `it breaks ${broken.map(({ id }) => id).join()}`;
+  // A file that reproduces an outage expects it.
+  const expectsFailure = own.findings?.some(({ text }) => /xpectation/.test(text)) === true;
+  if (broken.length > 0 && !expectsFailure) return `it breaks ${broken.map(({ id }) => id).join()}`;
   // Requests that are answered publish more messages.
   const saved = Math.max(0, lostOf(own) - lostOf(changed));
   for (const name of ["missing", "writtenTwice"] as const)
