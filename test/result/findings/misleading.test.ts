@@ -257,17 +257,17 @@ budgets:
 test("Neither a recovery nor a sell-out that never came meets its goal.", async () => {
   const all = await sentencesOf(`
 client: {retries: 0}
-traffic: {buy: {background: [{from: 0s, to: 60s, rate: 20/s}]}}
+traffic: {buy: {background: [{from: 0s, to: 30s, rate: 20/s}]}}
 requests: {buy: {does: [call: bank, take: seats]}}
 items: {seats: {count: 1, stock: 9000}}
 partners: {bank: {serviceTime: 20ms}}
-faults: [${gray("bank", "failures: 100%", 50, 30)}]
+faults: [${gray("bank", "failures: 100%", 20, 30)}]
 budgets: [{id: back, figure: recovery, fault: grayPartner, max: 30s}, {id: sold, figure: soldOut, of: seats, max: 15min}]
 `);
   expect(all).toContain("Goals undecided: back and sold (2 of 2).");
 });
 
-test("Prefetched messages behind a call that is never answered are never handled.", async () => {
+test("Messages of a batch behind a call that is never answered stay unhandled.", async () => {
   const all = await sentencesOf(`
 traffic: {join: {background: [{from: 0s, to: 60s, rate: 40/s}]}}
 requests: {join: {does: [publish: crm]}}
@@ -275,5 +275,5 @@ partners: {sales: {serviceTime: 100ms}}
 queues: {crm: {consumers: {all: 8}, calls: sales, batch: {size: 10, wait: 1s}}}
 faults: [${gray("sales", "silent: 2%", 10, 5)}]
 `);
-  expect(all).toContainEqual(matching(/ messages of crm were never handled\.$/));
+  expect(all).toContainEqual(matching(/^At the end, \d+ messages of crm were still not handled\.$/));
 });

@@ -3,9 +3,9 @@ import { approximateCountText } from "../../first/people-text.ts";
 import { hasLateCredits, type LateQueue, lateQueues } from "../../late-messages.ts";
 import { REPORTED_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
 import { LOSS_SHARES } from "../../losses.ts";
-import { minus, msg, sumAt, withText, withTimeText } from "../../message.ts";
+import { minus, msg, type SourcedNumber, sumAt, withText, withTimeText } from "../../message.ts";
 import { countText, durationText, percentText } from "../../number-text.ts";
-import type { Result } from "../../result.ts";
+import type { Result, Step } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
 import { unprocessedMessages } from "../../undelivered.ts";
@@ -50,9 +50,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
     return [moment(result, sumAt(result, "clock", "toMs"), "open", waits)];
   }
   if (!isLater && (lost?.isOpenEnded === true || (troubled.some(hasTrafficEnd) && !isOver)))
-    return [
-      moment(result, sumAt(result, "clock", "toMs"), "open", ["The traffic ends while requests still fail"]),
-    ];
+    return [moment(result, endOfTraffic(result), "open", ["The traffic ends while requests still fail"])];
   if (isWaiting) return stillWaiting;
   const trafficEnd = windowAt(result, clock.toMs);
   const next = windows[windows.indexOf(last) + 1];
@@ -79,6 +77,13 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
     ? []
     : msg`${withText(share, (share) => `about ${percentText(share, 2)}`)} of them`;
   return [moment(result, at, "end", ["Requests are answered again"], detail)];
+}
+
+/** The end of the simulated period, or the last request if that came long before. */
+function endOfTraffic(result: Result): SourcedNumber {
+  const lastOf = (step: Step) => result.series.steps[step].offered.findLastIndex((count) => count > 0);
+  const last = startOf(result, "stepWindowMs", Math.max(...stepsOf(result).map(lastOf)) + 1);
+  return last.value + WINDOW_MS < result.clock.toMs ? last : sumAt(result, "clock", "toMs");
 }
 
 /** Whether some kind of request goes on failing. If it is rare, nearly all requests of the whole system are answered nevertheless. */

@@ -20,6 +20,7 @@ import {
   slowOf,
   sum,
   TIME,
+  trafficEndOf,
   type Verdict,
 } from "./figures.ts";
 
@@ -69,7 +70,7 @@ function inTimes(own: Json, when: string, kinds?: string[], endMs = Number.POSIT
   const [lost, answered] = [sum(counts.map((one) => one.lost)), sum(counts.map((one) => one.answered))];
   // A time is too early, or too late, if nothing was lost in its first or last tenth.
   const isLoose = spells.some(([from, to]) => {
-    const until = Math.min(to, own.clock.toMs);
+    const until = Math.min(to, trafficEndOf(own));
     const tenth = Math.max(own.series.stepWindowMs, (until - from) / 10);
     return (
       between(own, from, from + tenth, kinds).lost === 0 || between(own, until - tenth, to, kinds).lost === 0
@@ -108,7 +109,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, when, said, who) => {
       // "The end" is that of the traffic, or a later time at which the last requests fail.
       const ends = range(
-        own.clock.toMs,
+        trafficEndOf(own),
         own.clock.endedMs + 2 * own.series.stepWindowMs,
         own.series.stepWindowMs,
       );

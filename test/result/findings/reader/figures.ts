@@ -241,3 +241,10 @@ export function idsIn(list: string): { ids: string[]; count: number } {
 
 export const ofBooks = ({ books = {} }: Json, name: "missing" | "writtenTwice"): number =>
   Object.values(books).reduce((sum, book) => sum + (book[name] ?? 0), 0);
+
+/** The traffic may end long before the simulated period does. */
+export function trafficEndOf({ series, clock }: Json): number {
+  const lasts = Object.values(series.steps).map(({ offered }) => offered.findLastIndex((count) => count > 0));
+  const lastMs = series.fromMs + (Math.max(...lasts) + 1) * series.stepWindowMs;
+  return lastMs + 10_000 < clock.toMs ? lastMs : clock.toMs;
+}

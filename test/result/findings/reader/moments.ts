@@ -8,6 +8,7 @@ import {
   msAt,
   msIn,
   TIME,
+  trafficEndOf,
   type Verdict,
 } from "./figures.ts";
 
@@ -100,7 +101,7 @@ export const MOMENTS: readonly Form<Moment>[] = [
   [
     "The traffic ends while requests still fail",
     ({ own, atMs }) =>
-      (Math.abs(atMs - own.clock.toMs) < 1000 &&
+      (Math.abs(atMs - trafficEndOf(own)) < 1000 &&
         between(own, atMs - WINDOW_MS, Number.POSITIVE_INFINITY).lost > 0) ||
       "none fail then",
   ],
