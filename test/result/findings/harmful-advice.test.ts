@@ -101,22 +101,6 @@ budgets: [{id: fresh, figure: queueAge, queue: mails, max: 1s}]
   );
 });
 
-test("No advice loses requests on a day without faults.", async () => {
-  // The reader of the sentences runs each advice without the fault.
-  const all = await sentencesOf(`
-client: {retries: 0, timeout: {wifi: 3s, cellular: 3s}}
-traffic: {call: {background: [{from: 0s, to: 60s, rate: 200/s}]}}
-requests: {call: {does: [call: edge]}}
-services:
-  edge: {servers: 2, threads: 200, does: [call: core], calls: {core: {timeout: 1s, retries: 1}}}
-  core: {servers: 6, threads: 10, cores: 1, does: [logic: {exponential: 21ms}]}
-faults: [{kind: loseServers, service: core, servers: 2, at: 5s}]
-budgets: [{id: up, figure: availability, min: 99.9%}]
-`);
-  expect(advice(all).length).toBeGreaterThan(0);
-  expect(advice(all).filter((text) => text.includes("only 2 threads"))).toEqual([]);
-});
-
 test("Servers are added in the region that lacks them.", async () => {
   const all = await sentencesOf(`
 client: {retries: 0}

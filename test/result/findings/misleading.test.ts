@@ -243,10 +243,10 @@ budgets: [{id: up, figure: availability, min: 99.5%}]
 test("A goal on every 10 s is missed in an outage that leaves few answers.", async () => {
   const all = await sentencesOf(`
 client: {retries: 0}
-traffic: {feed: {background: [{from: 0s, to: 60s, rate: 130/s}]}}
+traffic: {feed: {background: [{from: 0s, to: 60s, rate: 115/s}]}}
 requests: {feed: {does: [call: app]}}
 services: {app: {threads: 10, queue: 50, does: [wait: 10ms]}}
-faults: [{kind: grayService, service: app, delay: 3s, at: 20s, for: 7s}]
+faults: [{kind: grayService, service: app, delay: 3s, at: 22s, for: 2s}]
 budgets:
   - {id: up, figure: availability, min: 50%}
   - {id: fast, figure: latency, step: feed, max: 1s, slices: {each: 10s}}
