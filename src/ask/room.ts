@@ -2,6 +2,7 @@ import { budgetFigures } from "../check/figures-of-runs.ts";
 import { isJudged, type Limit } from "../check/limit.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { budgetIdOf } from "../result/first/goal-words.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { factorText, percentText } from "../result/number-text.ts";
@@ -48,7 +49,7 @@ interface Room {
   readonly beyond: "most" | "least" | undefined;
   /** Goals that are missed at any load. */
   readonly never: readonly string[];
-  /** Those among them that demand a rate of answers. */
+  /** Goals in `never` that demand a rate of answers. */
   readonly ofRate: readonly string[];
   /** Goals that a few requests decide, so that any load meets or misses them by chance. */
   readonly byChance: readonly string[];
@@ -112,14 +113,12 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
     (goal) => !never.includes(goal) && isDecidedByFew(goal, scenario, own),
   );
   const known = { never, ofRate, byChance, own };
-  const limits = limitsOf(scenario).filter(
-    ({ id }) =>
-      ![...never, ...byChance, ...own.goalsThatAre("unseen")].some((goal) => goal.split("[")[0] === id),
-  );
+  const leftOut = [...never, ...byChance, ...own.goalsThatAre("unseen")].map((id) => budgetIdOf({ id }));
+  const limits = limitsOf(scenario).filter(({ id }) => !leftOut.includes(id));
   if (!limits.some((limit) => limit.severity === "error" && isJudged(limit)))
     return { ...known, limit: undefined, beyond: undefined };
 
-  const testedAt = (k: number, limits: readonly Limit[], isComplete = false) =>
+  const runsAt = (k: number, limits: readonly Limit[], isComplete = false) =>
     new SearchRuns(spanOf(1 / MOST, MOST), limits, Number.POSITIVE_INFINITY, async (wanted) => {
       const outcomes = await trials.run(
         wanted.map(({ x, seeds }) => {
@@ -134,8 +133,8 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const k = own.isQuick ? asked : COARSER * asked;
   const [coarse] = (await trials.run([trialAt(1, k, 1)])) as [TrialOutcome];
   const seenAlike = limits.filter(({ id }) => coarse.stateOf(id) === own.stateOf(id));
-  const guess = await guessed(testedAt(k, seenAlike));
-  const tested = testedAt(asked, limits);
+  const guess = await guessed(runsAt(k, seenAlike));
+  const tested = runsAt(asked, limits);
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
   if (typeof found === "string") {
     const first = tested.broken(1 / MOST).map(({ id }) => id);
@@ -143,7 +142,7 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   }
   const bracket = bracketOf(tested, found.good, found.bad);
   // A run that ends early shows only one missed goal.
-  const complete = testedAt(asked, limits, true);
+  const complete = runsAt(asked, limits, true);
   const bad = await lowestMiss(complete, found);
   const brokenFirst = complete.broken(bad).map(({ id }) => id);
   const open = unsettledIn(budgetFigures(complete.replications(bad), brokenFirst[0] ?? ""));
@@ -154,7 +153,7 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
 }
 
 const figureOf = (goal: string, { budgets }: Scenario) =>
-  budgets.find(({ id }) => id === goal.split("[")[0])?.figure;
+  budgets.find(({ id }) => id === budgetIdOf({ id: goal }))?.figure;
 
 const isDecidedByFew = (goal: string, scenario: Scenario, own: TrialOutcome): boolean =>
   figureOf(goal, scenario) === "availability" &&

@@ -175,6 +175,12 @@ function nounOf({ faults: all, run }: Scenario, faults: readonly Fault[]): strin
   return isRepeated ? `${noun} at ${timeOfDay(run.from, first.at)}` : noun;
 }
 
+/** Overrides that switch off all faults but some. */
+export const withoutFaults = (scenario: Scenario, kept: readonly Fault[] = []): Overrides =>
+  scenario.faults.flatMap((fault, place) =>
+    isActiveFault(fault) && !kept.includes(fault) ? [`faults.${segmentOf(scenario, place)}.off=true`] : [],
+  );
+
 /** How `--set` refers to a fault: by its kind if that is unique, else by its index. */
 export function segmentOf({ faults }: Scenario, place: number): string {
   const kind = faults[place]?.kind ?? "";

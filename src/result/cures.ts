@@ -32,9 +32,9 @@ export const cureSchema = z.strictObject({
   waitedBy: z.record(z.string(), z.number().nonnegative()).optional(),
   /** Number of answers that lack something; absent without any, and in older results. */
   degraded: z.number().nonnegative().optional(),
-  /** Number of messages that are still late, if any are, with or without it. */
+  /** Number of messages that are still late; absent if none are late in either run. */
   late: z.number().nonnegative().optional(),
-  /** Those among them that never arrive. */
+  /** Number of messages in `late` that never arrive. */
   missing: z.number().nonnegative().optional(),
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),

@@ -69,6 +69,10 @@ export function windowsWithLosses(result: Result, all: readonly Window[] = windo
   return all.filter((_, w) => troubled.has(w));
 }
 
+/** The window of `series.steps` after a step's last request. */
+export const offeredUntil = ({ series }: Result, step: Step): number =>
+  series.steps[step].offered.findLastIndex((count) => count > 0) + 1;
+
 /** Windows with much traffic. In others, ratios may be chance. */
 export function busyWindows(windows: readonly Window[]): Window[] {
   const busiest = Math.max(0, ...windows.map(({ offered }) => offered));

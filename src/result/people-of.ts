@@ -14,7 +14,7 @@ export function peopleOf(result: Result): People {
   const queues = Object.entries(books).map(([name, { late, missing }]) => [name, late + missing] as const);
   const degraded = sumAt(result, "totals", "*", "answered", "degraded").value;
   const sold = sum(Object.values(items), ({ kept, noneLeft }) => (noneLeft > 0 ? kept : 0));
-  const missing = sum(Object.values(books), (book) => book.missing);
+  const missing = sumAt(result, "books", "*", "missing").value;
   const twice = sumAt(result, "books", "*", "writtenTwice").value;
   return {
     ...(twice > 0 && { twice }),

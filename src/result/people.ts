@@ -15,7 +15,7 @@ export const peopleSchema = z.strictObject({
   /** Answers that lacked something, and kept units of items that sold out; absent without any, and in older results. */
   degraded: count.optional(),
   sold: count.optional(),
-  /** Those of the late messages that never arrived; absent without any, and in older results. */
+  /** Messages in `late` that never arrived; absent without any, and in older results. */
   missing: count.optional(),
   /** Messages that were handled twice; absent without any, and in older results. */
   twice: count.optional(),

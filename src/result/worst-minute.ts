@@ -1,4 +1,4 @@
-import { REPORTED_MIN } from "./loss-windows.ts";
+import { offeredUntil, REPORTED_MIN } from "./loss-windows.ts";
 import { LOSS_SHARES, lossShareText } from "./losses.ts";
 import {
   constant,
@@ -42,8 +42,8 @@ export function worstMinute(result: Result): WorstMinute | undefined {
   const trafficEnd = Math.ceil((clock.toMs - series.fromMs) / series.stepWindowMs);
   let worst: { step: Step; share: number; span: Minute; answeredIn: Minute } | undefined;
   for (const step of stepsOf(result)) {
-    const { offered, full, degraded } = series.steps[step];
-    const end = Math.min(trafficEnd, offered.findLastIndex((count) => count > 0) + 1);
+    const { full, degraded } = series.steps[step];
+    const end = Math.min(trafficEnd, offeredUntil(result, step));
     const lost = unansweredByWindow(result, step);
     const windows = Math.min(full.length, Math.max(1, Math.round(MINUTE_MS / series.stepWindowMs)));
     let [good, bad] = [0, 0];

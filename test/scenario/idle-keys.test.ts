@@ -109,9 +109,10 @@ test("An allowed lag for all queues holds for own queues with neutral defaults; 
   const ofGala = text
     .replace("defaults: neutral", "defaults: gala")
     .replace("traffic: {", "traffic: {shake: {}, send: {}, ");
-  expect(notes(ofGala)).toContain(
+  expect(notes(ofGala)).toEqual([
     "queues.allowedLag: no effect on your queues: set queues.import.allowedLag, queues.mails.allowedLag",
-  );
+    "traffic.shake, traffic.send: no effect, because this scenario has no shakes or packets",
+  ]);
 });
 
 test("crowding is reported if no requests share a core", () => {

@@ -40,14 +40,16 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const saturated = [...new Set(undersizedParameters(scenario, result).flat())];
   const lacked = saturated.filter(isOffered);
   const rooms = headroomByPart(result);
-  const crowded = undersizedParameters(scenario, result, rooms.filter(hasLittleHeadroom));
+  const crowded = [
+    ...new Set(undersizedParameters(scenario, result, rooms.filter(hasLittleHeadroom)).flat()),
+  ].filter((lever) => isOffered(lever) && !lacked.some(({ key }) => key === lever.key));
   const slowed = saturated.filter(serversOfSlowed(scenario, result));
   // More databases also mean more queues, and would seem to help for that reason.
   const isUsed = ({ name, kinds }: SizeParameter) =>
     name !== undefined || rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
   const rounds = [
     { levers: lacked, factor: MORE },
-    { levers: [...new Set([...lacked, ...crowded.flat().filter(isOffered)])], factor: MOST },
+    { levers: [...lacked, ...crowded], factor: MOST },
     ...(isQuick
       ? []
       : [{ levers: sizeParametersOf(scenario).filter(isOffered).filter(isUsed), factor: MOST }]),
@@ -128,7 +130,9 @@ async function addCheapest(
     if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
     const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));
     const cost = size.costOf({ ...way, factor });
-    const others = isQuick ? [] : await harmless(search, size, ranked.slice(ranked.indexOf(way) + 1), k);
+    const others = isQuick
+      ? []
+      : await withoutRegressions(search, size, ranked.slice(ranked.indexOf(way) + 1), k);
     const [condition] = way.levers.flatMap((lever) => conditionOf(scenario, lever) ?? []);
     const how = { more, ...(condition && { condition }), ...(cost === undefined ? {} : { cost }) };
     if (condition === undefined) await addFewerServers(search, size, way, factor);
@@ -137,16 +141,17 @@ async function addCheapest(
 }
 
 /** The sizes that do no other harm at scale 1/k. */
-async function harmless(
+async function withoutRegressions(
   { trials }: CureSearch,
   size: Sizing,
   ways: readonly ResizeFix[],
   k: number,
 ): Promise<ResizeFix[]> {
   const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  const before = await run([]);
   const found: ResizeFix[] = [];
   for (const way of ways) {
-    const [before, after] = [await run([]), await run(size.setsOf(way.levers, way.factor))];
+    const after = await run(size.setsOf(way.levers, way.factor));
     if (before !== undefined && after !== undefined && !isRegression(before, after)) found.push(way);
   }
   return found;

@@ -2,10 +2,9 @@ import { sum } from "d3-array";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
-import { isActiveFault } from "../../scenario/names.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
-import { segmentOf } from "../suspects.ts";
+import { withoutFaults } from "../suspects.ts";
 import type { CureSearch } from "./cure-list.ts";
 
 /** Changes that apply only while the trouble lasts, or to the fault itself. */
@@ -22,9 +21,7 @@ export async function harmsQuietDay(
   change: Overrides,
   k: number,
 ): Promise<boolean> {
-  const off = scenario.faults.flatMap((fault, place) =>
-    isActiveFault(fault) ? [`faults.${segmentOf(scenario, place)}.off=true`] : [],
-  );
+  const off = withoutFaults(scenario);
   if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
   const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
   const after = await run(mergeOverrides(off, change));

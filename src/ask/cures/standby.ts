@@ -1,10 +1,9 @@
 import { listText } from "../../result/listed.ts";
 import type { Result } from "../../result/result.ts";
-import { isActiveFault } from "../../scenario/names.ts";
 import type { Fault } from "../../scenario/scenario.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { whollyHit } from "../setting-changes/trouble.ts";
-import { segmentOf } from "../suspects.ts";
+import { withoutFaults } from "../suspects.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
 
 /**
@@ -42,8 +41,6 @@ function withOnly(
   { trials, scenario, list }: CureSearch,
   kept: readonly Fault[],
 ): Promise<TrialOutcome | undefined> {
-  const sets = scenario.faults.flatMap((fault, place) =>
-    isActiveFault(fault) && !kept.includes(fault) ? [`faults.${segmentOf(scenario, place)}.off=true`] : [],
-  );
+  const sets = withoutFaults(scenario, kept);
   return trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: 1 });
 }

@@ -9,8 +9,8 @@ export interface SettingChange {
   readonly setsIfLonger?: Overrides;
   /** What the scenario does not say, but must be true for this advice. Text that fits after "if": "web may answer without ads". */
   readonly condition?: string;
-  /** Another run that must not miss the goals either: for a job at another time, the job without other traffic. */
-  readonly elsewhere?: Overrides;
+  /** For a job at another time: overrides that remove all other traffic. That run must not miss a goal. */
+  readonly jobAlone?: Overrides;
   /** Whether users are refused, or wait outside. A larger size that costs nothing comes before it. */
   readonly isFeltByUsers?: boolean;
   /** Requests that it refuses on purpose. Their losses do not count against it. */

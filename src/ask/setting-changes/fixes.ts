@@ -53,7 +53,7 @@ export async function settingFixes(
     const [outcome] = (await tried([[change]])) as [TrialOutcome];
     triedChanges.add(change.what);
     const kept = keptIn(outcome, change.refuses);
-    if (kept.length > 0 && (await failsElsewhere(trials, change, as))) continue;
+    if (kept.length > 0 && (await failsAlone(trials, change, as))) continue;
     const way = {
       ...{ ...wayOf([change]), goals: kept },
       ...{ lost: outcome.people("unanswered"), lostCore: lostCoreIn(outcome) },
@@ -84,9 +84,9 @@ export async function settingFixes(
 }
 
 /** Whether a change only moves the harm to another time. */
-async function failsElsewhere(trials: Trials, { elsewhere }: SettingChange, as: TrialOutcome) {
-  if (elsewhere === undefined) return false;
-  const outcome = await trials.runIfAffordable({ sets: elsewhere, k: as.trial.k, seeds: 1 });
+async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
+  if (jobAlone === undefined) return false;
+  const outcome = await trials.runIfAffordable({ sets: jobAlone, k: as.trial.k, seeds: 1 });
   return outcome === undefined || outcome.goalsThatAre("missed").length > 0;
 }
 

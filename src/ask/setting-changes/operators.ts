@@ -69,7 +69,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
       {
         what: `the “${name}” requests at another time of day`,
         sets: [`traffic.${name}.${part.path}`],
-        elsewhere: withOnlyTraffic(scenario, name),
+        jobAlone: withOnlyTraffic(scenario, name),
         condition: "there is a time of day with hardly any other traffic",
       },
     ];

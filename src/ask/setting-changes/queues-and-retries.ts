@@ -11,8 +11,8 @@ import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 import { queueSizes } from "./queue-sizes.ts";
 
-/** From this many attempts for each request on, retries are a load of their own. */
-const AGAIN = 1.1;
+/** From this many attempts for each request on, retries and hedged calls are a load of their own. */
+export const COSTLY_ATTEMPTS = 1.1;
 /** Metrics of the database's read capacity. */
 const READS = new Set(["readsUtilisation", "workersUtilisation"]);
 
@@ -30,7 +30,7 @@ export function queueAndRetryChanges(scenario: Scenario, result: Result): Settin
 export function userRetryChanges(scenario: Scenario, result: Result): SettingChange[] {
   const { client, requests = {} } = scenario;
   const [attempts, offered] = ["attempts", "offered"].map((name) => sumAt(result, "totals", "*", name).value);
-  if (!((attempts ?? 0) > AGAIN * (offered ?? 0))) return [];
+  if (!((attempts ?? 0) > COSTLY_ATTEMPTS * (offered ?? 0))) return [];
   const own = Object.keys(requests).filter((step) => requests[step]?.retries !== undefined);
   const isUsual = own.length < Object.keys(requests).length || !hasOnlyCustomRequests(scenario);
   const most = Math.max(

@@ -88,7 +88,8 @@ function earlierChecks(scenario: Scenario): SettingChange[] {
 /** Services whose scaling rule would start more servers at the peak of the traffic than its maximum allows. */
 export const cappedServices = (scenario: Scenario): { name: string; max: number; needed: number }[] =>
   Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
-    const { max = Number.POSITIVE_INFINITY } = service.scaling ?? {};
+    if (service.scaling === undefined) return [];
+    const { max } = service.scaling;
     const needed = serversAtPeak(scenario, name, service);
     return needed > max ? [{ name, max, needed }] : [];
   });

@@ -4,7 +4,6 @@ import { findingsOf } from "../../result/findings/findings.ts";
 import { headline } from "../../result/findings/headline.ts";
 import { aboutOf } from "../../result/first/about.ts";
 import { faultGroupsOf } from "../../result/first/fault-groups.ts";
-import { reactionsOf } from "../../result/first/reactions.ts";
 import { judgementOf } from "../../result/judgement.ts";
 import { joined } from "../../result/message.ts";
 import { answerHeader } from "../answer.ts";
@@ -18,7 +17,7 @@ import { goals } from "./goals.ts";
 import { money } from "./money.ts";
 import { next } from "./next.ts";
 import { parts } from "./parts.ts";
-import { picture, picturedStep } from "./picture.ts";
+import { picture } from "./picture.ts";
 import { published } from "./published.ts";
 import { requests } from "./requests.ts";
 import { why } from "./why.ts";
@@ -38,7 +37,6 @@ export function first(view: View, map?: Markup): Markup {
   const { tone } = judgementOf(result);
   const findings = findingsOf(result);
   const faults = faultGroupsOf(result);
-  const reactions = reactionsOf(result, faults, picturedStep(result));
   // The headline says that all goals were met, and the picture shows other runs.
   const isShown = (finding: Finding) =>
     finding.kind === "beside" ||
@@ -59,6 +57,6 @@ export function first(view: View, map?: Markup): Markup {
         );
   return html`${top}
 ${map}
-${picture(view, findings, faults, reactions)}
+${picture(view, findings, faults)}
 <div class="below">${why(view, faults, findings)}${next(view)}${goals(view, faults, findings)}${money(view)}${requests(view)}${parts(view)}</div>`;
 }

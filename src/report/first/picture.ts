@@ -7,7 +7,7 @@ import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { degradedAnswers, missingFeatureText } from "../../result/first/left-out.ts";
 import { peakOf } from "../../result/first/peak.ts";
 import { approximateCountText, roundedCountText } from "../../result/first/people-text.ts";
-import type { Reaction } from "../../result/first/reactions.ts";
+import { type Reaction, reactionsOf } from "../../result/first/reactions.ts";
 import { requestNoun } from "../../result/first/words.ts";
 import { judgementOf } from "../../result/judgement.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
@@ -42,7 +42,7 @@ const [REACTIONS_MAX, FULL_MAX] = [6, 3];
 const DESCRIPTION_MAX = 200;
 
 /** The requests of the picture: of the core ones that suffered, those with most losses. */
-export function picturedStep(result: View["result"]): Step {
+function picturedStep(result: View["result"]): Step {
   const { who } = judgementOf(result);
   const core = coreStepsOf(result);
   const shown = who.steps.filter((step) => step === who.step || core.includes(step));
@@ -50,19 +50,16 @@ export function picturedStep(result: View["result"]): Step {
 }
 
 /** The run in one picture: the harm of each fault, answered and unanswered requests, and what the system did under load. */
-export function picture(
-  view: View,
-  findings: readonly Finding[],
-  faults: readonly FaultGroup[],
-  all: readonly Reaction[],
-): Markup {
+export function picture(view: View, findings: readonly Finding[], faults: readonly FaultGroup[]): Markup {
   const { result, clock } = view;
   const { tone } = judgementOf(result);
   const step = picturedStep(result);
   const last = Math.max(0, ...faults.map((fault) => endOfHarm(result, fault)));
   const columns = columnsOf(result, step, last);
   const full = tone === "bad" ? partsFull(findings) : [];
-  const reactions = all.filter(({ spans }) => spans.some(({ fromMs }) => fromMs < columns.toMs));
+  const reactions = reactionsOf(result, faults, step).filter(({ spans }) =>
+    spans.some(({ fromMs }) => fromMs < columns.toMs),
+  );
   const own = ownChart(result, step, columns);
   const others = [...besides(result, step, columns), ...beforeChange(view, step, columns)];
   const most = highestRate([own, ...others.map((of) => of.chart)]);

@@ -168,14 +168,14 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   function named(what: Sentence, comparison: Comparison, more: readonly Sentence[]): Markup {
-    const { unconfirmedGoals: shaky = [] } = comparison;
+    const { unconfirmedGoals: unconfirmed = [] } = comparison;
     const notes = [
       ...more,
       ...worseText(result, comparison),
       ...doubtText(comparison),
-      ...(shaky.length === 0 || comparison.effect === "none"
+      ...(unconfirmed.length === 0 || comparison.effect === "none"
         ? []
-        : [msg`This ${{ name: verdictText("remedy", comparison, shaky) }}.`]),
+        : [msg`This ${{ name: verdictText("remedy", comparison, unconfirmed) }}.`]),
     ];
     return html`${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${notes.length === 0 ? null : html`<small>${sentence(joined(notes, " "), TEXT_MAX)}</small>`}`;
   }

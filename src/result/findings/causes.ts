@@ -274,8 +274,8 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   const isMissed = (id: string) => result.goals?.some((goal) => goal.id === id && goal.isKept === false);
   const missed = isSame && before.value > 0 ? [] : proof.rerun.missed.filter(isMissed);
   // Without lost requests, their count says nothing about another missed goal.
-  const isOpen = before.value === 0 && result.goals?.some(({ isKept }) => isKept === false) === true;
-  if ((!isSame || isOpen) && missed.length === 0) return [];
+  const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept === false) === true;
+  if ((!isSame || isUnproven) && missed.length === 0) return [];
   return [
     {
       ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },

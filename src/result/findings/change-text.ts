@@ -68,7 +68,7 @@ const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ 
 export function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
   const { effect, measure, after, worse } = comparison;
   const met = verdictText("cause", comparison, goals);
-  const { clear, shaky } = byCertainty(goals, comparison);
+  const { clear, unconfirmed } = byCertainty(goals, comparison);
   if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
     return clear.length === goals.length
       ? msg`${{ name: goalsText(goals) }} would have been met.`
@@ -77,7 +77,8 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
   // Without any loss, nobody needs to hear that the only goals are met.
   // Of several changes, some may be needed only for a goal on latency.
   const isOfLatency = comparison.set.length > 1 && missed.some(({ unit }) => unit === "ms");
-  const isObvious = after.value === 0 && goals.length === missed.length && !isOfLatency && shaky.length === 0;
+  const isObvious =
+    after.value === 0 && goals.length === missed.length && !isOfLatency && unconfirmed.length === 0;
   const meets = isObvious ? [] : verdict(met);
   return joined(
     [

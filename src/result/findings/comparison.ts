@@ -293,10 +293,10 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   const moreLate = late.find(({ effect }) => effect === "worse");
   const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");
   // A late message is better than a lost one.
-  const found = isOf(before.missing, after.missing, "missing").filter(
+  const fewerMissing = isOf(before.missing, after.missing, "missing").filter(
     ({ effect }) => effect === "better" && requests.effect === "none" && late[0]?.effect !== "better",
   );
-  const measures = [...found, ...(isLateFirst ? late : []), requests, ...late, ...slow];
+  const measures = [...fewerMissing, ...(isLateFirst ? late : []), requests, ...late, ...slow];
   // A change may help a kind of requests that is rare among all.
   const ofOneKind = (requests.measure === "unanswered" ? steps : [])
     .filter((step) => {
@@ -315,7 +315,9 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },
     ...(moreLate !== undefined &&
-      told !== moreLate && { moreLate: found.length > 0 ? withoutLost(moreLate, before, after) : moreLate }),
+      told !== moreLate && {
+        moreLate: fewerMissing.length > 0 ? withoutLost(moreLate, before, after) : moreLate,
+      }),
     isMainForOneKind: ofOneKind.some((one) => 2 * one.after.value < one.before.value),
     worse: steps.flatMap((step) => {
       const ofStep = change(lostOf([step]), "fewer", WORTH_SAYING * gain);

@@ -60,7 +60,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "late": {
       // Older results lack the number of all messages.
       const late = finding.of.value === 0 ? [count(finding.count)] : partOf(result, finding);
-      const how = finding.isForGood
+      const how = finding.isNeverHandled
         ? ["never handled"]
         : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return capitaliseSentence(msg`${late} ${messages(result, finding.queue)} were ${how}.`);

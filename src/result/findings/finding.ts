@@ -58,8 +58,8 @@ export type Finding = {
       readonly count: SourcedNumber;
       readonly of: SourcedNumber;
       readonly limitMs: SourcedNumber;
-      /** Whether none of them arrived at all. */
-      readonly isForGood: boolean;
+      /** Whether all these messages are missing. */
+      readonly isNeverHandled: boolean;
     }
   | {
       /** Messages that were handled twice. */

@@ -45,9 +45,7 @@ const ALIKE = 0.5;
 export const harms = (result: Result): Finding[] => [
   ...noVerdict(result),
   ...requestFindings(result),
-  ...late(result),
-  ...twice(result),
-  ...unfinished(result),
+  ...ofMessages(result),
   ...slow(result),
   ...reduced(result),
   ...goals(result),
@@ -126,19 +124,6 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
   // The last moments of the traffic may have fewer losses by chance.
   const last = windowAt(result, trafficEnd.value) - 1;
   const isLostAtLast = start(to).value >= trafficEnd.value - LAST_MS && (lostByWindow[last] ?? 0) > 0;
-  const shareOf = (spell: Spell) => {
-    const lost = sum(lostByWindow.slice(...spell));
-    return lost / (lost + sum(answers, (counts) => sum(counts.slice(...spell))));
-  };
-  const isStillBad =
-    (lostByWindow[last] ?? 0) > 0 && shareOf([to, last + 1]) >= STILL_BAD * shareOf(all.at(-1) as Spell);
-  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad;
-  const spells = (isOnAndOff ? [[from, to] as const] : all).map(
-    ([first, end]): Spell => [
-      first,
-      isOpenEnded && end === to ? Math.max(end, Math.min(last + 1, lostByWindow.length)) : end,
-    ],
-  );
   const answeredIn = (step: Step, spell: Spell) =>
     ["full", "degraded"].map((name) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
   const shareIn = (some: readonly Spell[], kinds: readonly Step[]) => {
@@ -147,6 +132,16 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
     const lost = sumOf((step, spell) => lostIn(result, step, spell));
     return dividedBy(lost, plus(sumOf(answeredIn), lost));
   };
+  const isStillBad = () =>
+    (lostByWindow[last] ?? 0) > 0 &&
+    shareIn([[to, last + 1]], steps).value >= STILL_BAD * shareIn(all.slice(-1), steps).value;
+  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad();
+  const spells = (isOnAndOff ? [[from, to] as const] : all).map(
+    ([first, end]): Spell => [
+      first,
+      isOpenEnded && end === to ? Math.max(end, Math.min(last + 1, lostByWindow.length)) : end,
+    ],
+  );
   const mostIn = (some: readonly Spell[], kinds: readonly Step[]) => {
     const lost = (step: Step) => sum(some, (spell) => lostIn(result, step, spell).value);
     return mostAffected(
@@ -190,9 +185,11 @@ function late(result: Result): FindingOf<"late">[] {
     const count = counts.reduce(plus);
     const of = sumAt(result, "books", queue, "owed");
     if (count.value === 0 || isFew(result, count)) return [];
-    const isForGood = !isGala && result.books?.[queue]?.late === 0;
+    const isNeverHandled = !isGala && result.books?.[queue]?.late === 0;
     const limitMs = allowedLagMs(result, queue);
-    return [{ question: "what", kind: "late", queue, count, of, limitMs, isForGood, weight: count.value }];
+    return [
+      { question: "what", kind: "late", queue, count, of, limitMs, isNeverHandled, weight: count.value },
+    ];
   });
 }
 
@@ -208,10 +205,16 @@ const twice = (result: Result): Finding[] =>
       : [{ question: "what", kind: "twice", queue, count, of, weight: count.value }];
   });
 
-function unfinished(result: Result): Finding[] {
-  const told = late(result).flatMap((one) => (one.isForGood ? [one.queue] : []));
-  const what = undeliveredText(result, told);
-  return what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: 0 }];
+/** Late and repeated messages, and work that was left at the end. */
+function ofMessages(result: Result): Finding[] {
+  const lateOnes = late(result);
+  const neverHandled = lateOnes.flatMap(({ queue, isNeverHandled }) => (isNeverHandled ? [queue] : []));
+  const what = undeliveredText(result, neverHandled);
+  return [
+    ...lateOnes,
+    ...twice(result),
+    ...(what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: 0 } as const]),
+  ];
 }
 
 /** Unanswered requests are not among the slow ones: each request counts in one finding. */

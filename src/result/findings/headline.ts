@@ -109,7 +109,7 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       return [msg`for ${withText(lasted, spokenDuration)}, ${some}`, all];
     }
     case "late": {
-      const how = finding.isForGood ? "never handled" : lateWords(result);
+      const how = finding.isNeverHandled ? "never handled" : lateWords(result);
       return hasPackets(result)
         ? [msg`${count(finding.count)} payments came late`]
         : [

@@ -14,11 +14,15 @@ export const goalsText = (ids: readonly string[], most?: number, word?: "or"): s
 
 /** Verbs for goals that a change meets clearly, for those that its run would call undecided, and for those that other seeds miss. */
 const VERBS = {
-  remedy: { clear: "meets *", close: "only just meets *", shaky: "meets * (not with all random numbers)" },
+  remedy: {
+    clear: "meets *",
+    close: "only just meets *",
+    unconfirmed: "meets * (not with all random numbers)",
+  },
   cause: {
     clear: "would have met *",
     close: "would only just have met *",
-    shaky: "would have met * (not with all random numbers)",
+    unconfirmed: "would have met * (not with all random numbers)",
   },
 };
 
@@ -28,7 +32,7 @@ export function byCertainty(goals: readonly string[], { closeGoals, unconfirmedG
   return {
     clear: confirmed.filter((goal) => !closeGoals.includes(goal)),
     close: confirmed.filter((goal) => closeGoals.includes(goal)),
-    shaky: goals.filter((goal) => unconfirmedGoals.includes(goal)),
+    unconfirmed: goals.filter((goal) => unconfirmedGoals.includes(goal)),
   };
 }
 
@@ -39,13 +43,13 @@ export function verdictText(
   met: readonly string[],
   missed: readonly string[] = [],
 ): string {
-  const { clear, close, shaky } = byCertainty(met, comparison);
+  const { clear, close, unconfirmed } = byCertainty(met, comparison);
   const verbs = VERBS[of];
   const clauses = (
     [
       [verbs.clear, clear],
       [verbs.close, close],
-      [verbs.shaky, shaky],
+      [verbs.unconfirmed, unconfirmed],
       ["still misses *", missed],
     ] as const
   )

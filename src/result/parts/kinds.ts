@@ -181,9 +181,7 @@ export const PART_KINDS: readonly PartKind[] = [
     metric: "utilisation",
     what: "busiest rows",
     larger: [
-      counted(["items.*.hot.count", "items.*.count"], "rows of * that everybody wants", {
-        ...BUSY_ROWS,
-      }),
+      counted(["items.*.hot.count", "items.*.count"], "rows of * that everybody wants", BUSY_ROWS),
       counted("items.*.count", "rows of *", BUSY_ROWS),
     ],
   },

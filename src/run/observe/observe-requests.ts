@@ -254,15 +254,18 @@ export function observeRecovery(
   let samples = 0;
   for (const second of slicesOf(span, STEP_WINDOW_MS)) {
     const { offered, full, degraded } = outcomesIn(counts, steps, second);
-    if (offered > 0) samples++;
-    if (offered > 0) lastMs = second.toMs;
+    if (offered > 0) {
+      samples++;
+      lastMs = second.toMs;
+    }
     const answered = budget.answers === "full" ? full : full + degraded;
     if (isBad(answered, offered, budget.good)) lastBadMs = second.toMs;
   }
   const isOver = budget.fault !== undefined && isLeftOut(scenario, budget.fault);
   // If the last requests failed, the time until then can break a maximum, but not meet it.
-  const isOpen = !isOver && lastBadMs === lastMs && lastBadMs - fromMs <= (budget.max ?? -1);
-  const value = samples === 0 || fromMs < whole.fromMs || isOpen ? null : isOver ? 0 : lastBadMs - fromMs;
+  const isUnrecovered = !isOver && lastBadMs === lastMs && lastBadMs - fromMs <= (budget.max ?? -1);
+  const value =
+    samples === 0 || fromMs < whole.fromMs || isUnrecovered ? null : isOver ? 0 : lastBadMs - fromMs;
   return {
     text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again`,
     span,

@@ -1,11 +1,11 @@
 import { sum } from "d3-array";
 import { approximateCountText } from "../../first/people-text.ts";
 import { hasLateCredits, type LateQueue, lateQueues } from "../../late-messages.ts";
-import { REPORTED_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
+import { offeredUntil, REPORTED_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
 import { LOSS_SHARES } from "../../losses.ts";
 import { minus, msg, type SourcedNumber, sumAt, withText, withTimeText } from "../../message.ts";
 import { countText, durationText, percentText } from "../../number-text.ts";
-import type { Result, Step } from "../../result.ts";
+import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
 import { unprocessedMessages } from "../../undelivered.ts";
@@ -81,8 +81,8 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
 
 /** The end of the simulated period, or the last request if that came long before. */
 function endOfTraffic(result: Result): SourcedNumber {
-  const lastOf = (step: Step) => result.series.steps[step].offered.findLastIndex((count) => count > 0);
-  const last = startOf(result, "stepWindowMs", Math.max(...stepsOf(result).map(lastOf)) + 1);
+  const until = Math.max(...stepsOf(result).map((step) => offeredUntil(result, step)));
+  const last = startOf(result, "stepWindowMs", until);
   return last.value + WINDOW_MS < result.clock.toMs ? last : sumAt(result, "clock", "toMs");
 }
 

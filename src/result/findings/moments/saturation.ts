@@ -82,7 +82,7 @@ function overloadsOf(
   const since = (window: number, by: string, above: number, text = how): SaturatedPart[] =>
     window < 0 ? [] : [{ load, window, metric: by, above, how: text }];
   if (late === undefined) {
-    const isHarmful = (window: number) => isHurt(result, windows, window) && !isBlip(lost, window);
+    const isHarmful = (window: number) => isHurt(result, windows, window) && !isMinorEpisode(lost, window);
     return [
       ...since(first(full, FULL), metric, FULL),
       ...since(
@@ -101,7 +101,7 @@ function overloadsOf(
 /** Rejections that end before they reach this share of a part's worst ones are not the beginning of its overload. */
 const MINOR = 0.1;
 
-function isBlip(lost: PartLoad["lost"], window: number): boolean {
+function isMinorEpisode(lost: PartLoad["lost"], window: number): boolean {
   const since = lost.slice(window);
   const end = since.findIndex((share) => !share);
   return end >= 0 && (max(since.slice(0, end), Number) ?? 0) < MINOR * (max(since, Number) ?? 0);

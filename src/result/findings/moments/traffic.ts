@@ -27,8 +27,8 @@ export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
       const more = isFirst ? i * offered : offered - before;
       const isMany = more >= REPORTED_MIN * result.scale.k && isSignificant(offered, before, result.scale.k);
       // Requests that follow others set in some time after the start.
-      const isSettingIn = i <= 1 && scenarioValue(result, "traffic", step) === undefined;
-      return !isSettingIn && isNear && isMany && offered >= SURGE_MIN * before;
+      const isRampingUp = i <= 1 && scenarioValue(result, "traffic", step) === undefined;
+      return !isRampingUp && isNear && isMany && offered >= SURGE_MIN * before;
     });
     const [before, now] = [windows[w - 1], windows[w]];
     if (before === undefined || now === undefined) return [];

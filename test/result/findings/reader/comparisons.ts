@@ -84,8 +84,8 @@ const VERDICTS: readonly Form<Compared>[] = [
     "(?:meets|would have met) (.+) \\(not with all random numbers\\)",
     async (compared, list) => {
       const missed = await missedWithOtherSeeds(compared);
-      const isShaky = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
-      return areGoals(compared, list, isShaky);
+      const isUnconfirmed = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
+      return areGoals(compared, list, isUnconfirmed);
     },
   ],
   ["(?:meets|would have met) (.+)", (compared, list) => areGoals(compared, list, isMet)],

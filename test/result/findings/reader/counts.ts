@@ -155,13 +155,13 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, all) => (lostOf(own) === 0 && isNear(all, offeredOf(own))) || `${lostOf(own)} were not`,
   ],
   [
-    `${COUNT} of ${COUNT} (?:answered )?(.+) took over ${DURATION}(?: at the servers)?`,
-    (own, slow, all, who, limit) => {
+    `${COUNT} of ${COUNT} (?:answered )?(.+) took over ${DURATION}( at the servers)?`,
+    (own, slow, all, who, limit, atServers) => {
       const kinds = kindsIn(own, who);
-      const counts = [slowOf(own, msIn(limit), kinds), slowOf(own, msIn(limit), kinds, "service")];
+      const count = slowOf(own, msIn(limit), kinds, atServers === "" ? "client" : "service");
       return (
-        (counts.some((count) => isNear(slow, count)) && isNear(all, answeredOf(own, kinds))) ||
-        `${counts} of ${answeredOf(own, kinds)}`
+        (isNear(slow, count) && isNear(all, answeredOf(own, kinds))) ||
+        `${count} of ${answeredOf(own, kinds)}`
       );
     },
   ],
