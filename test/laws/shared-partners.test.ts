@@ -48,3 +48,15 @@ test.each(["limit: 100/s", "connections: 40"])(
     expect(Math.abs((await answered(TWO)) / value - 1)).toBeLessThan(0.05);
   },
 );
+
+test("Regions share a partner, too, while many other messages are on their way between them.", async () => {
+  // The regions announce their demand for each partner, so the inbox has to grow.
+  const others = Array.from({ length: 100 }, (_, i) => `p${i}: {serviceTime: 1ms, limit: 1/s}`);
+  const all = `partners={${others}, card: {serviceTime: 100ms, timeout: 2s, limit: 200/s}}`;
+  const calls = `requests.rare={does: [${others.map((_, i) => `call: p${i}`)}]}`;
+  const rare = "traffic.rare={background: [{from: 0s, to: 90s, rate: 0.1/s}]}";
+  const lost = "faults=[{kind: loseIdc, idc: l, at: 20s}]";
+  const { series } = await run(scenarioOf(TWO, [all, calls, rare, lost]));
+  expect(mean(series.steps.pay?.full, 35, 90)).toBeGreaterThan(0.98 * 160);
+  expect(mean(series.parts.partners?.card?.limitUtilisation, 5, 9)).toBeCloseTo(0.8, 1);
+});

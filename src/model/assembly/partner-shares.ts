@@ -24,11 +24,16 @@ export function sharePartners(
   if (edges.length === 1 || shares[0].length === 0) return;
   const delayMs = Math.max(SHARE_MS, ...lines.map(({ delay }) => delay));
   const handlers = edges.map((edge, region) => {
-    const { arg, fields, from } = edge.mail.inbox;
+    const { inbox } = edge.mail;
     return federation.onMessage(
       region,
       (slot) =>
-        shares[region][arg[slot]].hear(from[slot], fields[slot * 8], fields[slot * 8 + 1], edge.sim.now),
+        shares[region][inbox.arg[slot]].hear(
+          inbox.from[slot],
+          inbox.get(slot, 0),
+          inbox.get(slot, 1),
+          edge.sim.now,
+        ),
       "partners",
     );
   });
