@@ -18,20 +18,21 @@ type Probe = (without: readonly Indexes[]) => Promise<ReadonlySet<string>[]>;
  * Finds the suspects that each missed goal depends on. It leaves out all of them, and each alone. A goal that is met only without all has several
  * independent causes, which it then separates.
  *
- * @param isLastResort whether a suspect should be named with others only if no other one does as much
+ * @param mayHarm whether the change of a suspect may do harm beside others, as a larger size may. Then each suspect is tried alone. Such a
+ *   suspect is named with others only if no other suspect does as much.
  */
 export async function causesOf(
   goals: readonly string[],
   suspects: number,
   probe: Probe,
-  isLastResort = (_suspect: number) => false,
+  mayHarm = (_suspect: number) => false,
 ): Promise<Causes[]> {
   const all = Array.from({ length: suspects }, (_, i) => i);
   if (suspects === 0) return goals.map((goal) => ({ goal, ways: [] }));
   const kept = cached(probe);
   const [none = new Set()] = await kept([all]);
-  const alone = await oneByOne(goals, none.size > 0 ? suspects : 0, kept);
-  const inOrder = all.toSorted((a, b) => Number(isLastResort(b)) - Number(isLastResort(a)));
+  const alone = await oneByOne(goals, none.size > 0 || all.some(mayHarm) ? suspects : 0, kept);
+  const inOrder = all.toSorted((a, b) => Number(mayHarm(b)) - Number(mayHarm(a)));
   const found: Causes[] = [];
   for (const cause of alone) {
     const isKept = async (without: Indexes) => (await kept([without]))[0]?.has(cause.goal) === true;
@@ -102,9 +103,15 @@ export async function fewest<Change>(
   all: readonly Change[],
   goals: readonly string[],
   probe: (groups: readonly (readonly Change[])[]) => Promise<ReadonlySet<string>[]>,
+  mayHarm = (_change: Change) => false,
 ): Promise<{ changes: Change[]; goals: string[] }[]> {
   const changesOf = (group: Indexes) => group.flatMap((i) => all.slice(i, i + 1));
-  const causes = await causesOf(goals, all.length, (groups) => probe(groups.map(changesOf)));
+  const causes = await causesOf(
+    goals,
+    all.length,
+    (groups) => probe(groups.map(changesOf)),
+    (i) => changesOf([i]).some(mayHarm),
+  );
   return groupsOf(causes).map((way) => ({
     changes: changesOf(way),
     goals: causes.flatMap(({ goal, ways }) => (ways.some((other) => sameGroup(other, way)) ? [goal] : [])),

@@ -52,8 +52,12 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, result, cures, tuned, left, tried, untried, maybe } = await cure(trials, scenario);
   const missed = own.goalsThatAre("missed");
   const never = left.filter((goal) => !maybe.some(({ goals }) => goals.includes(goal)));
+  const told = cures.map(({ cure }) => plainText(sizesText(cure.more)));
+  const isUntold = (way: ResizeFix) => !told.includes(moreText(way));
   const findings: AnswerFinding[] = [
-    ...cures.flatMap((found) => remedyOf(result, found)),
+    ...cures.flatMap((found) =>
+      remedyOf(result, { ...found, others: (found.others ?? []).filter(isUntold) }),
+    ),
     ...maybe.map(({ goals, ...way }) => {
       const at = `in a first run with ${moreText(way)}`;
       return {

@@ -41,28 +41,39 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
   );
-  const unmetIn = (outcome: TrialOutcome | undefined) =>
-    outcome === undefined ? [] : [...outcome.goalsThatAre("missed"), ...outcome.goalsThatAre("edge")];
   const run = async (sets: readonly string[]) =>
     (await trials.run([{ sets, k: window.k, seeds: SEEDS }]))[0] as TrialOutcome;
   const without = await run([`${keyOf(place)}.off=true`]);
-  const unseen = without.goalsThatAre("unseen");
+  const [unseen, close] = [without.goalsThatAre("unseen"), without.goalsThatAre("edge")];
+  const unmetIn = (outcome: TrialOutcome | undefined) =>
+    outcome === undefined
+      ? []
+      : [
+          ...outcome.goalsThatAre("missed"),
+          ...outcome.goalsThatAre("edge").filter((goal) => !close.includes(goal)),
+        ];
   const isMissedAnyway = unmetIn(without).length > 0;
   const isAlone = isMissedAnyway && others.length > 0;
   const tries = new Map<number, TrialOutcome>();
+  const setsAt = (factor: number) => [
+    ...(isAlone ? others : []),
+    `${keyOf(place)}.for=${durationUnit.print(rounded(factor * firstMs))}`,
+  ];
+  // A goal for the time during or after the fault needs whole windows within the run.
+  const isValid = (factor: number) => trials.isValid(setsAt(factor));
   const isKept = async (factor: number) => {
-    const lastsMs = rounded(factor * firstMs);
-    const outcome = await run([
-      ...(isAlone ? others : []),
-      `${keyOf(place)}.for=${durationUnit.print(lastsMs)}`,
-    ]);
-    tries.set(lastsMs, outcome);
+    const outcome = await run(setsAt(factor));
+    tries.set(rounded(factor * firstMs), outcome);
     return unmetIn(outcome).length === 0;
   };
   const powers = (most: number) => Array.from({ length: Math.ceil(Math.log2(most)) }, (_, i) => 2 ** (i + 1));
   const { holds, fails } = await findEdge(await isKept(1), isKept, {
-    up: powers(mostMs / firstMs).map((factor) => Math.min(factor, mostMs / firstMs)),
-    down: powers(firstMs / SHORTEST_MS).map((factor) => 1 / factor),
+    up: powers(mostMs / firstMs)
+      .map((factor) => Math.min(factor, mostMs / firstMs))
+      .filter(isValid),
+    down: powers(firstMs / SHORTEST_MS)
+      .map((factor) => 1 / factor)
+      .filter(isValid),
     close: CLOSE,
   });
   const lengthOf = (factor: number | null) => (factor === null ? null : rounded(factor * firstMs));
@@ -70,7 +81,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const failed = missedMs === null ? undefined : tries.get(missedMs);
   const missed = unmetIn(failed);
   return {
-    tone: longestMs === null ? "bad" : "good",
+    tone: longestMs === null ? "bad" : close.length > 0 ? "warn" : "good",
     findings: [
       ...(isMissedAnyway
         ? [{ kind: "limit", fails: testedAt(`even without ${trouble}`, without) } as const]
@@ -81,10 +92,12 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
             {
               ...lastingLimit(trouble, longestMs, missedMs, failed),
               isOfOthers: unseen.length > 0,
+              isClose: close.length > 0,
               ...(isAlone ? { given: "without the other faults" } : {}),
             },
           ]),
-      { kind: "unseen", all: unseen },
+      { kind: "unseen", all: unseen.filter((goal) => !missed.includes(goal)) },
+      { kind: "close", all: isMissedAnyway ? [] : close },
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
     ],
     tries: [

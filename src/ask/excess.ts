@@ -5,6 +5,7 @@ import { isJudged, type Limit } from "../check/limit.ts";
 import type { Figure, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { decisive, judgeable } from "../result/figures/worst.ts";
+import { budgetIdOf } from "../result/first/goal-words.ts";
 
 /** Distance of a figure from its limit: at most 0 if the limit holds. */
 export interface Excess {
@@ -34,7 +35,9 @@ export function judgedOf(limits: readonly Limit[], replication: Replication): Ju
   return limits
     .filter(isJudged)
     .flatMap((limit) =>
-      replication.budgets.filter(({ id }) => id.split("[")[0] === limit.id).map(({ id }) => ({ id, limit })),
+      replication.budgets
+        .filter(({ id }) => budgetIdOf({ id }) === limit.id)
+        .map(({ id }) => ({ id, limit })),
     );
 }
 

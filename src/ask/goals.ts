@@ -2,6 +2,7 @@ import { mean } from "d3-array";
 import { isJudged, type Limit } from "../check/limit.ts";
 import { BUDGET_FIGURES, budgetFigure } from "../result/figures/budget-figures.ts";
 import type { Replication } from "../result/figures/figure.ts";
+import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import type { Result } from "../result/result.ts";
@@ -105,7 +106,7 @@ export function stateOf(readings: readonly Excess[]): GoalState {
 /** Missed goals of a run. Without results for a goal, the unanswered requests decide. */
 export function missedIn(own: Result, { budgets }: Scenario): string[] {
   const { goals = [] } = own;
-  const isOf = (id: string) => (goal: { readonly id: string }) => goal.id.split("[")[0] === id;
+  const isOf = (id: string) => (goal: { readonly id: string }) => budgetIdOf(goal) === id;
   const missed = goals.filter(({ isKept }) => isKept === false);
   const steps = coreStepsOf(own);
   const sumOf = (countOf: (step: (typeof steps)[number]) => number) =>

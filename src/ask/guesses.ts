@@ -75,6 +75,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, screen, all, untried, idle, turning } = await guesses(trials, scenario);
   const listed = turning.slice(0, LISTED_MAX);
   const others = turning.slice(LISTED_MAX).map(({ dial }) => dial.path);
+  const close = own.goalsThatAre("edge");
   const quiet = all - untried - turning.length;
   return {
     tone: turning.length === 0 ? "good" : "plain",
@@ -88,13 +89,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       }),
       { kind: "decisive", all: others },
       {
-        kind: "idle",
+        kind: close.length > 0 ? "idleForOthers" : "idle",
         all: [`${quiet} of ${all - untried} assumed values`],
         tried: ", even halved or doubled",
       },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
-      { kind: "undecided", all: own.goalsThatAre("edge") },
+      { kind: "leftOut", all: close },
     ],
     tries: [
       { what: "as it was", outcome: own },

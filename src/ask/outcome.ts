@@ -1,9 +1,11 @@
 import type { Replication } from "../result/figures/figure.ts";
+import { unsettledIn } from "../result/figures/unsettled.ts";
+import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { CountByName, People } from "../result/people.ts";
 import { losesMessages, peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
-import { isTooClose } from "../run/goals.ts";
+import { isMissed, isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Trial } from "./base-run.ts";
@@ -64,9 +66,23 @@ export class TrialOutcome {
 
   /** Whether `hongbao run` would call a goal undecided, because the first seed's figure is close to its limit. */
   isClose(id: string): boolean {
+    return this.holdsInRun(id, isTooClose);
+  }
+
+  /** Goals that `hongbao run` would call missed. */
+  get missedInRun(): string[] {
+    return [...this.readings.keys()].filter((id) => this.holdsInRun(id, isMissed));
+  }
+
+  /** Why a longer run with the first seed would fare worse, if waits still grow at its end. */
+  get unsettled(): string | undefined {
+    return this.replications[0]?.budgets.flatMap((figure) => unsettledIn([figure])?.why ?? [])[0];
+  }
+
+  private holdsInRun(id: string, verdict: typeof isMissed): boolean {
     const figure = this.replications[0]?.budgets.find((budget) => budget.id === id);
-    const limit = limitsOf(this.scenario).find((budget) => budget.id === id.split("[")[0]);
-    return figure !== undefined && limit !== undefined && isTooClose(figure, limit);
+    const limit = limitsOf(this.scenario).find((budget) => budget.id === budgetIdOf({ id }));
+    return figure !== undefined && limit !== undefined && verdict(figure, limit);
   }
 
   /** Goals that are met, but that `hongbao run` would call undecided. */
@@ -141,6 +157,16 @@ export function reducedHarms(
     return was - after.people(harm) > least && !before.overlaps(after, harm);
   });
 }
+
+/** Goals that a change misses, and that were met without it, or on which seeds disagreed. */
+export const brokenGoals = (before: TrialOutcome, after: TrialOutcome): string[] =>
+  after
+    .goalsThatAre("missed")
+    .filter(
+      (goal) =>
+        before.goalsThatAre("kept").includes(goal) ||
+        (before.stateOf(goal) === "edge" && !after.isClose(goal)),
+    );
 
 /** The outcome of a finished run. */
 export function outcomeOfRun(own: Result, scenario: Scenario, trial: Trial): TrialOutcome {

@@ -7,10 +7,10 @@ export const overridesOf = (paths: readonly string[], values: readonly string[])
 
 /** Combines overrides. A later one replaces earlier ones of the same value, or of members of it, because `--set` accepts each only once. */
 export function mergeOverrides(before: Overrides, more: Overrides): string[] {
-  const paths = more.map(pathOf);
-  const isReplaced = (set: string) =>
-    paths.some((path) => pathOf(set) === path || pathOf(set).startsWith(`${path}.`));
-  return [...before.filter((set) => !isReplaced(set)), ...more];
+  const all = [...before, ...more];
+  return all.filter(
+    (set, i) => !all.slice(i + 1).some((later) => `${pathOf(set)}.`.startsWith(`${pathOf(later)}.`)),
+  );
 }
 
 export function pathOf(set: string): string {

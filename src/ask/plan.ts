@@ -13,7 +13,7 @@ import { SEEDS } from "./base-run.ts";
 import { coarseScale } from "./coarse-scale.ts";
 import { cureRecord } from "./cures/cure-list.ts";
 import { ownOutcome } from "./losses.ts";
-import { reducedHarms, type TrialOutcome } from "./outcome.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
 import { faultsUnderSuspicion, type Suspect } from "./suspects.ts";
 import {
@@ -42,6 +42,8 @@ interface SwitchEffect {
   readonly outcome: TrialOutcome;
   /** When it was set [ms]. */
   readonly atMs: number;
+  /** Whether it did not help when it was set earlier. */
+  readonly isOnlyLater: boolean;
   /** The last times at which it still meets these goals, and still has half of its effect [ms]. */
   readonly keepsUntilMs: number | undefined;
   readonly helpsUntilMs: number | undefined;
@@ -76,7 +78,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const latest = keepsUntil ? `by ${keepsUntil}` : helpsUntil && `well before ${helpsUntil}`;
     const how = {
       what: thrownText(scenario, effect.switch, effect.atMs),
-      ...(latest && { condition: `it is set ${latest}` }),
+      ...(latest && { condition: `it is set ${effect.isOnlyLater ? "no earlier, and " : ""}${latest}` }),
     };
     const [hint] = notesOnGivenUp(scenario, [effect.switch]);
     const finding = findingOf(result, own, effect, how, hint);
@@ -92,13 +94,17 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const unhelped: AnswerFinding =
     missed.length === 0 ? { kind: "noneMissed" } : { kind: "helpless", tried: "switch" };
   const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
+  const [best] = rowsThat("helps");
+  const isWorseTogether =
+    best && together && reducedHarms(together, best.outcome, WORTH).includes("unanswered");
   const all =
     together && cureRecord(result, own, together, { what: "all of these switches together", goals });
   return {
     tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
     findings: [
       ...(helpful.length > 0 ? helpful : [unhelped]),
-      ...(all === undefined ? [] : remedies({ ...result, cures: [all] }).flatMap(ofRun)),
+      ...(all === undefined || isWorseTogether ? [] : remedies({ ...result, cures: [all] }).flatMap(ofRun)),
+      { kind: "notTogether", all: isWorseTogether ? rowsThat("helps").map(({ text }) => `"${text}"`) : [] },
       ...findingsThat("harms"),
       { kind: "idle", all: rowsThat("nothing").map(({ text }) => `"${text}"`) },
       { kind: "idle", all: harmless.map(({ name }) => name), tried: ", if alone" },
@@ -106,18 +112,22 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tries: [
       { what: "nobody acts", outcome: own },
       ...rowsThat("helps", "harms").map(({ text, outcome }) => ({ what: text, outcome })),
-      ...(together === undefined ? [] : [{ what: "all that help, together", outcome: together }]),
+      ...(together === undefined ? [] : [{ what: "all that help alone, together", outcome: together }]),
     ],
     more: {
       plan: {
         at: clock(beginsMs) ?? "",
         to: clock(endsMs) ?? "",
         harmless: harmless.map(({ name }) => name),
-        switches: rows.map(({ text, does, finding, saved, spoiled, keepsUntil, helpsUntil, against }) => ({
-          ...{ text, does, effect: finding === undefined ? "" : plainText(effectText(result, finding)) },
-          ...{ saved: [...saved], spoiled: [...spoiled], keepsUntil, helpsUntil },
-          against: against?.map(({ name }) => name) ?? null,
-        })),
+        ...(isWorseTogether && { isWorseTogether }),
+        switches: rows.map(
+          ({ text, does, finding, saved, spoiled, keepsUntil, helpsUntil, against, atMs }) => ({
+            ...{ text, does, effect: finding === undefined ? "" : plainText(effectText(result, finding)) },
+            ...{ saved: [...saved], spoiled: [...spoiled], keepsUntil, helpsUntil },
+            ...(atMs > beginsMs && { from: timeOfDay(scenario.run.from, atMs) }),
+            against: against?.map(({ name }) => name) ?? null,
+          }),
+        ),
       },
     },
   };
@@ -170,6 +180,10 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
     const place = available.indexOf(idle[i] as Switch);
     [first[place], moments[place]] = [outcome, troubleMs];
   }
+  const onlyLater = available.filter((_, i) => moments[i] !== beginsMs);
+  const alone = await oneByOne(faults, coarsely);
+  const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
+  for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
   // The coarse scale identifies switches without effect; the others are tried at the scenario's own scale.
   const seen = available.map((_, i) => effectOf(as, first[i] as TrialOutcome).does);
   const active = available.filter((_, i) => seen[i] !== "nothing");
@@ -179,8 +193,6 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
       return { sets: setsAt([candidate], moments[available.indexOf(candidate)] as number), k: asked, seeds };
     }),
   );
-  const alone = await oneByOne(faults, coarsely);
-  const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
 
   const found: SwitchEffect[] = [];
   for (const [i, one] of available.entries()) {
@@ -198,7 +210,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
       effect.saved.every((goal) => late.stateOf(goal) === "kept");
     const [harm] = reducedHarms(as, early, WORTH);
     found.push({
-      ...{ switch: one, outcome, atMs: thrownMs, ...effect },
+      ...{ switch: one, outcome, atMs: thrownMs, isOnlyLater: onlyLater.includes(one), ...effect },
       keepsUntilMs:
         helps && effect.saved.length > 0 && keepsSavedGoals(early)
           ? await lastUsefulMoment(keepsSavedGoals)
@@ -224,6 +236,15 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
   const harmless = alone.filter(({ outcome }) => !isTroubled(outcome)).map(({ fault }) => fault);
   return { own, beginsMs, endsMs: toMs, switches: [...helpers, ...others], together, harmless };
 
+  /** Moves a switch to the first fault that it is against, unless it helps less then. */
+  async function waitForItsFault(one: Switch, place: number): Promise<void> {
+    const atMs = beginOf(scenario, await suspectsAgainst(one), fromMs);
+    if (atMs <= beginsMs) return;
+    const [outcome] = (await coarsely([setsAt([one], atMs)], SEEDS)) as [TrialOutcome];
+    const { does, spoiled } = effectOf(first[place] as TrialOutcome, outcome);
+    if (does !== "harms" && spoiled.length === 0) [first[place], moments[place]] = [outcome, atMs];
+  }
+
   async function suspectsAgainst(candidate: Switch): Promise<Suspect[]> {
     const troubled = alone.filter(({ outcome }) => isTroubled(outcome));
     const outcomes = await coarsely(
@@ -245,9 +266,8 @@ function effectOf(
   before: TrialOutcome,
   after: TrialOutcome,
 ): Pick<SwitchEffect, "does" | "saved" | "spoiled"> {
-  const savedGoals = (from: TrialOutcome, to: TrialOutcome) =>
-    from.goalsThatAre("missed").filter((goal) => to.stateOf(goal) === "kept");
-  const [saved, spoiled] = [savedGoals(before, after), savedGoals(after, before)];
+  const saved = before.goalsThatAre("missed").filter((goal) => after.stateOf(goal) === "kept");
+  const spoiled = brokenGoals(before, after);
   const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
   const harms = more.includes("unanswered") || spoiled.length > saved.length;
   const helps = saved.length > spoiled.length || less.length > 0;

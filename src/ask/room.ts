@@ -51,6 +51,8 @@ interface Room {
   readonly never: readonly string[];
   /** Goals in `never` that demand a rate of answers. */
   readonly ofRate: readonly string[];
+  /** Goals on a rate of answers that are met now, and would limit a search for a lower load. */
+  readonly needLoad: readonly string[];
   /** Goals that a few requests decide, so that any load meets or misses them by chance. */
   readonly byChance: readonly string[];
   /** The outcome at the current load. */
@@ -112,8 +114,13 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const byChance = [...own.readings.keys()].filter(
     (goal) => !never.includes(goal) && isDecidedByFew(goal, scenario, own),
   );
-  const known = { never, ofRate, byChance, own };
-  const leftOut = [...never, ...byChance, ...own.goalsThatAre("unseen")].map((id) => budgetIdOf({ id }));
+  const needLoad = (least?.goalsThatAre("missed") ?? []).filter(
+    (goal) => !missed.includes(goal) && figureOf(goal, scenario) === "goodput",
+  );
+  const known = { never, ofRate, needLoad, byChance, own };
+  const leftOut = [...never, ...needLoad, ...byChance, ...own.goalsThatAre("unseen")].map((id) =>
+    budgetIdOf({ id }),
+  );
   const limits = limitsOf(scenario).filter(({ id }) => !leftOut.includes(id));
   if (!limits.some((limit) => limit.severity === "error" && isJudged(limit)))
     return { ...known, limit: undefined, beyond: undefined };
@@ -202,15 +209,16 @@ function toneOf({ never, byChance, limit, beyond }: Room): AnswerDetails["tone"]
 
 /** Goals that are missed at any load, then the limit of the others. */
 function findingsOf(
-  { never, ofRate, byChance, limit, first = [], beyond, why, own }: Room,
+  { never, ofRate, needLoad, byChance, limit, first = [], beyond, why, own }: Room,
   given?: string,
 ): AnswerFinding[] {
   const common = {
     kind: "limit",
     ...(given && { given }),
-    isOfOthers: never.length + byChance.length + own.goalsThatAre("unseen").length > 0,
+    isOfOthers: never.length + needLoad.length + byChance.length + own.goalsThatAre("unseen").length > 0,
   } as const;
   const least = "even at an eighth of the current load";
+  const isMetNow = first.length > 0 && first.every((goal) => own.stateOf(goal) === "kept");
   const atAny = never.filter((goal) => !ofRate.includes(goal));
   return [
     ...(atAny.length === 0 ? [] : [{ ...common, fails: { at: least, missed: atAny } }]),
@@ -226,7 +234,13 @@ function findingsOf(
           // A low load may have too few requests for a verdict.
           {
             ...common,
-            fails: first.length > 0 ? { at: least, missed: first } : testedAt("at the current load", own),
+            fails:
+              first.length > 0
+                ? {
+                    at: isMetNow ? "at an eighth of the current load, though not at the current one" : least,
+                    missed: first,
+                  }
+                : testedAt("at the current load", own),
           },
         ]
       : []),
@@ -239,6 +253,7 @@ function findingsOf(
             ...(first.length > 0 && { fails: { at: "above that", missed: first, ...(why && { why }) } }),
           },
         ]),
+    { kind: "needLoad", all: needLoad },
   ];
 }
 

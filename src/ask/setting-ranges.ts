@@ -7,7 +7,7 @@ import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
 import { findEdge } from "./limit/edge.ts";
 import { lossesOf } from "./losses.ts";
-import { reducedHarms, type TrialOutcome } from "./outcome.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
 import type { Trials } from "./trials.ts";
 
@@ -164,7 +164,9 @@ export async function settings(
         ? WORSE * own.people("unanswered") + REPORTED_MIN * screen.k
         : Number.POSITIVE_INFINITY;
     const isGood = (outcome: TrialOutcome) =>
-      wanted.every((goal) => outcome.stateOf(goal) === "kept") && outcome.people("unanswered") <= lostMax;
+      wanted.every((goal) => outcome.stateOf(goal) === "kept") &&
+      outcome.people("unanswered") <= lostMax &&
+      !brokenGoals(own, outcome).some((goal) => !isDecided(goal) && !outcome.isClose(goal));
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));
     if (good === undefined || good.length === factors.length) return undefined;
     const [first, last] = [factors[good.from] as number, factors[good.from + good.length - 1] as number];

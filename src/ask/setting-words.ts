@@ -1,6 +1,6 @@
 import type { Range } from "./setting-ranges.ts";
 
-/** The value that was tried, and the range, in words: "a queue of 110 before each server of web instead of 20 (57 or more works)" */
+/** The value that was tried, and the range, in words: "a queue of 110 before each server of web instead of 20 (57 or more helps, too)" */
 export function tunedText(range: Range): string {
   const { path, text } = range.dial;
   const tried = range.better?.text ?? text;
@@ -10,7 +10,7 @@ export function tunedText(range: Range): string {
   });
   const inWords = what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry");
   const isOnly = (range.from?.text ?? "0") === tried && range.to?.text === tried;
-  return `${inWords} instead of ${text}${isOnly ? "" : ` (${amountText(range)} works)`}`;
+  return `${inWords} instead of ${text}${isOnly ? "" : ` (${amountText(range)} helps, too)`}`;
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [
@@ -27,7 +27,18 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
     /^services\.([^.]+)\.calls\.([^.]+)\.pool$/,
     (amount, name, to) => `a pool of ${amount} for calls from ${name} to ${to}`,
   ],
+  [
+    /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.open$/,
+    (amount, name, to) => `a circuit breaker from ${name} to ${to} that stays open for ${amount}`,
+  ],
+  [
+    /^services\.([^.]+)\.calls\.([^.]+)\.retryPause$/,
+    (amount, name, to) => `a pause of ${amount} before retries from ${name} to ${to}`,
+  ],
+  [/^requests\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for ${name} requests`],
+  [/^requests\.([^.]+)\.retries$/, (amount, name) => `${amount} retries of ${name} requests`],
   [/^partners\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for calls to ${name}`],
+  [/^client\.retryPause$/, (amount) => `a pause of ${amount} before clients retry`],
   [/^client\.retries$/, (amount) => `${amount} retries by clients`],
   [/^client\.timeout\.(\w+)$/, (amount, name) => `a time-out of ${amount} of clients on ${name}`],
 ];

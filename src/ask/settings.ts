@@ -22,6 +22,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     missed.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
   const cures = [...(await settingCures(trials, scenario, unmetBy(better))), ...better];
   const left = unmetBy(cures);
+  const close = [...own.goalsThatAre("edge"), ...own.closeGoals];
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
     { kind: "unmet", all: left, tried: "single setting" },
@@ -30,18 +31,20 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       .map((range): AnswerFinding => {
         const { path, text } = range.dial;
         const holds = `with ${path} of ${amountText(range)} (now ${text})`;
-        return missed.length === 0 ? { kind: "limit", holds } : { kind: "noWorse", holds };
+        return missed.length === 0
+          ? { kind: "limit", holds, isOfOthers: close.length > 0 }
+          : { kind: "noWorse", holds };
       }),
     {
       ...{
-        kind: missed.length === 0 ? "idle" : "noFix",
+        kind: missed.length > 0 ? "noFix" : close.length > 0 ? "idleForOthers" : "idle",
         tried: " at an eighth to 8 times the current value",
       },
       // Without a goal that could be judged, nothing is known of any effect.
       all: screen.goals.length === 0 ? [] : free.map(({ path }) => path),
     },
     { kind: "unjudged", all: screen.unjudged },
-    { kind: "undecided", all: own.goalsThatAre("edge") },
+    { kind: "leftOut", all: close },
   ];
   return {
     tone: missed.length === 0 ? "good" : cures.length > 0 ? "warn" : "bad",

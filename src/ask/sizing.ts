@@ -1,8 +1,10 @@
 import type { Cure } from "../result/cures.ts";
 import type { Result } from "../result/result.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
+import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { callsOfService } from "../scenario/services/work.ts";
+import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { SEEDS, type Trial } from "./base-run.ts";
 import { fewest } from "./causes.ts";
 import { resizeOverrides } from "./lacking.ts";
@@ -20,7 +22,7 @@ export const [MORE, MOST] = [4, 16];
 
 /** Maximum factor on a current size in advice. */
 export const BOUGHT_MAX = 3;
-/** With a single seed, the smallest sufficient size without a price is enlarged by this factor, because other seeds often need more. */
+/** The smallest sufficient size without a price is enlarged by this factor, because seeds that were not tried often need more. */
 const SPARE = 1.2;
 /** Sizes that are no settings: part of a machine, and the limits of partners. */
 const FIXED = /^(services\..+\.cores|sets\.storage\.(commits|reads)|partners\..+\.limit|bank\..+)$/;
@@ -102,6 +104,15 @@ export class Sizing {
   isPossible(lever: SizeParameter, factor: number): boolean {
     const sets = this.setsOf([lever], factor);
     return sets.length > 0 && this.trials.isValid(sets);
+  }
+
+  /** More consumers may use up the tries of more messages on a part that fails. */
+  mayHarm({ key, name = "" }: SizeParameter): boolean {
+    return (
+      key.endsWith(".consumers") &&
+      queuesByName(this.scenario.queues).get(name)?.calls !== undefined &&
+      hasOnlyCustomRequests(this.scenario)
+    );
   }
 
   /** A size with a condition is worse than one with a price, and that is worse than a free one. */
@@ -194,7 +205,7 @@ export class Sizing {
       }
     });
     const isFree = way.levers.every(({ size }) => size.price === undefined);
-    const spare = isFree && this.trials.setup.seeds.length === 1 ? SPARE : 1;
+    const spare = isFree ? SPARE : 1;
     const safe = Math.min(MOST, safeFactor(this.scenario, way.levers, spare * enough));
     await untilTooMany(async () => {
       if (safe > enough && (await isEnough(safe))) enough = safe;
@@ -224,7 +235,12 @@ export async function resizeFixes(
   const placeOf = (way: ResizeFix) => levers.findIndex((lever) => way.levers.includes(lever));
   // Of sizes that help only together, the first ones are dropped if later ones do as much.
   const byDrawback = levers.toSorted((a, b) => size.drawbackOf(b) - size.drawbackOf(a));
-  const ways = await fewest(byDrawback, goals, (groups) => size.kept(goals, groups, factor, k));
+  const ways = await fewest(
+    byDrawback,
+    goals,
+    (groups) => size.kept(goals, groups, factor, k),
+    (lever) => size.mayHarm(lever),
+  );
   return ways
     .map((way) => ({
       factor,

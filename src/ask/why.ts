@@ -14,6 +14,7 @@ import { type Causes, causesOf, groupsOf, oneByOne, sameGroup } from "./causes.t
 import { coarseScale, provingScale } from "./coarse-scale.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
+import { mergeOverrides } from "./overrides.ts";
 import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL } from "./spared.ts";
 import {
   connectionsUnderSuspicion,
@@ -69,9 +70,20 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     (one) => one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind),
   );
   const isOnlyOpen = hasCause && open.length === causes.length;
+  const isTold = (goal: string) =>
+    ofRun.some(
+      (one) => one.kind === "ofRun" && one.finding.kind === "cause" && one.finding.missed.includes(goal),
+    );
   return {
     tone: "bad",
-    findings: [...ofRun, { kind: isOnlyOpen ? "anyway" : "unexplained", all: open }, edge],
+    findings: [
+      ...ofRun,
+      {
+        kind: isOnlyOpen ? "anyway" : "unexplained",
+        all: open.filter((goal) => !isOnlyOpen || !isTold(goal)),
+      },
+      edge,
+    ],
     tries,
     more: {
       causes: {
@@ -299,7 +311,10 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
 }
 
 const setsOf = (suspects: readonly Suspect[], group: readonly number[]): string[] =>
-  group.flatMap((i) => suspects[i]?.sets ?? []);
+  mergeOverrides(
+    [],
+    group.flatMap((i) => suspects[i]?.sets ?? []),
+  );
 
 const isSize = ({ isMore }: Suspect): boolean => isMore === true;
 const isFault = ({ faults }: Suspect): boolean => faults.length > 0;

@@ -12,7 +12,7 @@ import { roundFigure } from "../result/round-figure.ts";
 import { begunTogether } from "../scenario/flow/rates.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { busyParts } from "./parts-full.ts";
+import { busyByLoad, busyParts } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { unlimitedParts } from "./unlimited-parts.ts";
 
@@ -32,7 +32,7 @@ export function findingsOf(
 ): SystemFindings {
   const [first] = results;
   // If a size was varied, windows with faults count, too, because the size must suffice during faults.
-  const parts = results.map((result) => busyParts(result, isOfLoad ? undefined : () => true));
+  const parts = isOfLoad ? busyByLoad(results, last) : results.map((result) => busyParts(result, () => true));
   const levers = sizeParametersOf(scenario);
   return {
     own: {

@@ -36,6 +36,23 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
   return parts;
 }
 
+/**
+ * The utilisation of parts at each tested load, apart from faults. If no part is full then at the first load that misses a goal, the limit is
+ * that of parts which this load fills during a fault, so their utilisation includes the faults.
+ *
+ * @param last index of the last load that meets all goals
+ */
+export function busyByLoad(results: readonly Result[], last: number): Map<string, Fullest>[] {
+  const calm = results.map((result) => busyParts(result));
+  const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
+  if (last < 0 || [...(calm[last + 1]?.values() ?? [])].some(isFull)) return calm;
+  const always = results.map((result) => busyParts(result, () => true));
+  const limiting = (name: string) => isFull(always[last + 1]?.get(name)) && !isFull(always[0]?.get(name));
+  return calm.map(
+    (parts, i) => new Map([...parts, ...[...(always[i] ?? [])].filter(([name]) => limiting(name))]),
+  );
+}
+
 const idOf = ({ kind, part, metric }: PartLoad): string => `${kind.family} ${part} ${metric}`;
 
 function nameOf(result: Result, { load }: Headroom): string {

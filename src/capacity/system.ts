@@ -9,6 +9,7 @@ import { roundFigure } from "../result/round-figure.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { billOf } from "../scenario/bill.ts";
 import { architectureOf, byKind } from "../scenario/by-kind.ts";
+import { curvesOf } from "../scenario/parts/traffic.ts";
 import { placesAt } from "../scenario/places-at.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import { findingsOf } from "./findings.ts";
@@ -50,6 +51,9 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   const results: Result[] = [];
   const seen = await byKind<AnyScenario, Promise<SystemFindings | undefined>>(scenario, {
     architecture: async (night) => {
+      // More clients that wait for their answers do not send as many more requests, so a load has no rate.
+      if (isOfLoad && curvesOf(night.traffic).some(([, { closed }]) => closed !== undefined))
+        return undefined;
       for (const x of values) results.push(await trials.result(overridesOf([axis], span.texts(x))));
       const last = values.findLastIndex((x) => x <= at);
       return findingsOf(night, values, results as [Result, ...Result[]], last, isOfLoad);

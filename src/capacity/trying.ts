@@ -8,6 +8,7 @@ import type { Window } from "../execute/task.ts";
 import type { System } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
+import { budgetIdOf } from "../result/first/goal-words.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
@@ -98,7 +99,7 @@ export async function tryOnce(
   const [outcome] = await trials.run([{ sets, k, seeds: 1 }]);
   const [first] = outcome?.replications ?? [];
   const required = limits.filter(({ severity }) => severity !== "warn").map(({ id }) => id);
-  const missed = outcome?.goalsThatAre("missed").filter((id) => required.includes(id.split("[")[0] ?? id));
+  const missed = outcome?.goalsThatAre("missed").filter((id) => required.includes(budgetIdOf({ id })));
   return {
     holds: missed?.length === 0,
     answered: roundFigure(answeredOf(first?.people ?? { asked: {}, unanswered: {} }), "figure"),

@@ -1,5 +1,6 @@
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
+import { budgetIdOf } from "../result/first/goal-words.ts";
 import type { Verdict } from "./check-report.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import { judge, marginOf, type PlacedBudget, seedWithoutLevel } from "./judge.ts";
@@ -76,7 +77,7 @@ export class Decision {
     const figures = this.asked.map(({ budget, index }) => ({
       budget,
       index,
-      ids: first.budgets.map(({ id }) => id).filter((id) => id.split("[")[0] === budget.id),
+      ids: first.budgets.map(({ id }) => id).filter((id) => budgetIdOf({ id }) === budget.id),
     }));
     const limits = figures.reduce((sum, { budget, ids }) => sum + ids.length * limitCount(budget), 0);
     for (const { ids, ...asked } of figures) {

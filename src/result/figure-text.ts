@@ -79,9 +79,13 @@ export function limitText(max: number | null, min: number | null, unit: FigureUn
   return [...least, ...most].join(", ");
 }
 
-/** Distance of a figure from its limit, as a share of the limit: "17 % within", "226 % beyond". */
-export function marginText(margin: number | null): string {
-  if (margin === null) return "-";
+/** Distance of a figure from its limit, as a share of the limit: "17 % within", "226 % beyond". A limit of 0 has no shares. */
+export function marginText({
+  margin,
+  max,
+  min,
+}: Readonly<Record<"margin" | "max" | "min", number | null>>): string {
+  if (margin === null || (max ?? min) === 0) return "-";
   return `${sizeOfPercent(margin)} ${margin < 0 ? "beyond" : "within"}`;
 }
 

@@ -15,8 +15,13 @@ export function peopleOf(result: Result): People {
   const degraded = sumAt(result, "totals", "*", "answered", "degraded").value;
   const sold = sum(Object.values(items), ({ kept, noneLeft }) => (noneLeft > 0 ? kept : 0));
   const missing = sumAt(result, "books", "*", "missing").value;
-  const twice = sumAt(result, "books", "*", "writtenTwice").value;
+  const twice = sum(
+    Object.values(books),
+    ({ writtenTwice = 0, publishedTwice = 0 }) => writtenTwice + publishedTwice,
+  );
+  const messages = sumAt(result, "books", "*", "owed").value;
   return {
+    ...(messages > 0 && { messages }),
     ...(twice > 0 && { twice }),
     ...(missing > 0 && { missing }),
     ...(degraded > 0 && { degraded }),
@@ -32,18 +37,19 @@ export function peopleOf(result: Result): People {
 }
 
 /**
- * Whether a change makes more messages go missing or come twice than it saves requests. Both are worse than late ones.
+ * Whether a change makes more messages go missing or come twice than the requests that it saves have added. Both are worse than late ones.
  *
  * @param k the scale, 1/k
  */
 export function losesMessages(before: Losses, after: Losses, k: number): boolean {
   const saved = Math.max(0, sum(Object.values(before.unanswered)) - sum(Object.values(after.unanswered)));
+  const added = after.messages === undefined ? saved : Math.max(0, after.messages - (before.messages ?? 0));
   return (["missing", "twice"] as const).some((name) =>
-    isClearlyMore((after[name] ?? 0) - saved, before[name] ?? 0, k),
+    isClearlyMore((after[name] ?? 0) - Math.min(saved, added), before[name] ?? 0, k),
   );
 }
 
-type Losses = Pick<People, "unanswered" | "missing" | "twice">;
+type Losses = Pick<People, "unanswered" | "missing" | "twice" | "messages">;
 
 const positive = (counts: readonly (readonly [string, number])[]): Record<string, number> =>
   Object.fromEntries(counts.filter(([, count]) => count > 0));

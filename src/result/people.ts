@@ -17,13 +17,15 @@ export const peopleSchema = z.strictObject({
   sold: count.optional(),
   /** Messages in `late` that never arrived; absent without any, and in older results. */
   missing: count.optional(),
-  /** Messages that were handled twice; absent without any, and in older results. */
+  /** Messages that were published or handled twice; absent without any, and in older results. */
   twice: count.optional(),
+  /** Messages of all queues; absent without any, and in older results. */
+  messages: count.optional(),
 });
 
 export type People = z.infer<typeof peopleSchema>;
 /** The counts by step or queue. */
-export type CountByName = Exclude<keyof People, "degraded" | "sold" | "missing" | "twice">;
+export type CountByName = Exclude<keyof People, "degraded" | "sold" | "missing" | "twice" | "messages">;
 
 /** How users fared in a run with a change and another seed, and in the unchanged run with that seed; older results lack the seed and the latter. */
 export const otherSeedSchema = z.strictObject({

@@ -33,6 +33,7 @@ export const rerunSchema = z.strictObject({
   sold: peopleSchema.shape.sold,
   missing: peopleSchema.shape.missing,
   twice: peopleSchema.shape.twice,
+  messages: peopleSchema.shape.messages,
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** Answered, degraded and unanswered requests by step, in each `stepWindowMs` of the run. Only for charts; older results lack `degraded`. */

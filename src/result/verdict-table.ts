@@ -78,7 +78,7 @@ export function verdictTable<Of extends BudgetVerdict>(
       judged.estimate === null ? "-" : figureText(judged.estimate, judged.unit, judged.max, judged.min),
       intervalText(judged.low, judged.high, judged.unit),
       limitText(judged.max, judged.min, judged.unit),
-      marginText(judged.margin),
+      marginText(judged),
       String(judged.replications),
       countText(judged.samples),
       inPlainWords(judged.text),

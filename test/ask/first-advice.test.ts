@@ -253,7 +253,7 @@ budgets: [{id: sales, figure: availability, min: 95%}]
 `);
   // 90 people a second for 20 s are 1,800, or 32.7 a second for 55 s.
   expect(cures[0]).toMatchObject({
-    condition: "people may wait up to 35 s",
+    condition: "people may wait up to 35 s, which no goal counts",
     set: ["traffic.buy.rounds.0.frames=[{after: 0s, rate: 32.7/s}, {after: 55s, rate: 32.7/s}]"],
   });
 });

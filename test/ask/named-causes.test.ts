@@ -116,7 +116,7 @@ test("If some servers have no connection, the limit on connections is the cause,
   db: {threads: none, maxConnections: 60, does: [wait: 10ms]}`,
   );
   expect(cause).toMatch(/^Cause: the limit of 60 connections to db\. /);
-  expect(chain).toContain("web has no connection to db for 1 of 4 servers");
+  expect(chain).toContain("web has no connection to db on 1 of its 4 servers");
 });
 
 test("A pool that rejects calls is the cause even if its connections are not always all in use.", async () => {

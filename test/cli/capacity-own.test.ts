@@ -36,6 +36,20 @@ services:
   store: {servers: 10, threads: 10, does: [wait: 50ms]}
 budgets: [{id: fast, figure: latency, step: page, max: 500ms}]`,
   ],
+  // While one of its two servers is lost, db does 100 calls of 10 ms a second, and web could do 150.
+  [
+    "service db",
+    100,
+    "more servers? of db",
+    `
+traffic: {read: {background: [{from: 0s, to: 30s, rate: 50/s}]}}
+requests: {read: {does: [call: web]}}
+services:
+  web: {servers: 3, threads: 50, cores: 1, does: [logic: 20ms, call: db], calls: {db: {retries: 1, retryPause: 0s}}}
+  db: {servers: 2, threads: 10, cores: 1, does: [logic: 10ms]}
+faults: [{kind: loseServers, service: db, servers: 1, at: 10s, for: 20s}]
+budgets: [{id: fast, figure: latency, step: read, quantile: 90%, max: 700ms}]`,
+  ],
   // 2 sets with 5 consumers each, which take 100 ms.
   [
     "queue mails",
@@ -87,3 +101,23 @@ test.each(SYSTEMS)(
     expect(goals?.map(({ isKept }) => isKept)).toEqual([true]);
   },
 );
+
+test("The limit of closed clients is no rate, because more of them do not send as many more requests.", async () => {
+  const file = join(folder, "closed.yaml");
+  writeFileSync(
+    file,
+    `version: 1
+name: load test
+defaults: neutral
+run: {to: 20s, scale: 1/1}
+traffic: {job: {closed: {clients: 10, think: 100ms}}}
+requests: {job: {does: [call: db]}}
+services: {db: {threads: 100, cores: 1, does: [logic: 10ms]}}
+budgets: [{id: fast, figure: latency, step: job, quantile: 90%, max: 200ms}]
+`,
+  );
+  const terminal = fakeTerminal();
+  await main(["capacity", file, "--quiet", "--workers", "1", "--out", join(folder, "closed")], terminal);
+  expect(terminal.printed.stdout).toMatch(/All goals are met up to [\d.]+ times its traffic\./);
+  expect(terminal.printed.stdout).not.toContain("requests/s");
+});

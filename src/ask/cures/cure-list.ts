@@ -1,4 +1,6 @@
+import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
+import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -86,6 +88,14 @@ export class CureList {
     const isTold = found.some(({ cure }) => cure.set.join() === outcome.trial.sets.join());
     if (isTold || isRegression(own, outcome, refuses)) return false;
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
+    // Requests that are refused publish no messages, which then cannot be late.
+    const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
+    if (goals.length === 0 && added("unanswered") > Math.max(0, -added("late"))) return false;
+    // In an outage, slow answers that fail instead would meet a goal on latency.
+    const isOfLatency = (id: string) =>
+      this.result.goals?.find((goal) => goal.id === id)?.figure === "latency";
+    const isOutage = own.people("unanswered") > LOSS_SHARES.many * own.people("asked");
+    if (isOutage && added("unanswered") > 0 && goals.every(isOfLatency)) return false;
     const cure = cureRecord(this.result, own, outcome, { ...how, goals });
     found.push({ cure, outcome, place, ...more });
     const without = (goals: readonly string[]) => goals.filter((goal) => !this.isKept(outcome, goal));
@@ -105,22 +115,25 @@ export function cureRecord(
   outcome: TrialOutcome,
   how: Partial<Cure> & Pick<Cure, "goals">,
 ): Cure {
-  const { asked = {}, unanswered = {}, waited = {}, missing = 0 } = outcome.replications[0]?.people ?? {};
+  const {
+    asked = {},
+    unanswered = {},
+    waited = {},
+    late = {},
+    missing = 0,
+  } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
   const unansweredBy = byStep(unanswered);
   const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
-  // A goal that a longer run may miss has no verdict.
-  const isMissed = (goal: string) =>
-    outcome.stateOf(goal) === "missed" && Number.isFinite(outcome.readings.get(goal)?.[0]?.plain);
-  const missed = own.goalsThatAre("missed").filter(isMissed);
   return {
-    ...{ more: [], ...how, set: [...outcome.trial.sets], closeGoals, missed },
-    unanswered: Object.values(unansweredBy).reduce((sum, count) => sum + count, 0),
+    ...{ more: [], ...how, set: [...outcome.trial.sets], closeGoals, missed: outcome.missedInRun },
+    ...(outcome.unsettled !== undefined && { unsettled: outcome.unsettled }),
+    unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
     ...(own.people("late") + outcome.people("late") > 0 && {
-      late: Math.round(outcome.people("late")),
+      late: Math.round(sum(Object.values(late))),
       missing,
     }),
   };

@@ -1,12 +1,15 @@
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
+import { isClearlyMore } from "../../result/significance.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { SEEDS } from "../base-run.ts";
 import { undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
-import { isRegression } from "../setting-changes/fixes.ts";
+import { callsTo, partsLosingCalls } from "../setting-changes/blocking-calls.ts";
+import { HARMS, isRegression } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
   advisableSizes,
@@ -132,27 +135,59 @@ async function addCheapest(
     const cost = size.costOf({ ...way, factor });
     const others = isQuick
       ? []
-      : await withoutRegressions(search, size, ranked.slice(ranked.indexOf(way) + 1), k);
+      : await alikeWays(search, size, { ...way, factor }, ranked.slice(ranked.indexOf(way) + 1), k);
     const [condition] = way.levers.flatMap((lever) => conditionOf(scenario, lever) ?? []);
-    const how = { more, ...(condition && { condition }), ...(cost === undefined ? {} : { cost }) };
+    const unsettled = leakIn(scenario);
+    const how = {
+      more,
+      ...(unsettled && { unsettled }),
+      ...(condition && { condition }),
+      ...(cost === undefined ? {} : { cost }),
+    };
     if (condition === undefined) await addFewerServers(search, size, way, factor);
     if (list.add(outcome, how, { way: { ...way, factor }, others }) && condition === undefined) return;
+    if (isRegression(list.own, outcome))
+      for (const { what } of way.levers)
+        if (list.tried.delete(`more ${what}`)) list.tried.add(`more ${what}${HARMS}`);
   }
 }
 
-/** The sizes that do no other harm at scale 1/k. */
-async function withoutRegressions(
+/** Calls without a time-out that a fault never answers. More threads only hold more of them. */
+function leakIn(scenario: Scenario): string | undefined {
+  const [call] = [...partsLosingCalls(scenario)]
+    .flatMap((part) => callsTo(scenario, part))
+    .filter(
+      ({ to, terms }) =>
+        terms?.timeout === undefined && (scenario.partners?.[to]?.timeout ?? NO_LIMIT) === NO_LIMIT,
+    );
+  return (
+    call &&
+    `calls from ${call.from} to ${call.to} have no time-out, so each such fault blocks more threads for good`
+  );
+}
+
+/** Sizes do as much as others if they leave at most this many times as many requests unanswered. */
+const ALIKE = 1.25;
+
+/** The sizes that do as much as the advised one at scale 1/k, and no other harm. */
+async function alikeWays(
   { trials }: CureSearch,
   size: Sizing,
+  advised: ResizeFix,
   ways: readonly ResizeFix[],
   k: number,
 ): Promise<ResizeFix[]> {
   const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
   const before = await run([]);
+  const best = ways.length === 0 ? undefined : await run(size.setsOf(advised.levers, advised.factor));
+  if (before === undefined || best === undefined) return [];
+  const isAlike = (after: TrialOutcome) =>
+    best.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
+    !isClearlyMore(after.people("unanswered"), ALIKE * best.people("unanswered"), k);
   const found: ResizeFix[] = [];
   for (const way of ways) {
     const after = await run(size.setsOf(way.levers, way.factor));
-    if (before !== undefined && after !== undefined && !isRegression(before, after)) found.push(way);
+    if (after !== undefined && isAlike(after) && !isRegression(before, after)) found.push(way);
   }
   return found;
 }

@@ -24,9 +24,14 @@ const [WORSE_MIN, SPARED] = [1.25, 0.1];
 export async function ranked(search: CureSearch): Promise<Found[]> {
   const { own, missed, found } = search.list;
   const lost = avoidableLosses(search);
+  const hasFreeCure = found.some(
+    ({ cure }) =>
+      cure.condition === undefined && cure.cost === undefined && cure.goals.length === missed.length,
+  );
   // A change that endangers met goals is worth less. One without a condition that answers nearly all requests is as good as one that meets goals.
   const isNearlyEnough = ({ cure, outcome }: Found) =>
     cure.condition === undefined &&
+    !(cure.cost !== undefined && hasFreeCure) &&
     lost(own) > 0 &&
     lost(outcome) <= (cure.more.length === 0 ? NEARLY : NEARLY_PAID) * lost(own);
   const worthOf = (cure: Found) =>

@@ -11,7 +11,7 @@ import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { segmentOf } from "../suspects.ts";
 import type { Trials } from "../trials.ts";
 import { type GoalLimit, goalLimit } from "./goal-limit.ts";
-import { type CheckedLimit, checkLimit, lengthsOf, recoveryLimit } from "./recovery-limit.ts";
+import { type CheckedLimit, checkLimit, lengthsOf, ownLengthOf, recoveryLimit } from "./recovery-limit.ts";
 import { type Remedy, remediesFor } from "./remedies.ts";
 import { type Disturbance, disturbanceOf, ownRateOf } from "./trouble.ts";
 import { TroubleRuns } from "./trouble-runs.ts";
@@ -25,6 +25,8 @@ const LOADS = { up: [1.5, 2.25], down: [1 / 1.5, 1 / 2.25, 1 / 4], close: Number
 /** Number of remedies in the answer: free ones, and others. */
 const FREE = 2;
 const PAID = 1;
+/** Remedies that are tried even if the search has used up its runs. */
+const TRIED_MIN = 3;
 /** Recovery times below this are not reported [ms]. */
 const AT_ONCE_MS = 15_000;
 
@@ -46,6 +48,8 @@ interface EdgeFound {
   readonly goal?: GoalLimit;
   /** Changes with which the system recovers from a trouble that it does not recover from today [ms]. */
   readonly remedies: readonly (Remedy & { readonly recoversMs: number })[];
+  /** Changes that were tried in vain, in words. */
+  readonly unhelpful?: readonly string[];
   /** Other parts from whose failure the system recovers after the longest duration tried; empty if the scenario has a fault. */
   readonly harmless: readonly string[];
 }
@@ -91,32 +95,43 @@ async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<E
   }
   const limit = await recoveryLimit(runs);
   const goal = await goalLimit(runs);
-  const isSafe = (load: number) => runs.recovers(load, lengths.longest);
+  const isSafe = async (load: number) =>
+    (await runs.recovers(load, lengths.longest)) && runs.recovers(load, ownLengthOf(disturbance));
   const safe = await findEdge(limit.fails === null, isSafe, LOADS);
-  const remedies = limit.fails === null ? [] : await helpfulRemedies(runs, limit.fails);
+  const { remedies = [], unhelpful = [] } =
+    limit.fails === null ? {} : await helpfulRemedies(runs, limit.fails);
   const checked = await checkLimit(runs, limit, ownK);
   return {
-    ...{ ...common, k: runs.k, goal, safe, remedies },
+    ...{ ...common, k: runs.k, goal: belowCollapse(goal, checked), safe, remedies, unhelpful },
     well: { holds: 1, fails: null },
     limit: { ...limit, ...checked },
   };
 }
 
+/** A run that met its goals after a trouble from which other seeds do not recover was lucky. */
+function belowCollapse(goal: GoalLimit, { below, above, isAboveSure }: CheckedLimit): GoalLimit {
+  const isLucky = isAboveSure && above !== null && goal.missedMs !== null && (goal.keptMs ?? 0) >= above;
+  return isLucky ? { ...goal, keptMs: below, isSure: false } : goal;
+}
+
 /** Remedies with which the system recovers from twice the trouble that is too much today. */
-async function helpfulRemedies(runs: TroubleRuns, tooMuchMs: number): Promise<EdgeFound["remedies"]> {
+async function helpfulRemedies(
+  runs: TroubleRuns,
+  tooMuchMs: number,
+): Promise<Pick<EdgeFound, "remedies" | "unhelpful">> {
   const { trials, sets, disturbance } = runs;
   const recoversMs = Math.min(lengthsOf(disturbance).longest, 2 * tooMuchMs);
-  if (runs.runs.left < 2) return [];
   const down = await runs.resultAfter(recoversMs);
   const all = remediesFor(runs.changed(), down)
     .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
-    .slice(0, runs.runs.left);
+    .slice(0, Math.max(TRIED_MIN, runs.runs.left));
   const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
   const helping = all.filter((_, i) => isHelpful[i]).map((remedy) => ({ ...remedy, recoversMs }));
-  return [
+  const remedies = [
     ...helping.filter(({ isFree }) => isFree).slice(0, FREE),
     ...helping.filter(({ isFree }) => !isFree).slice(0, PAID),
   ];
+  return { remedies, unhelpful: all.flatMap(({ what }, i) => (isHelpful[i] ? [] : [what])) };
 }
 
 /** Whether the system recovers from the scenario's own trouble; null if that is not sure. */
@@ -135,11 +150,11 @@ function toneOf(found: EdgeFound): AnswerDetails["tone"] {
 }
 
 function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: Scenario): AnswerFinding[] {
-  const { limit, goal, well, safe, lengths, harmless, remedies } = found;
+  const { limit, goal, well, safe, lengths, harmless, remedies, unhelpful = [] } = found;
   const isAssumed = found.sets.length > 0;
   const without = isAssumed ? "any fault" : trouble;
   if (limit === undefined || goal === undefined)
-    return [{ kind: "overload", trouble: without, wellAt: well.holds }];
+    return [{ kind: "overload", trouble: without, rps: found.ownRps, wellAt: well.holds }];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
   const recovery = (lastsMs: number, change?: string, of = trouble): AnswerFinding => ({
     ...{ kind: "recovery", trouble: of, tried: [{ lastsMs, isBack: true }], ...(change && { change }) },
@@ -153,11 +168,19 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   const unit = billOf(scenario)?.unit ?? "";
   return [
     goal.anyway === undefined
-      ? { ...lastingLimit(trouble, goal.keptMs, goal.missedMs, goal.failed), isConfirmed: goal.isSure }
+      ? {
+          ...lastingLimit(trouble, goal.keptMs, goal.missedMs, goal.failed),
+          isConfirmed: goal.isSure,
+          isClose: goal.close.length > 0,
+        }
       : {
           kind: "limit",
           fails: testedAt(`even without ${without}`, goal.anyway),
         },
+    ...(found.disturbance.starts > 1
+      ? [{ kind: "stretched", trouble, lastsMs: found.disturbance.lastsMs } as const]
+      : []),
+    { kind: "close", all: goal.anyway === undefined ? goal.close : [] },
     ...(isAssumed ? [{ kind: "assumedFault", trouble } as const] : []),
     { kind: "recovery", trouble, tried, ...(isSlow && { afterMs: backAfterMs }) },
     ...(safe.holds === null || safe.holds === 1
@@ -173,9 +196,11 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
             : recovery(lengths.longest, `${percentText(safe.holds, 2)} of today’s load`),
         ]),
     ...remedies.map(({ what, cost, recoversMs }) =>
-      recovery(recoversMs, cost === undefined ? what : `${what}, for ${countText(cost)} ${unit} more`),
+      recovery(recoversMs, !cost ? what : `${what}, for ${countText(cost)} ${unit} more`),
     ),
-    ...(remedies.length > 0 || limit.fails === null ? [] : [{ kind: "helpless", tried: "change" } as const]),
+    ...(remedies.length > 0 || unhelpful.length === 0
+      ? []
+      : [{ kind: "helpless", tried: "change" } as const, { kind: "tried", all: unhelpful } as const]),
     ...(harmless.length === 0
       ? []
       : [recovery(lengths.longest, undefined, `a silent ${listText(harmless, 4, "or")}`)]),

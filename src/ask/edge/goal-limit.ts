@@ -20,6 +20,8 @@ export interface GoalLimit {
   readonly failed: TrialOutcome | undefined;
   /** The run without the faults, if it misses goals, too. */
   readonly anyway: TrialOutcome | undefined;
+  /** Goals that are close to their limits however short the trouble is. */
+  readonly close: readonly string[];
   /** Whether a second seed agrees on both durations. */
   readonly isSure: boolean;
   /** The duration of the run [ms]. */
@@ -41,7 +43,6 @@ export async function goalLimit(runs: TroubleRuns): Promise<GoalLimit> {
     ])) as [Replication];
     return new TrialOutcome({ sets: [], k: window.k, seeds: 1 }, changed, replications);
   };
-  /** Goals that are close to their limits however short the trouble is. */
   let alwaysClose: readonly string[] = [];
   const isKeptIn = (outcome: TrialOutcome) =>
     outcome.goalsThatAre("missed").length === 0 &&
@@ -73,6 +74,7 @@ export async function goalLimit(runs: TroubleRuns): Promise<GoalLimit> {
       keptMs,
       missedMs,
       failed,
+      close: alwaysClose,
       anyway: without?.goalsThatAre("missed").length === 0 ? undefined : without,
     },
     isSure: (keptMs === null || (await isKept(keptMs, 1))) && (failed === undefined || !isKeptIn(failed)),

@@ -20,14 +20,19 @@ export function lengthsOf({ kind, lastsMs }: TroubleRuns["disturbance"]) {
   return { shortest, longest: Math.max(LONGEST_MS, 2 * lastsMs) };
 }
 
+/** The scenario's own duration, if it is among those that are tried [ms]. */
+export const ownLengthOf = (disturbance: TroubleRuns["disturbance"]): number =>
+  Math.max(lengthsOf(disturbance).shortest, disturbance.lastsMs);
+
 /** Finds the longest trouble that the system recovers from at today's load, and the shortest that it does not. */
 export async function recoveryLimit(runs: TroubleRuns): Promise<Edge> {
   const { disturbance } = runs;
   const { shortest, longest } = lengthsOf(disturbance);
   const recovers = (lastsMs: number) => runs.recovers(1, lastsMs);
-  if (await recovers(longest)) return { holds: longest, fails: null };
-  const own = Math.min(longest, Math.max(shortest, disturbance.lastsMs));
+  const own = ownLengthOf(disturbance);
+  // A system may recover from a long trouble, but not from a shorter one: its restarts may then be out of step.
   const isOwnBack = await recovers(own);
+  if (isOwnBack && (await recovers(longest))) return { holds: longest, fails: null };
   if (!isOwnBack && (own === shortest || !(await recovers(shortest))))
     return { holds: null, fails: shortest };
   const ends = isOwnBack ? { holds: own, fails: longest } : { holds: shortest, fails: own };

@@ -151,7 +151,12 @@ export function ownRunWith(scenario: Scenario, disturbance: Disturbance, lastsMs
   const { kind, atMs, faults } = disturbance;
   if (kind === "faults") {
     const others = scenario.faults.filter((fault) => !faults.includes(fault));
-    return { ...scenario, faults: [...others, ...stretchedFaults(disturbance, atMs, lastsMs)] };
+    // Budgets may refer to the faults.
+    const own =
+      lastsMs === 0
+        ? faults.map((fault) => ({ ...fault, off: true }))
+        : stretchedFaults(disturbance, atMs, lastsMs);
+    return { ...scenario, faults: [...others, ...own] };
   }
   const changed = structuredClone(scenario);
   for (const [, curve] of curvesOf(changed.traffic))

@@ -19,7 +19,7 @@ const HOW: Readonly<Record<string, string>> = { slow: "is slow", silent: "does n
 
 export function troubleWords({ kind, faults, starts }: Disturbance): TroubleWords {
   const together = (count: number, noun: string) => ({
-    one: `its ${count} ${noun} (from the first start to the last end)`,
+    one: `the ${count} ${noun}`,
     happens: `the ${noun} last`,
   });
   if (kind === "rush")

@@ -3,7 +3,7 @@ import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { coreStepsOf } from "../../result/steps.ts";
 import { fewest } from "../causes.ts";
-import { reducedHarms, type TrialOutcome } from "../outcome.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
@@ -51,9 +51,11 @@ export async function settingFixes(
       continue;
     if (!trials.isValid(change.sets)) continue;
     const [outcome] = (await tried([[change]])) as [TrialOutcome];
-    triedChanges.add(change.what);
     const kept = keptIn(outcome, change.refuses);
-    if (kept.length > 0 && (await failsAlone(trials, change, as))) continue;
+    const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
+    const isHarmful = kept.length === 0 && goals.some((goal) => isKept(outcome, goal));
+    triedChanges.add(`${change.what}${isOnlyMoved || isHarmful ? HARMS : ""}`);
+    if (isOnlyMoved) continue;
     const way = {
       ...{ ...wayOf([change]), goals: kept },
       ...{ lost: outcome.people("unanswered"), lostCore: lostCoreIn(outcome) },
@@ -82,6 +84,9 @@ export async function settingFixes(
     (a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b) || a.changes.length - b.changes.length,
   );
 }
+
+/** Follows a tried change that meets a goal, but is not advised. */
+export const HARMS = " (helps, but does other harm)";
 
 /** Whether a change only moves the harm to another time. */
 async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
@@ -168,9 +173,7 @@ export function isRegression(
   after: TrialOutcome,
   refuses: readonly string[] = [],
 ): boolean {
-  const isBroken = (goal: string) =>
-    before.goalsThatAre("kept").includes(goal) || (before.stateOf(goal) === "edge" && !after.isClose(goal));
-  if (after.goalsThatAre("missed").some(isBroken)) return true;
+  if (brokenGoals(before, after).length > 0) return true;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
   const sells = after.totalOf("sold");
   if (sells > 0 && isClearlyMore(before.totalOf("sold"), sells, before.trial.k)) return true;
@@ -182,10 +185,15 @@ export function isRegression(
   const late = after.people("late") - before.people("late");
   return (
     reducedHarms(after, before).includes("unanswered") ||
+    // The reader is told the counts of the first seed.
+    (spared < 0 && isClearlyMore(lostFirst(after), lostFirst(before), before.trial.k)) ||
     (late > Math.max(REPORTED_MIN * before.trial.k, spared) && !before.losesMoreMessages(after)) ||
     waiting > Math.max(REPORTED_MIN * before.trial.k, WAITING * spared)
   );
 }
+
+const lostFirst = ({ peopleBySeed: [first] }: TrialOutcome): number =>
+  sum(Object.values(first?.unanswered ?? {}));
 
 /** Of the requests that a change spares, at most this share may wait for more than 10 s. */
 const WAITING = 0.2;

@@ -1,4 +1,3 @@
-import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { SettingChange } from "./change.ts";
@@ -10,7 +9,7 @@ export const costlyHedges = ({ services = {} }: Scenario, { services: called = {
     Object.entries(calls).flatMap(([to, { hedge } = {}]) => {
       const { calls: count = 0, tries = 0 } = called[to] ?? {};
       if (hedge === undefined || tries <= COSTLY_ATTEMPTS * count) return [];
-      const name = `hedged calls from ${from} to ${to} after ${durationText(hedge)}`;
+      const name = `hedged calls from ${from} to ${to}`;
       return [{ name, sets: [`services.${from}.calls.${to}.hedge=null`] }];
     }),
   );

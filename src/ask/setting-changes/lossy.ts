@@ -47,7 +47,10 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
         const isOptional = call.terms?.optional === true;
         return { ...call, isOptional, need: isOptional ? "perhaps" : needOf(call.from, to, scenario) };
       })
-      .filter(({ need }) => need !== "always");
+      // A call that has missed the cache has no older answer.
+      .filter(
+        ({ need, terms }) => need !== "always" && (need !== "someAnswer" || terms?.cache === undefined),
+      );
     if (!spared.has(to) || some.length === 0) return [];
     const limits = some.map((call) => timeoutFor(scenario, call));
     const callers = listText(some.flatMap(({ from, isOptional }) => (isOptional ? [] : [from])));
@@ -55,14 +58,14 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     const failing = areShardsHit(scenario, to) ? `a failing shard of ${to}` : to;
     const isOlder = some.some(({ need }) => need === "someAnswer");
     return {
-      what: `${isOlder ? `an older answer of ${failing}` : `answering without ${failing}`} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}`,
+      what: `answering without ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         `services.${from}.calls.${to}.whenFailed=goOn`,
       ]),
       ...(callers !== "" && {
         condition: isOlder
-          ? `${callers} may use an older answer of ${failing}`
+          ? `${callers} always has an older answer of ${failing}, and may use it`
           : `${callers} may answer without ${failing}, or with an older answer`,
       }),
     };

@@ -1,3 +1,5 @@
+import { groups, max } from "d3-array";
+import { timeOfDay } from "../../result/clock-text.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { maxAt } from "../../result/message.ts";
@@ -5,7 +7,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
 import { estimateLoad, partsOfFlow, utilisationOf } from "../../scenario/flow/flow.ts";
-import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { curvesOf, customTraffic } from "../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../scenario/scenario.ts";
 import { duration, rate } from "../../scenario/units/unit.ts";
 import type { SettingChange } from "./change.ts";
@@ -22,15 +24,26 @@ const CLEARLY_FASTER = 1.1;
 const SAFE = 0.8;
 
 /** A waiting room for each rush of people: all of them come in, but at an even rate. Only a scenario's author knows whether they can wait. */
-export const waitingRooms = (scenario: Scenario, result: Result): SettingChange[] =>
-  spreadRushes(scenario, result, true)
-    .filter(({ waitMs }) => waitMs <= waitMaxMs(result))
-    .map(({ name, lastsMs, waitMs, sets }) => ({
-      what: `a waiting room that spreads the rush of “${name}” requests over ${durationText(lastsMs)}`,
-      sets,
-      condition: `people may wait up to ${durationText(waitMs)}`,
-      isFeltByUsers: true,
-    }));
+export function waitingRooms(scenario: Scenario, result: Result): SettingChange[] {
+  const all = spreadRushes(scenario, result, true).filter(({ waitMs }) => waitMs <= waitMaxMs(result));
+  const room = (what: string, rushes: readonly SpreadRush[]): SettingChange => ({
+    what: `a waiting room that spreads ${what}`,
+    sets: rushes.flatMap(({ sets }) => sets),
+    condition: `people may wait up to ${durationText(max(rushes, ({ waitMs }) => waitMs) ?? 0)}, which no goal counts`,
+    isFeltByUsers: true,
+  });
+  return groups(all, ({ name }) => name).flatMap(([name, rushes]) => {
+    const shortest = rushes.filter((rush, i) => rushes[i - 1]?.atMs !== rush.atMs);
+    const isOnly = customTraffic(scenario.traffic, name)?.rounds.length === 1;
+    const when = ({ atMs }: SpreadRush) => (isOnly ? "" : ` at ${timeOfDay(scenario.run.from, atMs)}`);
+    return [
+      ...(shortest.length === 1 ? [] : [room(`each rush of “${name}” requests`, shortest)]),
+      ...rushes.map((rush) =>
+        room(`the rush of “${name}” requests${when(rush)} over ${durationText(rush.lastsMs)}`, [rush]),
+      ),
+    ];
+  });
+}
 
 /** If only messages are late, a longer wait than theirs merely moves the delay to where no goal measures it. */
 function waitMaxMs(result: Result): number {
@@ -50,6 +63,7 @@ export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[
 
 interface SpreadRush {
   readonly name: string;
+  readonly atMs: number;
   readonly lastsMs: number;
   /** The longest time that anybody waits. */
   readonly waitMs: number;
@@ -72,8 +86,13 @@ function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): 
         if (isTooLong || !(perSecond < FLATTER * peakOf(round))) return [];
         const [even, lasts] = [rate.print(Number((users / lastsMs).toPrecision(3))), duration.print(lastsMs)];
         const path = `traffic.${name}.rounds.${i}.frames`;
+        const waits = waitsIn(frames, perSecond);
+        const waitMs = Math.max(0, ...waits);
+        // At an even rate, the users of a slow ramp would come in long before they arrive.
+        const earlyMs = -Math.min(0, ...(waitMs === 0 ? waits : waits.slice(0, waits.indexOf(waitMs))));
+        if (areCore && earlyMs > waitMs / 2) return [];
         return {
-          ...{ name, lastsMs, waitMs: toSeconds(longestWait(frames, perSecond)) },
+          ...{ name, atMs: at, lastsMs, waitMs: toSeconds(waitMs) },
           sets: [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`],
         };
       });
@@ -88,23 +107,23 @@ const peakOf = ({ frames }: Round): number => Math.max(...frames.map((frame) => 
 /** The highest rate of a rush at which no part has more work than is safe, computed without a simulation. */
 function answerableRate(scenario: Scenario, name: string, place: number): number {
   const curve = Object.fromEntries(curvesOf(scenario.traffic))[name] as TrafficCurve;
-  const peak = peakOf(curve.rounds[place] as Round);
+  const own = curve.rounds[place] as Round;
+  const peak = peakOf(own);
+  const endOf = ({ at, frames }: Round) => at + (frames.at(-1)?.after ?? 0);
+  // The peak of a rush at another time would hide this one.
+  const others = curve.rounds.filter(
+    (round) => round !== own && round.at < endOf(own) && own.at < endOf(round),
+  );
   const usedAt = (perSecond: number) => {
-    const rounds = curve.rounds.map((round, i) =>
-      i === place
-        ? {
-            ...round,
-            frames: round.frames.map((frame) => ({ ...frame, rate: perSecond as typeof frame.rate })),
-          }
-        : round,
-    );
+    const frames = own.frames.map((frame) => ({ ...frame, rate: perSecond as typeof frame.rate }));
+    const rounds = [...others, { ...own, frames }];
     const traffic = { ...scenario.traffic, [name]: { ...curve, rounds } };
     return partsOfFlow(estimateLoad({ ...scenario, traffic })).map(utilisationOf);
   };
   const [without, withRush] = [usedAt(0), usedAt(peak)];
   const shares = withRush.map((used, i) => {
-    const others = without[i] ?? 0;
-    return used > others ? Math.max(0, SAFE - others) / (used - others) : Number.POSITIVE_INFINITY;
+    const usual = without[i] ?? 0;
+    return used > usual ? Math.max(0, SAFE - usual) / (used - usual) : Number.POSITIVE_INFINITY;
   });
   return Math.min(...shares) * peak;
 }
@@ -117,8 +136,8 @@ const usersIn = (frames: Round["frames"]): number =>
     return sum + (after - since) * (isExponential ? (to - from) / Math.log(to / from) : (from + to) / 2);
   }, 0);
 
-/** The longest time between the arrival of a round's users and their admission at an even rate [ms]. */
-function longestWait(frames: Round["frames"], perSecond: number): number {
+/** Times between the arrival of a round's users and their admission at an even rate, in order, with the longest and the shortest [ms]. */
+function waitsIn(frames: Round["frames"], perSecond: number): number[] {
   // The queue outside grows until as many people come as are let in.
   const moments = frames.flatMap((frame, i) => {
     const next = frames[i + 1];
@@ -127,6 +146,5 @@ function longestWait(frames: Round["frames"], perSecond: number): number {
     const after = frame.after + share * (next.after - frame.after);
     return [frame, { ...frame, after, rate: perSecond } as typeof frame];
   });
-  const waits = moments.map(({ after }, i) => usersIn(moments.slice(0, i + 1)) / perSecond - after);
-  return Math.max(0, ...waits);
+  return moments.map(({ after }, i) => usersIn(moments.slice(0, i + 1)) / perSecond - after);
 }

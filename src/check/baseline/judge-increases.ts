@@ -2,6 +2,7 @@ import type { BaselineFigure } from "../../result/compare/baseline.ts";
 import { limitsIncrease } from "../../result/compare/increase-limits.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
+import { budgetIdOf } from "../../result/first/goal-words.ts";
 import type { Verdict } from "../check-report.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
 import { decided, finite, inTheLongRun, marginOf, samplesOf } from "../judge.ts";
@@ -71,7 +72,7 @@ export function judgeIncreases(
   );
   const limits = budgets.flatMap((budget, index): IncreaseLimit[] => {
     if (!hasIncrease(budget)) return [];
-    const own = figures.filter(([{ id }]) => id.split("[")[0] === budget.id);
+    const own = figures.filter(([{ id }]) => budgetIdOf({ id }) === budget.id);
     return own.flatMap((runs) =>
       KINDS.flatMap((kind): IncreaseLimit[] => {
         const max = budget[kind.key];

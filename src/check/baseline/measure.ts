@@ -1,6 +1,7 @@
 import { canonicalJson, type Json } from "../../result/canonical-json.ts";
 import type { BaselineFigure } from "../../result/compare/baseline.ts";
 import type { Replication } from "../../result/figures/figure.ts";
+import { budgetIdOf } from "../../result/first/goal-words.ts";
 import { jackknifed } from "../estimate.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
 import type { Limit } from "../limit.ts";
@@ -21,7 +22,7 @@ export function baselineFigures(
     if (figure === undefined || found === undefined) return [];
     const { value, without, each, samples, trials } = found;
     const kind = key.startsWith("budgets/") ? "budgets" : "figures";
-    const measures = kind === "budgets" ? measured.get(figure.id.split("[")[0] ?? "") : undefined;
+    const measures = kind === "budgets" ? measured.get(budgetIdOf(figure)) : undefined;
     return [
       {
         of: kind,

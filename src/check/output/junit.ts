@@ -56,9 +56,9 @@ function isSkipped({ verdict, level }: Judged): boolean {
 }
 
 function summaryOf(judged: Judged): string {
-  const { verdict, estimate, unit, max, min, margin } = judged;
+  const { verdict, estimate, unit, max, min } = judged;
   const found = estimate === null ? "no estimate" : junitFigure(estimate, unit);
-  return `${verdict}: ${found}, expected ${junitLimit(max, min, unit)} (${marginText(margin)})`;
+  return `${verdict}: ${found}, expected ${junitLimit(max, min, unit)} (${marginText(judged)})`;
 }
 
 function story(judged: Judged, scenario: CheckedScenario): string {

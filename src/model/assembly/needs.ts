@@ -54,11 +54,11 @@ export function needsOf(district: RegionEdge | IdcDistrict, { scenario, k }: Wor
 function coresOf(needs: DemandMeter, { users: { services }, sim }: RegionEdge): void {
   services?.graph.services.forEach((plan, service) => {
     if (plan.partner !== undefined || plan.cores < UNLIMITED) return;
-    const { working, serving, leftOut } = services.servers;
+    const { servers } = services;
     plan.servers.forEach((_, shard) => {
       const group = services.firstGroup[service] + shard;
-      const worked = counterIncrease(() => working.sumMs(group, sim.now));
-      const there = counterIncrease(() => serving.sumMs(group, sim.now) - leftOut.sumMs(group, sim.now));
+      const worked = counterIncrease(() => servers.working.sumMs(group, sim.now));
+      const there = counterIncrease(() => servers.inUseMs(group, sim.now));
       needs.watch(`services.${plan.name}.cores`, () => {
         const [workedMs, thereMs] = [worked(), there()];
         return thereMs > 0 ? workedMs / thereMs : 0;

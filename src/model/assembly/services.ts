@@ -151,15 +151,19 @@ export function watchServices(
     if (pool !== undefined) {
       const used = counterIncrease(() => pool.inUse.sumMs(0, sim.now));
       const there = counterIncrease(() =>
-        groups.reduce((sum, group) => sum + servers.serving.sumMs(group, sim.now), 0),
+        groups.reduce((sum, group) => sum + servers.inUseMs(group, sim.now), 0),
       );
       const called = services.groupsOf(link.plan.to);
       const each = () =>
         pool.toEachServer
           ? called.reduce((sum, group) => sum + (servers.members[group]?.length ?? 0), 0)
           : pool.shards;
+      const allowed = counterIncrease(() => pool.allowed.sumMs(0, sim.now));
+      const passed = counterIncrease(() => sim.now);
       // Calls of a lost server end slightly later than the server.
-      record.level("poolUtilisation", () => Math.min(1, used() / Math.max(1, pool.max * each() * there())));
+      record.level("poolUtilisation", () =>
+        Math.min(1, used() / Math.max(1, (allowed() / passed() || pool.max) * each() * there())),
+      );
       record.ratio("poolCrowdedShare", () => [pool.crowded, link.tries]);
       if (!pool.waits) record.ratio("poolRefusedShare", () => [pool.crowded, link.tries]);
       record.ratio("poolWaitMeanMs", () => [pool.waiting.sumMs(0, sim.now), link.tries]);
@@ -182,7 +186,7 @@ function watchShard(
   plan: ServicePlan,
   sim: Simulation,
 ): void {
-  const { held, working, serving, leftOut, came, refused, turnedAway, waiting } = servers;
+  const { held, working, leftOut, came, refused, turnedAway, waiting } = servers;
   if (plan.threads < UNLIMITED)
     record.level(
       "threadsUtilisation",
@@ -196,7 +200,7 @@ function watchShard(
       "coresUtilisation",
       shareOf(
         () => working.sumMs(group, sim.now),
-        () => plan.cpuLimit * serving.sumMs(group, sim.now),
+        () => plan.cpuLimit * servers.inUseMs(group, sim.now),
       ),
     );
   if (plan.cpuLimit < plan.cores)
@@ -212,11 +216,11 @@ function watchShard(
       overload.kind === "tokenBucket"
         ? shareOf(
             () => came[group] - refused[group],
-            () => (overload.rate / 1000) * serving.sumMs(group, sim.now),
+            () => (overload.rate / 1000) * servers.inUseMs(group, sim.now),
           )
         : shareOf(
             () => held.sumMs(group, sim.now) + waiting.sumMs(group, sim.now),
-            () => overload.limit * serving.sumMs(group, sim.now),
+            () => overload.limit * servers.inUseMs(group, sim.now),
           ),
     );
   }
@@ -232,8 +236,8 @@ function shareOf(usedMs: () => number, thereMs: () => number): () => number {
 }
 
 const threadsMs = (
-  { serving }: Servers,
+  servers: Servers,
   group: number,
   { threads, threadsSize }: ServicePlan,
   nowMs: number,
-): number => threads * threadsSize * serving.sumMs(group, nowMs);
+): number => threads * threadsSize * servers.inUseMs(group, nowMs);

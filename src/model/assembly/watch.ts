@@ -40,6 +40,7 @@ export function watchParts(
   if (district instanceof RegionEdge) watchEdge(series, district, params);
   else {
     for (const cell of district.cells) watchSet(series, cell, district, params);
+    watchConsumersCalls(series, district, params);
     watchItems(series, district, params);
     watchCalled(series, district, params);
   }
@@ -128,8 +129,26 @@ function watchPartner(
     const used: Load = (windowMs) => load(windowMs) * partner.limitShare + partner.limitElsewhere;
     record.level(isBank ? "paymentsUtilisation" : "limitUtilisation", used);
   }
-  record.ratio("crowdedOutShare", () => [partner.crowdedOut, partner.calls]);
-  record.count("crowdedOutCount", () => partner.crowdedOut);
+  watchCrowdedOut(record, [partner]);
+}
+
+/** @param callers the instances of a partner that the callers of a district have */
+function watchCrowdedOut(record: PartRecorder, callers: readonly Partner[]): void {
+  const total = (count: "crowdedOut" | "calls") => callers.reduce((sum, partner) => sum + partner[count], 0);
+  record.ratio("crowdedOutShare", () => [total("crowdedOut"), total("calls")]);
+  record.count("crowdedOutCount", () => total("crowdedOut"));
+}
+
+/** Records the calls of a campus's consumers that partners had no room for. */
+function watchConsumersCalls(series: PartSeries, { cells }: IdcDistrict, { scenario, k }: WorldParams): void {
+  const specs = queuesByName(scenario.queues);
+  const books = cells.flatMap(({ parts }) => parts.office.books);
+  for (const name of Object.keys(scenario.partners ?? {})) {
+    const callers = books.flatMap((book) =>
+      specs.get(book.name)?.calls === name ? (book.queue.partner ?? []) : [],
+    );
+    if (callers.length > 0) watchCrowdedOut(new PartRecorder(series, "partners", name, k), callers);
+  }
 }
 
 /** Records the links to the carrier that takes over the users of a lost entry. */

@@ -40,8 +40,9 @@ export class Autoscaler {
     terms: ScalingTerms;
     /** Cores or threads of each server, of which `target` is a share. */
     capacity: number;
-    /** Cores or threads in use, averaged since the last check. */
-    used: (windowMs: number) => number;
+    /** Cores or threads in use, and servers that got requests, summed since the last check [ms]. */
+    usedMs: () => number;
+    serversMs: () => number;
     name: string;
     sink?: TimelineSink | undefined;
   };
@@ -60,10 +61,11 @@ export class Autoscaler {
   }
 
   private look(): void {
-    const { sim, fleet, terms, capacity, used, name, sink } = this.options;
+    const { sim, fleet, terms, capacity, usedMs, serversMs, name, sink } = this.options;
     const { target, min, max, add, everyMs, calmMs } = terms;
     sim.post(sim.now + everyMs, this.handler);
-    const inUse = used(everyMs) / (capacity * target);
+    const inUse = usedMs() / everyMs / (capacity * target);
+    const running = serversMs() / everyMs;
     const before = fleet.size;
     const isNear = Math.abs(inUse / before - 1) <= TOLERANCE;
     const needed =
@@ -75,7 +77,8 @@ export class Autoscaler {
     const wanted = isLimited ? (count > before ? this.limitGrowth(count) : Math.min(before, calm)) : calm;
     if (wanted === before) return;
     fleet.resize(wanted);
-    const share = Math.round((100 * inUse * target) / before);
+    // The utilisation that the series show, without servers that are still starting.
+    const share = Math.round((100 * inUse * target) / (running || before));
     const more = wanted - before;
     const change =
       more > 0 ? `starts ${more} more server${more > 1 ? "s" : ""}` : `stops ${-more} of ${before} servers`;

@@ -162,7 +162,7 @@ export class ServiceLink {
     const { timeoutMs, pool } = terms;
     // Calls under way keep their deadlines.
     if (timeoutMs !== undefined) this.deadlines = this.deadlinesAfter(timeoutMs, this.due);
-    if (pool !== undefined && this.pool !== undefined) this.pool.max = pool;
+    if (pool !== undefined && this.pool !== undefined) this.pool.resizeTo(pool, this.sim.now);
   }
 
   /** Whether all calls are made, and the network neither delays nor loses them. */
@@ -205,6 +205,8 @@ export class ConnectionPool {
   /** Totals over all servers: connections in use, and callers that wait for one. */
   readonly inUse = new Gauges(1);
   readonly waiting = new Gauges(1);
+  /** `max` over time. */
+  readonly allowed = new Gauges(1);
   /** Calls that found no free connection. */
   crowded = 0;
   /** By calling server and shard: connections in use, and tasks that wait for a connection. */
@@ -215,9 +217,15 @@ export class ConnectionPool {
 
   constructor(shards: number, { pool, poolWaits, poolToEachServer }: LinkPlan) {
     this.max = pool;
+    this.allowed.change(0, pool, 0);
     this.shards = shards;
     this.waits = poolWaits;
     this.toEachServer = poolToEachServer;
+  }
+
+  resizeTo(max: number, nowMs: number): void {
+    this.allowed.change(0, max - this.max, nowMs);
+    this.max = max;
   }
 
   /** Takes a connection to a shard; false if none is free. */

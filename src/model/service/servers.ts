@@ -84,6 +84,8 @@ export class Servers extends ServerTable {
   /** By group: running servers, servers that get no tasks, threads in use, tasks that wait for a thread, cores at work. */
   readonly serving: Gauges;
   readonly leftOut: Gauges;
+  /** By group: running servers that get no tasks while others do. */
+  private readonly spare: Gauges;
   readonly held: Gauges;
   readonly waiting: Gauges;
   readonly working: Gauges;
@@ -116,6 +118,7 @@ export class Servers extends ServerTable {
     this.throttled = new Float64Array(groups);
     this.serving = new Gauges(groups);
     this.leftOut = new Gauges(groups);
+    this.spare = new Gauges(groups);
     this.held = new Gauges(groups);
     this.waiting = new Gauges(groups);
     this.working = new Gauges(groups);
@@ -184,6 +187,7 @@ export class Servers extends ServerTable {
     const group = this.group[server];
     if ((before === 0) !== (after === 0) && this.members[group]?.includes(server))
       this.serving.change(group, after === 0 ? 1 : -1, nowMs);
+    this.countSpare(group, nowMs);
     this.updatePeerThreads(group, nowMs);
     this.changes(group);
   }
@@ -193,6 +197,18 @@ export class Servers extends ServerTable {
     this.open[group] = servers;
     const leftOut = this.members[group].length - servers.length;
     this.leftOut.change(group, leftOut - this.leftOut.value[group], nowMs);
+    this.countSpare(group, nowMs);
+  }
+
+  private countSpare(group: number, nowMs: number): void {
+    const inUse = this.open[group].filter((server) => this.away[server] === 0).length;
+    const spare = inUse === 0 ? 0 : Math.max(0, this.serving.value[group] - inUse);
+    this.spare.change(group, spare - this.spare.value[group], nowMs);
+  }
+
+  /** The sum of the times in which the servers of a group ran and got tasks [ms]. An idle server that gets none is no capacity. */
+  inUseMs(group: number, nowMs: number): number {
+    return this.serving.sumMs(group, nowMs) - this.spare.sumMs(group, nowMs);
   }
 
   /** Chooses the server for a task, another one than `except` if possible; `NOBODY` if none is available. */

@@ -227,9 +227,18 @@ export class Services {
     const group = this.firstGroup[service];
     const [level, capacity] =
       scaling.by === "cores" ? [servers.working, scaling.request ?? cpuLimit] : [servers.held, threads];
-    const grown = counterIncrease(() => level.sumMs(group, sim.now));
-    const used = (windowMs: number) => grown() / windowMs;
-    new Autoscaler({ sim, fleet: this.fleets[group], terms: scaling, capacity, used, name, sink });
+    const usedMs = counterIncrease(() => level.sumMs(group, sim.now));
+    const serversMs = counterIncrease(() => servers.inUseMs(group, sim.now));
+    new Autoscaler({
+      sim,
+      fleet: this.fleets[group],
+      terms: scaling,
+      capacity,
+      usedMs,
+      serversMs,
+      name,
+      sink,
+    });
   }
 
   /**

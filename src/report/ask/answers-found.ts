@@ -55,7 +55,7 @@ export function triesTable(tries: readonly Tried[]) {
     ([name, cell]) => name === "goals missed" || tries.some((attempt) => !isEmpty(cell(attempt))),
   );
   return tableMarkup({
-    caption: `${tries.length === 1 ? "The run" : "The run with different changes"}. Numbers of requests are means over the seeds.`,
+    caption: `${tries.length === 1 ? "The run" : "The run with different changes"}. Numbers of requests are means over the seeds; sentences tell of the first seed.`,
     columns: shownColumns.map(([name]) => name),
     rows: tries.map((attempt) => shownColumns.map(([, cell]) => cell(attempt))),
   });

@@ -37,7 +37,17 @@ export function renderAskResult(answer: AskResult): string {
         ? { tone, headline, details }
         : { tone, headline: planTitle(plan, tone), details: [] },
     sections: [
-      ...(plan === undefined ? [] : [{ id: "plan", title: `From ${plan.at} on`, body: planSheet(plan) }]),
+      ...(plan === undefined
+        ? []
+        : [
+            {
+              id: "plan",
+              title: plan.switches.some(({ from }) => from !== undefined)
+                ? "What to do, and when"
+                : `From ${plan.at} on`,
+              body: planSheet(plan),
+            },
+          ]),
       ...(edge === undefined || edge.points.length === 0
         ? []
         : [{ id: "edge", title: "How much it gets over", body: edgePicture(edge, headline) }]),

@@ -14,7 +14,7 @@ export function planSheet(plan: Plan): Markup {
     plan.switches.filter((preparedSwitch) => preparedSwitch.does === does);
   const idle = switchesThat("nothing").map(({ text }) => text);
   const { harmless = [] } = plan;
-  return html`<ol class="switches">${[...switchesThat("helps"), ...switchesThat("harms")].map((preparedSwitch) => row(plan, preparedSwitch))}</ol>
+  return html`${plan.isWorseTogether === true ? html`<p><strong>Set only one switch, the first if you can.</strong> Together they help less.</p>` : null}<ol class="switches">${[...switchesThat("helps"), ...switchesThat("harms")].map((preparedSwitch) => row(plan, preparedSwitch))}</ol>
 ${harmless.length === 0 ? null : html`<p>No action is needed after ${listText(harmless, 8, "or")} alone.</p>`}
 ${idle.length === 0 ? null : html`<p>No effect: ${withNbsp(listText(idle, 20))}.</p>`}`;
 }
@@ -23,7 +23,7 @@ function row(plan: Plan, preparedSwitch: Switch): Markup {
   const [sign, word] = DOES[preparedSwitch.does === "harms" ? "harms" : "helps"];
   const against = preparedSwitch.against ?? [];
   return html`<li class="${preparedSwitch.does}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
-<div><strong>${withNbsp(preparedSwitch.text)}</strong>
+<div><strong>${withNbsp(preparedSwitch.text)}</strong>${preparedSwitch.from === undefined ? null : html`, from ${preparedSwitch.from} on`}
 <p>${withNbsp(preparedSwitch.effect)}${against.length === 0 ? null : html`<br>against ${listText(against, 8)}`}</p></div>
 ${preparedSwitch.does === "helps" ? usefulTime(plan, preparedSwitch) : null}</li>
 `;

@@ -175,7 +175,10 @@ export const trouble: Chart = {
         : [{ name: step, mark: "step", ink: seriesInk(i), of: windows }];
     });
     if (series.length === 0) return "This run had no requests.";
-    const [worst] = worstWindows(view, view.fromMs, view.toMs);
+    // After the traffic, only the slowest requests are left, and most of them fail.
+    const [worst] = [view.result.clock.toMs, view.toMs].flatMap((toMs) =>
+      worstWindows(view, view.fromMs, toMs),
+    );
     const minute = worstMinute(view.result);
     const none = "No request was refused or failed.";
     if (isCalm(view) && (view.before === undefined || isCalm(view.before))) return none;

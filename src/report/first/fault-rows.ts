@@ -1,3 +1,4 @@
+import { least } from "d3-array";
 import { lateWords, perSecond } from "../../result/findings/count-text.ts";
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
@@ -5,6 +6,7 @@ import { harmText } from "../../result/findings/finding-text.ts";
 import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
+import { budgetOf } from "../../result/first/goal-words.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
 import type { Reaction } from "../../result/first/reactions.ts";
 import {
@@ -17,6 +19,7 @@ import {
 } from "../../result/message.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { sentence } from "../sentence.ts";
@@ -40,9 +43,15 @@ export function faultRows(
   reactions: readonly Reaction[],
 ): Markup {
   const all = faults.map((fault) => {
-    const finding = findings.find(
-      (one) => "faults" in one && one.faults.some((place) => fault.places.includes(place)),
+    const own = findings.flatMap((one) =>
+      "faults" in one && one.faults.some((place) => fault.places.includes(place)) ? [one] : [],
     );
+    // A cause may be named alone, and again with others for a goal that needs all of them.
+    const finding =
+      least(
+        own.filter(({ kind }) => kind === "cause"),
+        ({ faults }) => faults.length,
+      ) ?? own[0];
     const harm = harmAtTimeOf(result, fault);
     // Where another fault did most of the harm at this time, an area would blame this one for it.
     const isMinor =
@@ -72,7 +81,7 @@ export function faultRows(
       return timeRow(
         html`${badges(faults, [fault])}${nameOf(fault)}`,
         html`<svg width="100%" height="${BAR_PX + heightPx + (label?.belowPx ?? 0)}">${bars(columns, [spanOf(columns, fault)], "broke")}${area}${label?.markup ?? null}</svg>`,
-        html`${harmMarkup(result, finding, harm)}${did.map(({ text }) => html`<small class="did">${sentence(text, TEXT_MAX)}</small>`)}`,
+        html`${harmMarkup(result, finding, harm, fault)}${did.map(({ text }) => html`<small class="did">${sentence(text, TEXT_MAX)}</small>`)}`,
       );
     })}${others.length === 0 ? null : othersRow(result, columns, others)}`;
 }
@@ -127,10 +136,19 @@ function harmMarkup(
   result: Result,
   finding: Finding | undefined,
   harm: HarmAtTime | undefined,
+  fault?: FaultGroup,
 ): Markup | null {
   if (finding?.kind === "cause" && finding.without.effect === "none")
     return sentence(msg`${{ name: goalsText(finding.goals) }} missed because of it`, TEXT_MAX);
-  if (finding?.kind === "cause") {
+  // A small difference between two large counts is partly chance.
+  const isSmall =
+    finding?.kind === "cause" && savedWithout(finding).value < SMALL * finding.without.before.value;
+  // Faults that each do harm at their own times are not charged with all of it.
+  const isApart =
+    finding?.kind === "cause" &&
+    finding.faults.length > (fault?.places.length ?? 0) &&
+    !isSameHarm(savedWithout(finding), harm);
+  if (finding?.kind === "cause" && !((isSmall || isApart) && harm !== undefined)) {
     const { without, isEachEnough, isAmbiguous, faults, partner } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);
     const what = { ...COSTS, late: `messages ${lateWords(result)}` }[without.measure];
@@ -147,12 +165,23 @@ function harmMarkup(
   if (harm === undefined)
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null
-      : html`<span class="muted">${result.goals?.some(({ isKept, unit }) => isKept === false && unit === "ms") ? "no more requests lost than usual" : "nobody"}</span>`;
+      : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly anybody" : "nobody"}</span>`;
   // A run without the fault had about as much harm in all, so these requests may have another cause.
   if (finding?.kind === "harmless")
     return html`<span class="muted">${sentence(msg`${withText(harm.count, roundedCountText)} ${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}</span>`;
   return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(msg`${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}`;
 }
+
+const SMALL = 0.1;
+
+const isSameHarm = (saved: SourcedNumber, harm: HarmAtTime | undefined): boolean =>
+  (harm?.count.value ?? 0) >= (1 - SMALL) * saved.value;
+
+/** Whether slow or degraded answers may be a fault's harm. */
+const isHarmUncounted = (result: Result): boolean =>
+  result.goals?.some(
+    (goal) => goal.isKept === false && (goal.unit === "ms" || budgetOf(result, goal)?.answers === "full"),
+  ) === true;
 
 const COSTS = {
   unanswered: "requests unanswered",

@@ -59,7 +59,7 @@ export function goals(
   const kept = all.filter(({ goal }) => goal.isKept === true).sort((a, b) => (b.used ?? 0) - (a.used ?? 0));
   const near = missed.length === 0 && open.length === 0 ? kept.splice(0, NEAREST) : [];
   return html`<section id="goals" aria-labelledby="goals-title"><h2 id="goals-title">${sentence(heading(result, missed.length, all.length))}</h2>
-${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "Too close for one run to tell" : "No verdict"}</h3>${list(result, open)}`}${list(result, near)}${rest(result, kept, near.length > 0)}${switchedOff(result)}</section>`;
+${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "One run cannot tell" : "No verdict"}</h3>${list(result, open)}`}${list(result, near)}${rest(result, kept, near.length > 0)}${switchedOff(result)}</section>`;
 }
 
 /** Names the goals that the scenario switches off, because "all goals met" does not cover them. */
@@ -86,7 +86,7 @@ function heading(result: Result, missed: number, all: number): Sentence {
     return msg`${withText(countAt(result, ["goals", "*", "isKept"], ["<", 0.5]), countText)} of ${count} goals missed`;
   if (kept.value === 0) return [all === 1 ? "No verdict on the goal" : "No verdict on the goals"];
   if (kept.value < all)
-    return msg`${withText(kept, countText)} of ${count} goals met, no verdict on the others`;
+    return msg`${withText(kept, countText)} of ${count} goals met, no verdict on the other${all - kept.value === 1 ? "" : "s"}`;
   // The verdict above already says that all goals were met.
   return [all === 1 ? "How close the goal was" : "How close the goals were"];
 }

@@ -25,7 +25,12 @@ export function parts(view: View): Markup | null {
   const families = new Map<string, Headroom>();
   for (const room of rooms(view)) {
     const { family } = room.load.kind;
-    if (!families.has(family)) families.set(family, room);
+    // Each saturated service or partner has a row.
+    const isOwn = hasNoHeadroom(room) && familyWord(result, family) === undefined;
+    const key = isOwn ? `${family}/${room.load.name}` : family;
+    const isShown =
+      families.has(key) || (!isOwn && [...families.keys()].some((one) => one.startsWith(`${family}/`)));
+    if (!isShown) families.set(key, room);
   }
   const found = [...families.values()].slice(0, ROWS_MAX);
   const [first] = found;
@@ -53,7 +58,7 @@ export function parts(view: View): Markup | null {
     ];
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
-<p>The busiest part of each kind at its peak${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that it lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits)}`}</p>
+<p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits)}`}</p>
 ${tableMarkup({ caption: "", columns: [], rows: [...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
 
@@ -78,7 +83,9 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
     ? { name: partLabel(result, name), more: [one, what].filter(Boolean).join(", ") }
     : {
         name: general,
-        more: [partLabel(result, part), what].filter((text) => text && text !== general).join(", "),
+        more: [partLabel(result, part).replace(`${general} `, "number "), what]
+          .filter((text) => text && text !== general)
+          .join(", "),
       };
 }
 

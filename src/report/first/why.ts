@@ -54,6 +54,8 @@ interface Row {
   readonly goals: readonly string[];
   /** Goals that are known to be missed with it. */
   readonly missed?: readonly string[];
+  /** Goals that are missed only with it. */
+  readonly broken?: readonly string[];
 }
 
 /** Whether only goals show the effect of a row's change, such as one on latency. */
@@ -150,7 +152,12 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       case "remedy":
         return {
           name: named(finding.what, finding.changed, conditionsText(finding as FindingOf<"remedy">)),
-          ...{ comparison: finding.changed, goals: finding.goals, missed: finding.missed },
+          ...{
+            comparison: finding.changed,
+            goals: finding.goals,
+            missed: finding.missed,
+            broken: finding.broken,
+          },
         };
       default:
         return undefined;
@@ -158,13 +165,25 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   /** A goal that is not met may be undecided. */
-  function stillMissed({ comparison, goals, missed: known }: Row): Sentence {
-    const left = minus(missed, constant(goals.length));
+  function stillMissed({ comparison, goals, missed: known, broken = [] }: Row): Sentence {
+    // Without its fault, a goal on the recovery from it is met, although no cause is credited with that.
+    const rerun = result.reruns?.find(
+      ({ set }) => known === undefined && set.join() === comparison.set.join(),
+    );
+    const met = (result.goals ?? []).filter(({ id, isKept }) =>
+      rerun === undefined
+        ? goals.includes(id)
+        : isKept === false && ![...rerun.missed, ...(rerun.onEdge ?? [])].includes(id),
+    );
+    const spoiled = (result.goals ?? []).filter(
+      ({ id, isKept }) => isKept !== false && rerun?.missed.includes(id),
+    );
+    const left = minus(missed, constant(met.length - broken.length - spoiled.length));
     return known === undefined ||
-      known.length === left.value ||
+      known.length + broken.length === left.value ||
       (goals.length === 0 && comparison.effect === "none")
       ? [withText(left, goalsText)]
-      : msg`up to ${withText(left, countText)}`;
+      : msg`at most ${withText(left, countText)}`;
   }
 
   function named(what: Sentence, comparison: Comparison, more: readonly Sentence[]): Markup {

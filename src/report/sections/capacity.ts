@@ -1,5 +1,6 @@
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { PartKind } from "../../result/parts/kinds.ts";
+import { wasSaturated } from "../../result/parts/part-loads.ts";
 import type { Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import type { View } from "../view.ts";
@@ -35,7 +36,19 @@ export function fullAt(view: View, room: Headroom): { driver: Driver; rps: numbe
   const { full, load, span } = room;
   const lost = load.lost.slice(...span).reduce<number>((most, share) => Math.max(most, share ?? 0), 0);
   const takenRps = offeredThen(view, driver, span) * (1 - lost);
-  return { driver, rps: takenRps > 0 ? takenRps / Math.min(1, full.value) : null };
+  return {
+    driver,
+    rps: Math.max(hasNoHeadroom(room) ? filledAt(view, room) : 0, takenRps / Math.min(1, full.value)) || null,
+  };
+}
+
+/** The rate at which a part of the scenario's own first became full; 0 if it never did. What it accepts afterwards can be far less. */
+function filledAt(view: View, { load }: Headroom): number {
+  const first = load.full.findIndex((_, window) => wasSaturated(load, window));
+  const before = load.full[first - 1] ?? 0;
+  if (hasPackets(view.result) || before === 0) return 0;
+  const offeredIn = (window: number) => offeredThen(view, "requests", [window, window + 1]);
+  return Math.min(offeredIn(first - 1) / before, offeredIn(first));
 }
 
 /** The fullest part of each kind, fullest kind first. */

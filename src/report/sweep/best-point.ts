@@ -2,6 +2,7 @@ import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../../result/answer.ts";
 import { byNotice, MORE_SEEDS, settingText } from "../../result/compare/better-side.ts";
 import { figureText } from "../../result/figure-text.ts";
+import { budgetIdOf } from "../../result/first/goal-words.ts";
 import { capitalised } from "../../result/message.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { meanInterval } from "../../stats/interval.ts";
@@ -19,7 +20,7 @@ function rankedPoints({ plan, figures, points }: SweepResult): RankedPoint[] {
   const all = points.flatMap(({ figures: of }, at): RankedPoint[] => {
     if (of.every((figure) => figure === null)) return [];
     const broken = figures.flatMap(({ id, budgeted }, f) => {
-      const limit = plan.points[at]?.limits.find((limit) => limit.id === id.split("[")[0]);
+      const limit = plan.points[at]?.limits.find((limit) => limit.id === budgetIdOf({ id }));
       const value = of[f]?.estimate;
       if (!budgeted || limit === undefined || value === undefined) return [];
       return value > (limit.max ?? value) || value < (limit.min ?? value) ? [id] : [];

@@ -1,4 +1,5 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
+import { budgetIdOf } from "../../result/first/goal-words.ts";
 import type { SweepFigure, SweepLimit, SweepResult } from "../../result/sweep/sweep-result.ts";
 import type { Drawing } from "../drawing/chart.ts";
 import { type PlaceAxis, type Point, placeAxis, pointChart } from "../drawing/point-chart.ts";
@@ -93,7 +94,7 @@ function pointAt({ values, estimate, low, high }: PointEstimate, axis: number, p
 /** Limits that all points share. A limit that the sweep varies has no line. */
 function limitsOf(all: readonly (readonly SweepLimit[])[], { id, budgeted }: SweepFigure): number[] {
   if (!budgeted) return [];
-  const own = all.map((limits) => limits.find((limit) => limit.id === id.split("[")[0]));
+  const own = all.map((limits) => limits.find((limit) => limit.id === budgetIdOf({ id })));
   const [first] = own;
   if (first === undefined || own.some((limit) => limit?.max !== first.max || limit?.min !== first.min))
     return [];

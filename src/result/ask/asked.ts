@@ -165,6 +165,8 @@ export const askedSchema = z.strictObject({
       to: z.string().optional(),
       /** Faults that need no action, each tested alone. */
       harmless: z.array(z.string()).optional(),
+      /** Whether the helpful switches together help less than the first alone. */
+      isWorseTogether: z.boolean().optional(),
       switches: z.array(
         z.strictObject({
           text: z.string(),
@@ -174,6 +176,8 @@ export const askedSchema = z.strictObject({
           /** Missed goals that the switch meets, and met goals that it breaks. */
           saved: z.array(z.string()),
           spoiled: z.array(z.string()),
+          /** When it is set, if that is later than the first fault. */
+          from: z.string().optional(),
           /** The last useful times: to meet these goals, and for at least half of the effect on users. Null if it has none. */
           keepsUntil: z.string().nullable(),
           helpsUntil: z.string().nullable(),

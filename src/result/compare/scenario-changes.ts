@@ -58,13 +58,16 @@ export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenari
     const only = a.has(path) && b.has(path) ? undefined : (a.get(path) ?? b.get(path));
     return only === EMPTY_LIST || only === EMPTY_MAP;
   };
-  return paths
-    .filter((path) => a.get(path) !== b.get(path) && !isNothing(path))
-    .map((path) => ({
-      path,
-      before: a.has(path) ? (saidA.get(path) ?? a.get(path) ?? ABSENT) : ABSENT,
-      after: b.has(path) ? (saidB.get(path) ?? b.get(path) ?? ABSENT) : ABSENT,
-    }));
+  return (
+    paths
+      // `silent` lists the keys that the file leaves out, and is no setting itself.
+      .filter((path) => a.get(path) !== b.get(path) && !isNothing(path) && path !== "silent")
+      .map((path) => ({
+        path,
+        before: a.has(path) ? (saidA.get(path) ?? a.get(path) ?? ABSENT) : ABSENT,
+        after: b.has(path) ? (saidB.get(path) ?? b.get(path) ?? ABSENT) : ABSENT,
+      }))
+  );
 }
 
 function valuesByPath({ assumptions }: ResolvedScenario): Map<string, string> {

@@ -84,7 +84,7 @@ export const BUDGET_FIGURES = {
   utilisation: figure(
     "share",
     "less",
-    "The highest utilisation in any 10 s; of a service, the mean of its running servers, even if some get no requests",
+    "The highest utilisation in any 10 s; of a service, the mean of the running servers that get requests",
     BY_MINUTE,
   ),
   blastRadius: figure(

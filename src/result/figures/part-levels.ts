@@ -1,4 +1,5 @@
 import { PART_KINDS } from "../parts/kinds.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import type { Span } from "../span.ts";
 import type { Observation } from "./figure.ts";
@@ -136,19 +137,23 @@ type HurtFamily = (typeof HURTABLE)[number];
 
 /**
  * Blast radius: the largest share of a family's parts that fail at the same time, within the span. A set fails if more than `threshold` of its
- * calls fail, or if it is masked for a larger share of the window; a cluster if it rejects more; a carrier's network if it drops more.
+ * calls fail, if it is masked or its campus is lost for a larger share of the window, or if its calls wait longer than their callers; a cluster if it rejects more; a carrier's network if it drops more.
  */
 export function hurtShare(result: Result, family: HurtFamily, threshold: number, span: Span): Observation {
   const { fromMs, partWindowMs, parts } = result.series;
-  const members = Object.values(parts[family] ?? {});
+  const members = Object.entries(parts[family] ?? {});
   const first = Math.max(0, Math.ceil((span.fromMs - fromMs) / partWindowMs));
-  const lengths = members.flatMap((series) => HURT_BY[family].map((metric) => series[metric]?.length ?? 0));
+  const lengths = members.flatMap(([, series]) =>
+    HURT_BY[family].map((metric) => series[metric]?.length ?? 0),
+  );
   const end = Math.min(Math.max(0, ...lengths), Math.floor((span.toMs - fromMs) / partWindowMs));
   let worst = 0;
   let at = first;
   for (let i = first; i < end; i++) {
-    const hurt = members.filter((metrics) =>
-      HURT_BY[family].some((metric) => (metrics[metric]?.[i] ?? 0) > threshold),
+    const hurt = members.filter(
+      ([part, metrics]) =>
+        HURT_BY[family].some((metric) => (metrics[metric]?.[i] ?? 0) > threshold) ||
+        (family === "sets" && isSetSilent(result, part, i, threshold)),
     ).length;
     if (hurt <= worst) continue;
     worst = hurt;
@@ -157,4 +162,22 @@ export function hurtShare(result: Result, family: HurtFamily, threshold: number,
   const samples = Math.max(0, end - first);
   if (samples === 0 || members.length === 0) return { kind: "level", value: null, samples: 0 };
   return { kind: "level", value: worst / members.length, atMs: fromMs + at * partWindowMs, samples };
+}
+
+/** Whether a set's answers do not reach its callers in a window, so that the set itself counts no failure. */
+function isSetSilent(result: Result, set: string, window: number, threshold: number): boolean {
+  const { fromMs, partWindowMs, parts } = result.series;
+  const { waitMeanMs = [], readWaitMeanMs = [] } = parts.sets?.[set] ?? {};
+  const waitMs = Math.max(waitMeanMs[window] ?? 0, readWaitMeanMs[window] ?? 0);
+  if (waitMs > Number(scenarioValue(result, "network", "callTimeout"))) return true;
+  const startMs = fromMs + window * partWindowMs;
+  return (result.incidents ?? []).some(({ kind, part, atMs, untilMs }) => {
+    const lostMs =
+      Math.min(untilMs ?? Number.POSITIVE_INFINITY, startMs + partWindowMs) - Math.max(atMs, startMs);
+    return (
+      (kind === "loseIdc" || kind === "cutOffCampus") &&
+      lostMs > threshold * partWindowMs &&
+      result.topology?.nodes.some((node) => node.id === set && node.in === part) === true
+    );
+  });
 }

@@ -92,7 +92,7 @@ function latencyFigures(result: Result, step: Step, clock: "client" | "service")
   const times = histogramTimes(result.histograms[step][clock]);
   return [0.5, 0.99].map((take) => {
     const [id, which] = [`${step}.${clock}.p${take * 100}`, `p${take * 100} of the ${clock} latency`];
-    const text = `${which} of ${/^[aeiou]/.test(step) ? "an" : "a"} ${step}`;
+    const text = `${which} of ${/^([aeio]|u[np])/.test(step) ? "an" : "a"} ${step}`;
     return { ...figure(result, id, "ms", "less", text, times), take, samplesMin: samplesForQuantile(take) };
   });
 }
@@ -112,7 +112,13 @@ function queueFigures(result: Result): Figure[] {
     const age = levelFigure(result, `${id}.age`, queueAgeOf(queue), oldest, "ms");
     if (queue === "wallet") return [age];
     const text = `${queue} messages later than allowed, or missing`;
-    return [figure(result, `${id}.late`, "share", "less", text, lateRecords(result, queue)), age];
+    const { written = 0, missing = 0 } = result.books?.[queue] ?? {};
+    const lost = ratio(missing / result.scale.k, (written + missing) / result.scale.k);
+    return [
+      figure(result, `${id}.late`, "share", "less", text, lateRecords(result, queue)),
+      figure(result, `${id}.lost`, "share", "less", `${queue} messages never handled`, lost),
+      age,
+    ];
   });
 }
 

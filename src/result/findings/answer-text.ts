@@ -1,6 +1,6 @@
 import { listText } from "../listed.ts";
 import { capitalised, plainText } from "../message.ts";
-import { durationText, percentText } from "../number-text.ts";
+import { countText, durationText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
 import type { Finding, Question } from "./finding.ts";
@@ -34,6 +34,8 @@ export type AnswerFinding =
       readonly given?: string;
       /** Whether some goals are missed at any value, so that the limit is that of the others. */
       readonly isOfOthers?: boolean;
+      /** Whether some goals are close to their limits at any value. */
+      readonly isClose?: boolean;
       /** Whether other seeds have the same limit. */
       readonly isConfirmed?: boolean;
     })
@@ -50,7 +52,12 @@ export type AnswerFinding =
       readonly afterMs?: number;
     }
   /** The system fails at today's load without any trouble, and is well at a share of it. */
-  | { readonly kind: "overload"; readonly trouble: string; readonly wellAt: number | null }
+  | {
+      readonly kind: "overload";
+      readonly trouble: string;
+      readonly rps: number;
+      readonly wellAt: number | null;
+    }
   | { readonly kind: "noneMissed" }
   /** Values that miss no further goal, and lose not many more requests. */
   | { readonly kind: "noWorse"; readonly holds: string }
@@ -62,6 +69,8 @@ export type AnswerFinding =
   | { readonly kind: "wholeRun"; readonly goal: string; readonly runMs: number }
   /** A goal that the scenario lacks. */
   | { readonly kind: "assumedGoal"; readonly goal: string; readonly min: number }
+  /** Several faults or rushes, whose durations are varied together. */
+  | { readonly kind: "stretched"; readonly trouble: string; readonly lastsMs: number }
   /** A fault that the scenario lacks. */
   | { readonly kind: "assumedFault"; readonly trouble: string }
   | Listed;
@@ -77,9 +86,15 @@ interface Listed {
 const LISTED = {
   /** Goals on which seeds disagree. */
   undecided: (all) => `Undecided, as seeds disagree: ${names(all)}.`,
+  /** Goals that no duration of a fault decides. */
+  close: (all) => `Close to the limit, however short the trouble is: ${goalsText(all, NAMES_MAX)}.`,
+  /** Switches that get in each other's way. */
+  notTogether: (all) => `Do not combine ${names(all)}: together they help less than the first alone.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
   byChance: (all) =>
     `Only a few requests decide ${goalsText(all, NAMES_MAX)}, so finding a limit takes a longer run.`,
+  /** Goals on a rate of answers, in a search for a lower load. */
+  needLoad: (all) => `Left out, because less load cannot meet a rate of answers: ${names(all)}.`,
   /** Goals that need a finer scale than the search could afford. */
   unjudged: (all) => `Not judged, for lack of a finer scale: ${names(all)}.`,
   /** Goals that no change meets, unless it does other harm. */
@@ -93,6 +108,11 @@ const LISTED = {
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
   idle: (all, tried = "") => `No effect on any goal${tried}: ${names(all)}.`,
+  /** Values that decide none of the goals that were judged. */
+  idleForOthers: (all, tried = "") => `No effect on the other goals${tried}: ${names(all)}.`,
+  /** Goals so close to their limits that any change may decide them. */
+  leftOut: (all) =>
+    `Left out, because any change may decide a goal that is so close to its limit: ${names(all)}.`,
   /** Values that meet no missed goal. They may still do harm. */
   noFix: (all, tried = "") => `Alone, none of these meets a missed goal${tried}: ${names(all)}.`,
   /** Goals with too few requests for a figure. */
@@ -134,8 +154,10 @@ export function answerText(finding: AnswerFinding): string | string[] {
       return recoveryText(finding);
     case "overload": {
       const well =
-        finding.wellAt === null ? "" : ` It copes with ${percentText(finding.wellAt, 2)} of that load.`;
-      return `Today’s load is too much for the system, even without ${finding.trouble}.${well}`;
+        finding.wellAt === null
+          ? ""
+          : ` In the long run, it copes with ${percentText(finding.wellAt, 2)} of that load.`;
+      return `If today’s load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
     }
     case "noneMissed":
       return NONE_MISSED;
@@ -147,6 +169,8 @@ export function answerText(finding: AnswerFinding): string | string[] {
       return `The scenario has no ${finding.what}.${finding.example === undefined ? "" : ` To add one: ${finding.example}`}`;
     case "wholeRun":
       return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
+    case "stretched":
+      return `In the file, ${finding.trouble} take ${durationText(finding.lastsMs)} from the first start to the last end. For a tenth of that, each of them lasts a tenth as long.`;
     case "assumedFault":
       return `The scenario has no fault with a duration, so one was added: ${finding.trouble}.`;
     case "assumedGoal":
@@ -158,8 +182,13 @@ export function answerText(finding: AnswerFinding): string | string[] {
 
 /** "All goals are met with about 17 % more load. Above that, the goal “core” is missed." */
 function limitText(finding: Extract<AnswerFinding, { kind: "limit" }>): string {
-  const { given, holds, fails, isOfOthers = false, isConfirmed = true } = finding;
-  const met = holds === undefined ? [] : [`${isOfOthers ? "the other" : "all"} goals are met ${holds}`];
+  const { given, holds, fails, isOfOthers = false, isClose = false, isConfirmed = true } = finding;
+  const met =
+    holds === undefined
+      ? []
+      : [
+          `${isClose ? "no goal is clearly missed" : `${isOfOthers ? "the other" : "all"} goals are met`} ${holds}`,
+        ];
   const missed = fails === undefined ? [] : [testedText(fails)];
   const [first = "", ...others] = [...met, ...missed];
   const sentences = [given === undefined ? first : `${given}, ${first}`, ...others].map(capitalised);

@@ -1,20 +1,22 @@
-import { greatest } from "d3-array";
+import { greatest, sum } from "d3-array";
 import { timeOfDay } from "../clock-text.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
-import { culprit, faultClause } from "../first/fault-words.ts";
+import { culprit, faultClause, faultId } from "../first/fault-words.ts";
+import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
 import { listText } from "../listed.ts";
-import { RECOVERY_MS, REPORTED_MIN } from "../loss-windows.ts";
+import { RECOVERY_MS, REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
 import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
 import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
-import { scenarioList } from "../resolved.ts";
-import type { Result } from "../result.ts";
+import { scenarioList, textMember } from "../resolved.ts";
+import type { Goal, Result } from "../result.ts";
 import { type Comparison, compareRerun, isMinor, savedBy, savedLike, weightOf } from "./comparison.ts";
 import { harmAtTimeOf } from "./fault-harm.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { isAfterTraffic } from "./finding-text.ts";
 import { requestFindings } from "./harms.ts";
+import { requests, windowAt } from "./moments/moment.ts";
 import { shortageText } from "./shortage.ts";
 
 /** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
@@ -140,6 +142,8 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         (result.incidents?.[place]?.atMs ?? 0) <=
         (lost.spells.at(-1)?.fromMs.value ?? 0) + result.series.stepWindowMs,
     ) &&
+    // Neither is one that began long after them.
+    (lost.spells.at(-1)?.fromMs.value ?? 0) <= endOf(last) + WINDOW_MS &&
     endOf(last) + RECOVERY_MS <= result.clock.toMs;
   return causes.map((cause) => {
     if (first === undefined || !whole.includes(cause)) return cause;
@@ -154,6 +158,9 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     };
   });
 }
+
+const isMissed = ({ goals = [] }: Result, id: string): boolean =>
+  goals.some((goal) => goal.id === id && goal.isKept === false);
 
 const isHelping = ({ comparison: { effect }, goals }: Tried): boolean =>
   effect === "better" || (effect === "none" && goals.length > 0);
@@ -202,6 +209,8 @@ function causeOf(
   const isEachTried = rerun.set.every(
     (change) => largest.filter((part) => !part.rerun.set.includes(change)).length === 1,
   );
+  const rules = rerun.set.filter((change) => more === undefined && /\.(scaling|start)\./.test(change));
+  const isOfRequests = comparison.measure === "unanswered" || comparison.measure === "answered";
   const isHarmBack = (part: Tried) =>
     !part.goals.some((goal) => goals.includes(goal)) &&
     (comparison.effect === "none" || savedLike(result, part.at, comparison) < ENOUGH * savedBy(comparison));
@@ -211,22 +220,41 @@ function causeOf(
     what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause }),
+    missed: isOfRequests || goals.length > 0 ? [] : rerun.missed.filter((id) => isMissed(result, id)),
     isEachEnough: isEachTried && largest.every(isHarmBack),
-    isAmbiguous: (!isEachTried && (groups.length > 1 || parts.length > 0)) || areActions,
+    isAmbiguous: (!isEachTried && (groups.length > 1 || parts.length > 0 || rules.length > 1)) || areActions,
     goals,
   };
 }
 
 /** Missed goals that a rerun meets. The unchanged run at its scale must miss them, too. */
-function goalsMetIn(result: Result, { k, missed, onEdge = [] }: Rerun): string[] {
+function goalsMetIn(result: Result, rerun: Rerun): string[] {
+  const { k, missed, onEdge = [] } = rerun;
   const unchanged = result.reruns?.find(
     (other) => other.set.length === 0 && other.what === undefined && other.k === k,
   );
-  return (result.goals ?? []).flatMap(({ id, isKept }) =>
-    isKept === false && unchanged?.missed.includes(id) !== false && ![...missed, ...onEdge].includes(id)
-      ? [id]
-      : [],
+  return (result.goals ?? [])
+    .filter((goal) => goal.isKept === false && !isMetByDefinition(result, goal, rerun))
+    .map(({ id }) => id)
+    .filter((id) => unchanged?.missed.includes(id) !== false && ![...missed, ...onEdge].includes(id));
+}
+
+/** The recovery from a fault that is left out takes no time. That shows nothing if the run has other losses, which may have missed the goal. */
+function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, late }: Rerun): boolean {
+  const fault = textMember(budgetOf(result, goal) ?? {}, "fault");
+  const isLeftOut =
+    result.incidents?.some((one, at) => without.includes(at) && faultId(result, one) === fault) === true;
+  if (!isLeftOut || figureOfGoal(result, goal) !== "recovery")
+    return isLeftOut && sum(Object.values(late)) > 0;
+  // The outage that ended last must be one that the rerun lacks.
+  const end = windowAt(result, goal.worst?.atMs ?? 0) + 1;
+  const last = requests(
+    result,
+    [Math.max(0, end - WINDOW_MS / result.series.stepWindowMs), end + 1],
+    "refused",
+    "failed",
   );
+  return 2 * sum(Object.values(unanswered)) > last.value;
 }
 
 /** A fault as a noun: "the slow partner provider", "24 slow databases". */
@@ -271,8 +299,7 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   const { before, after } = proof.comparison;
   // Few losses are within chance even if all of them vanish.
   const isSame = after.value >= (1 - ENOUGH) * before.value;
-  const isMissed = (id: string) => result.goals?.some((goal) => goal.id === id && goal.isKept === false);
-  const missed = isSame && before.value > 0 ? [] : proof.rerun.missed.filter(isMissed);
+  const missed = isSame && before.value > 0 ? [] : proof.rerun.missed.filter((id) => isMissed(result, id));
   // Without lost requests, their count says nothing about another missed goal.
   const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept === false) === true;
   if ((!isSame || isUnproven) && missed.length === 0) return [];

@@ -13,7 +13,8 @@ import {
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
-import { type Comparison, isMinor, savedBy } from "./comparison.ts";
+import { hasPackets } from "../steps.ts";
+import { type Change, type Comparison, isMinor, savedBy } from "./comparison.ts";
 import { count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
@@ -35,15 +36,19 @@ function outcome(result: Result, comparison: Comparison): Sentence {
     msg`${after.value === 0 ? "no" : msg`${about}${is}`} ${inNumber(after, noun)}`;
   const which = only === undefined ? ["requests"] : kinds(result, only);
   const isNone = after.value === 0;
+  const troubled = Object.values(result.books ?? {}).filter(({ late, missing }) => late + missing > 0);
+  const messages = counted(["messages"]);
+  const ofAll =
+    troubled.length > 1 && !hasPackets(result) && !isNone ? msg`${messages} of all queues` : messages;
   switch (measure) {
     case "answered":
       return msg`${counted(which)} would have been answered instead of ${was}`;
     case "late":
-      return msg`${counted(["messages"])} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
+      return msg`${ofAll} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
     case "missing":
       return isNone
         ? msg`the ${was} lost messages would have arrived`
-        : msg`${counted(["messages"])} would have been lost instead of ${was}`;
+        : msg`${ofAll} would have been lost instead of ${was}`;
     case "slow":
       return msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)}${isNone ? msg`, where ${was} did` : msg` instead of ${was}`}`;
     case "unanswered":
@@ -75,10 +80,10 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
       : msg`the system ${{ name: met }}.`;
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
-  // Of several changes, some may be needed only for a goal on latency.
-  const isOfLatency = comparison.set.length > 1 && missed.some(({ unit }) => unit === "ms");
+  // Of several changes, some may be needed only for a goal on latency or on messages.
+  const isOfMore = comparison.set.length > 1 && missed.some(({ unit }) => unit !== "share");
   const isObvious =
-    after.value === 0 && goals.length === missed.length && !isOfLatency && unconfirmed.length === 0;
+    after.value === 0 && goals.length === missed.length && !isOfMore && unconfirmed.length === 0;
   const meets = isObvious ? [] : verdict(met);
   return joined(
     [
@@ -113,8 +118,9 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 }
 
 /** What else the runs show about a cause. */
-export function contextText(result: Result, { partner, overMs }: FindingOf<"cause">): Sentence[] {
+export function contextText(result: Result, { partner, overMs, missed }: FindingOf<"cause">): Sentence[] {
   return [
+    ...(missed.length === 0 ? [] : [msg`Even so, ${{ name: goalsText(missed) }} would have been missed.`]),
     ...(partner === undefined ? [] : [msg`It did harm only together with ${partner}.`]),
     ...(overMs === undefined
       ? []
@@ -122,25 +128,34 @@ export function contextText(result: Result, { partner, overMs }: FindingOf<"caus
   ];
 }
 
+const COUNTED = {
+  unanswered: "unanswered requests",
+  answered: "answers",
+  late: "late messages",
+  missing: "lost messages",
+  slow: "slow answers",
+};
+
 /** The effect with another seed that did not confirm it; no sentence if there is none. */
 export function doubtText(comparison: Comparison): Sentence[] {
   const { doubt } = comparison;
   if (doubt === undefined) return [];
   const { before, after } = doubt;
   const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
+  const noun = inNumber(difference, [COUNTED[comparison.measure]]);
   const effect =
     difference.value <= TENTH * Math.abs(savedBy(comparison))
       ? ["it made hardly any difference"]
       : savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0
-        ? msg`it was the other way round, by ${difference}`
-        : msg`the difference was only ${difference}`;
+        ? msg`it was the other way round, by ${difference} ${noun}`
+        : msg`the difference was only ${difference} ${noun}`;
   return [msg`With other random numbers, ${effect}.`];
 }
 
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
-  { worse, moreLate, measure }: Comparison,
+  { worse, moreLate, moreLost, measure }: Comparison,
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, before, after, how }) => {
@@ -151,10 +166,14 @@ export function worseText(
         : msg`taken over ${withText(constant(LONG_MS), durationText)}`;
     return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
   });
-  const [is, was] = moreLate === undefined ? [] : pairOf(moreLate.after, moreLate.before);
-  const how = measure === "missing" ? "late" : lateWords(result);
-  const late = is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
-  return [...each, ...late].map((one, i) => msg`${i === 0 ? word : "And"} ${one}`);
+  const messages = (change: Change | undefined, how: string) => {
+    const [is, was] = change === undefined ? [] : pairOf(change.after, change.before);
+    return is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
+  };
+  const late = messages(moreLate, measure === "missing" ? "late" : lateWords(result));
+  return [...each, ...late, ...messages(moreLost, "lost")].map(
+    (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
+  );
 }
 
 /** What else a reader has to know of a remedy: its condition, its price, and its limit. */
@@ -166,10 +185,12 @@ export function conditionsText({
   isGenerous,
   missed,
   degraded,
+  unsettled,
 }: FindingOf<"remedy">): Sentence[] {
   const [some, all] = degraded === undefined ? [] : pairOf(degraded.count, degraded.of);
   return [
     ...(some && all ? [msg`${some} of ${all} requests would have got a degraded answer.`] : []),
+    ...(unsettled === undefined ? [] : [msg`It may not last: ${{ name: unsettled }}.`]),
     ...(condition === undefined ? [] : [msg`Only if ${{ name: condition }}.`]),
     ...(cost === undefined
       ? []
@@ -177,6 +198,10 @@ export function conditionsText({
     // The bill counts the maximum.
     ...(changed.set.some((set) => set.includes(".scaling.min=")) && cost === undefined
       ? [["The added servers cost money in quiet hours, too."]]
+      : []),
+    ...(changed.set.some((set) => set.includes(".scaling.max=")) &&
+    changed.set.some((set) => set.includes(".servers="))
+      ? [["The command raises the limits of the scaling rule, too."]]
       : []),
     ...(isGenerous && missed.length === 0 ? [["A smaller increase may be enough."]] : []),
     ...(isForThisOnly ? [["It helps less if the trouble is longer or worse."]] : []),
@@ -208,7 +233,12 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
       " ",
     );
-  const verdicts = verdict(verdictText("remedy", changed, goals, finding.missed));
+  const verdicts = [
+    ...verdict(verdictText("remedy", changed, goals, finding.missed, finding.undecided)),
+    ...(finding.broken.length === 0
+      ? []
+      : [msg`But with it, ${{ name: goalsText(finding.broken) }} would have been missed.`]),
+  ];
   return joined(
     changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...counts("But")],
     " ",

@@ -50,6 +50,8 @@ export interface Comparison extends Change {
   readonly unconfirmedGoals?: readonly string[];
   /** Late and missing messages, if the change leaves more of them, and is told by something else. */
   readonly moreLate?: Change;
+  /** Messages that never arrive, if the change leaves clearly more of them. */
+  readonly moreLost?: Change;
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
   /** Whether it saves most of the unanswered requests of some kind. */
@@ -293,7 +295,9 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   const moreLate = late.find(({ effect }) => effect === "worse");
   const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");
   // A late message is better than a lost one.
-  const fewerMissing = isOf(before.missing, after.missing, "missing").filter(
+  const missing = isOf(before.missing, after.missing, "missing");
+  const moreLost = missing.find(({ effect }) => effect === "worse");
+  const fewerMissing = missing.filter(
     ({ effect }) => effect === "better" && requests.effect === "none" && late[0]?.effect !== "better",
   );
   const measures = [...fewerMissing, ...(isLateFirst ? late : []), requests, ...late, ...slow];
@@ -318,6 +322,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
       told !== moreLate && {
         moreLate: fewerMissing.length > 0 ? withoutLost(moreLate, before, after) : moreLate,
       }),
+    ...(moreLost && { moreLost }),
     isMainForOneKind: ofOneKind.some((one) => 2 * one.after.value < one.before.value),
     worse: steps.flatMap((step) => {
       const ofStep = change(lostOf([step]), "fewer", WORTH_SAYING * gain);

@@ -94,6 +94,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`Do not use ${finding.what}. ${effectText(result, finding)}${hint}`;
     }
     case "notFound": {
+      if (finding.runs === undefined) return ["No fix was found."];
       const runs = withText(finding.runs, (all) => (all === 1 ? "1 run" : `${all} runs`));
       return msg`No ${finding.question === "why" ? "cause" : "fix"} was found in ${runs} with changes.`;
     }

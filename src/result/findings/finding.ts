@@ -141,6 +141,8 @@ export type Finding = {
       readonly partner?: Sentence;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
+      /** Ids of goals that are missed without it, too, if it is told by messages or slow answers and meets no goal. */
+      readonly missed: readonly string[];
       /** Ids of missed goals that are met without it. */
       readonly goals: readonly string[];
       readonly without: Comparison;
@@ -180,10 +182,15 @@ export type Finding = {
       readonly changed: Comparison;
       /** Ids of missed goals that it meets. */
       readonly goals: readonly string[];
-      /** Ids of goals that it still misses. */
+      /** Ids of goals that it still misses, and of those that only it misses. */
       readonly missed: readonly string[];
+      readonly broken: readonly string[];
+      /** Ids of missed goals that it neither meets nor clearly misses. */
+      readonly undecided: readonly string[];
       /** Degraded answers and all requests with it, if it degrades clearly more answers. */
       readonly degraded?: { readonly count: SourcedNumber; readonly of: SourcedNumber };
+      /** Why a longer run with it would fare worse. */
+      readonly unsettled?: string;
       /** Additional cost by the scenario's prices. */
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */
@@ -202,9 +209,9 @@ export type Finding = {
       readonly hint?: string;
     }
   | {
-      /** Runs with changes that showed no cause, or no remedy. */
+      /** Runs with changes that showed no cause, or no remedy; absent if the search for causes had done some of them. */
       readonly kind: "notFound";
-      readonly runs: SourcedNumber;
+      readonly runs?: SourcedNumber;
     }
   | {
       /** Changes of which none was enough, in words. */

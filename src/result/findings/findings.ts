@@ -60,7 +60,10 @@ export function firstFindings(
       (finding.kind === "cause" &&
         finding.goals.length === 0 &&
         finding.weight < SMALL * (first?.weight ?? 0));
-    const shown = [first, ...others.filter((finding) => !isMinor(finding))].slice(0, FIRST_MAX[question]);
+    // Late messages of several queues must not hide unanswered requests.
+    const isLost = ({ kind }: Finding) => Number(kind === "unanswered");
+    const next = others.filter((finding) => !isMinor(finding)).sort((a, b) => isLost(b) - isLost(a));
+    const shown = [first, ...next].slice(0, FIRST_MAX[question]);
     return some.filter((finding) => finding.kind === "goals" || shown.includes(finding));
   });
 }

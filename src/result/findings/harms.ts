@@ -21,7 +21,7 @@ import { conditionsOf } from "../parts/needs.ts";
 import { allowedLagMs } from "../parts/part-loads.ts";
 import { slowerThan } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
-import { hasPackets, stepsOf } from "../steps.ts";
+import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { SLOW_WEIGHT } from "./comparison.ts";
@@ -40,6 +40,10 @@ const STILL_BAD = 0.25;
 const NAMED_MIN = 0.02;
 /** Kinds of requests share a sentence if at least this part of the share that the most affected kind lost is lost of them, too. */
 const ALIKE = 0.5;
+/** Core requests are told alone if they have at least this share of the losses. */
+const CORE_MIN = 0.1;
+/** The weight of a finding that comes after all counted harms, but before "all requests were answered". */
+const BEFORE_GOOD_NEWS = Number.MIN_VALUE;
 
 /** What happened, by counts of the run alone. */
 export const harms = (result: Result): Finding[] => [
@@ -78,11 +82,11 @@ export function requestFindings(result: Result): Finding[] {
 
 function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Finding {
   const lostSteps = stepsOf(result).filter((step) => unansweredRequests(result, step).value > 0);
-  const ofWholeRun = mostAffected(
-    lostSteps,
-    (step) => unansweredRequests(result, step).value,
-    (step) => result.totals[step].offered,
-  );
+  const lostOf = (step: Step) => unansweredRequests(result, step).value;
+  // Other requests may be refused on purpose, and would hide the outage.
+  const core = lostSteps.filter((step) => coreStepsOf(result).includes(step));
+  const told = sum(core, lostOf) >= CORE_MIN * count.value ? core : lostSteps;
+  const ofWholeRun = mostAffected(told, lostOf, (step) => result.totals[step].offered);
   // A kind with steady traffic has a small share in the whole run, even if it fares as badly during the outage.
   const { hardHit } = timesOf(result, ofWholeRun, lostSteps);
   const ofMost = timesOf(result, [...new Set([...ofWholeRun, ...hardHit])]);
@@ -151,7 +155,7 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
     );
   };
   return {
-    hardHit: mostIn(spells, others),
+    hardHit: spells.flatMap((spell) => mostIn([spell], others)),
     ...{ steps, isOnAndOff, isOpenEnded, share: shareIn(spells, steps) },
     spells: spells.map((whole) => {
       const kinds = spells.length === 1 ? steps : mostIn([whole], steps);
@@ -213,7 +217,9 @@ function ofMessages(result: Result): Finding[] {
   return [
     ...lateOnes,
     ...twice(result),
-    ...(what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: 0 } as const]),
+    ...(what === undefined
+      ? []
+      : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS } as const]),
   ];
 }
 
@@ -228,7 +234,11 @@ const slow = (result: Result): Finding[] =>
       const count = slowerThan(result, step, goal.max, clock);
       const of = sumAt(result, "totals", step, "answered", "*");
       const limitMs = sumAt(result, "goals", place, "max");
-      return count.value === 0
+      // A few slow answers do not explain a goal that unanswered requests have missed.
+      const areFew =
+        count.value < (1 - Number(budget.quantile)) * of.value &&
+        unansweredRequests(result, step).value > count.value;
+      return count.value === 0 || areFew
         ? []
         : [
             {
@@ -257,7 +267,7 @@ function reduced(result: Result): Finding[] {
   const count = sumAt(result, "totals", step, "answered", "degraded");
   const of = sumAt(result, "totals", step, "answered", "*");
   // Degraded answers are answers, so any other harm comes first. If most answers are degraded, they outweigh the good news.
-  const weight = most.share.value > LOSS_SHARES.most ? Number.MIN_VALUE : 0;
+  const weight = most.share.value > LOSS_SHARES.most ? BEFORE_GOOD_NEWS : 0;
   return [{ question: "what", kind: "reduced", step, count, of, weight }];
 }
 

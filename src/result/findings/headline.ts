@@ -1,6 +1,7 @@
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
+import { lateMessageCount } from "../late-messages.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import {
@@ -110,11 +111,12 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
     }
     case "late": {
       const how = finding.isNeverHandled ? "never handled" : lateWords(result);
+      const isOfAll = lateMessageCount(result).value === finding.count.value;
       return hasPackets(result)
         ? [msg`${count(finding.count)} payments came late`]
         : [
             msg`${count(finding.count)} messages of ${{ name: partLabel(result, finding.queue) }} were ${how}`,
-            msg`${count(finding.count)} messages were ${how}`,
+            msg`${count(lateMessageCount(result))} messages were ${isOfAll ? how : lateWords(result)}`,
           ];
     }
     case "twice":

@@ -5,6 +5,7 @@ import { sumAt } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { compareCure, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
@@ -20,8 +21,16 @@ export function remedies(result: Result): Finding[] {
 const GENEROUS = 1.25;
 
 function found(result: Result): Finding[] {
-  if ((result.runsWithoutCure ?? 0) > 0)
-    return [{ question: "help", kind: "notFound", weight: 0, runs: sumAt(result, "runsWithoutCure") }];
+  const runs = sumAt(result, "runsWithoutCure");
+  if (runs.value > 0)
+    return [
+      {
+        question: "help",
+        kind: "notFound",
+        weight: 0,
+        ...(runs.value >= (result.changesTried?.length ?? 0) && { runs }),
+      },
+    ];
   return (result.cures ?? []).flatMap((cure, at): Finding[] => {
     const {
       what,
@@ -41,6 +50,9 @@ function found(result: Result): Finding[] {
     const stateOf = (id: string) => result.goals?.find((goal) => goal.id === id)?.isKept;
     const met = goals.filter((id) => stateOf(id) !== true && (id !== "answered" || stateOf(id) === false));
     if (changed === undefined || (changed.effect !== "better" && met.length === 0)) return [];
+    // What one kind of requests gains, others may lose.
+    const savedInAll = unansweredRequests(result).value - cure.unanswered;
+    if (met.length === 0 && changed.only?.length === 1 && 2 * savedInAll < savedBy(changed)) return [];
     // Another seed has refuted it.
     const { doubt } = changed;
     if (doubt !== undefined && savedBy({ ...changed, ...doubt }) / savedBy(changed) < 0) return [];
@@ -59,6 +71,11 @@ function found(result: Result): Finding[] {
         goals: met,
         ...(moreDegraded > LOSS_SHARES.many * degraded.of.value && { degraded }),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
+        undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
+          isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],
+        ),
+        broken: (cure.missed ?? []).filter((id) => stateOf(id) === true || stateOf(id) === null),
+        ...(cure.unsettled !== undefined && { unsettled: cure.unsettled }),
         command: changedCommand(plainCommand(result), set),
         ...(condition === undefined ? {} : { condition }),
         ...(cost === undefined || unit === undefined

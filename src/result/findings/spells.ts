@@ -9,6 +9,8 @@ const NEARLY_ALL = 0.9;
 const CALM = 0.2;
 /** Windows belong to a spell if their requests fare worse, on average, than at this part of its share of unanswered requests. */
 const EDGE = 2 / 3;
+/** Spells are about as bad if one has this share of the losses of the other. */
+const ALIKE = 0.75;
 /** Edges below this share are not tried. */
 const LOWEST = 1e-9;
 
@@ -43,6 +45,9 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
 /** A time without losses is no chance if this many would have been expected in it. */
 const EXPECTED_MIN = 20;
 
+/** Half the calm time is enough if it has so many requests that this part of the spell's losses would have been expected in it. */
+const MISSED = 0.2;
+
 /** Divides a spell at its longest time without any loss, if that is a good part of it. */
 function split(
   [from, to]: Spell,
@@ -53,11 +58,10 @@ function split(
   const losses = range(from, to).filter((w) => (lost[w] ?? 0) > 0);
   const gaps = pairs(losses, (before, after): Spell => [before + 1, after]);
   const gap = greatest(gaps, ([first, end]) => end - first);
-  const isCalm =
-    gap !== undefined &&
-    gap[1] - gap[0] >= CALM * (to - from) &&
-    share * sumIn(answered, gap) >= EXPECTED_MIN;
-  return isCalm
+  if (gap === undefined) return [[from, to]];
+  const expected = share * sumIn(answered, gap);
+  const calm = expected >= MISSED * sumIn(lost, [from, to]) ? CALM / 2 : CALM;
+  return expected >= EXPECTED_MIN && gap[1] - gap[0] >= calm * (to - from)
     ? [
         [from, gap[0]],
         [gap[1], to],
@@ -73,7 +77,9 @@ const sumOf = (counts: readonly number[], spells: readonly Spell[]): number =>
 function fewest(spells: readonly Spell[], counts: readonly number[], least: number): Spell[] {
   const byCount = spells.toSorted((a, b) => sumIn(counts, b) - sumIn(counts, a));
   const enough = cumsum(byCount, (spell) => sumIn(counts, spell)).findIndex((sum) => sum >= least) + 1;
-  return byCount.slice(0, enough).sort(([a], [b]) => a - b);
+  // A reader would miss a spell that is about as bad as one that is named.
+  const smallest = sumIn(counts, byCount[enough - 1] ?? [0, 0]);
+  return enough === 0 ? [] : spells.filter((spell) => sumIn(counts, spell) >= ALIKE * smallest);
 }
 
 /** The main spells, joined with all others that have little time between them. */

@@ -42,6 +42,7 @@ export function verdictText(
   comparison: Comparison,
   met: readonly string[],
   missed: readonly string[] = [],
+  undecided: readonly string[] = [],
 ): string {
   const { clear, close, unconfirmed } = byCertainty(met, comparison);
   const verbs = VERBS[of];
@@ -51,10 +52,12 @@ export function verdictText(
       [verbs.close, close],
       [verbs.unconfirmed, unconfirmed],
       ["still misses *", missed],
+      ["may still miss *", undecided],
     ] as const
   )
     .filter(([, ids]) => ids.length > 0)
     .map(([verb, ids], i) => verb.replace("*", () => (i === 0 ? goalsText(ids) : quoted(ids))));
-  const last = clauses.length > 1 ? `, ${missed.length > 0 ? "but" : "and"} ${clauses.pop()}` : "";
+  const isContrast = met.length > 0 && missed.length + undecided.length > 0;
+  const last = clauses.length > 1 ? `, ${isContrast ? "but" : "and"} ${clauses.pop()}` : "";
   return `${clauses.join(", ")}${last}`;
 }

@@ -66,9 +66,9 @@ export function faultWords({
 }
 
 /** What a reader calls the fault that a budget refers to: its own name, or the words for its kind. */
-export function calledFault({ incidents = [] }: Result, name: string): string {
-  const { words } = incidents.find(({ kind }) => kind === name) ?? {};
-  return words?.one ?? older(name)?.one ?? name;
+export function calledFault(result: Result, name: string): string {
+  const incident = result.incidents?.find(({ kind }) => kind === name);
+  return incident === undefined ? (older(name)?.one ?? name) : faultWordsIn(result, incident).one;
 }
 
 /** The name that the scenario gives a fault, or "". */
@@ -76,6 +76,10 @@ export function ownFaultName(result: Result, { text }: Incident): string {
   const faultNames = scenarioList(result, "faults").map((fault) => textMember(fault, "name"));
   return faultNames.find((name) => name !== "" && (text === name || text.endsWith(` (${name})`))) ?? "";
 }
+
+/** The name by which budgets refer to a fault. */
+export const faultId = (result: Result, incident: Incident): string =>
+  ownFaultName(result, incident) || incident.kind;
 
 /** The scenario's entries for an incident: several if they hit the part at the same time. */
 const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRecord[] =>
@@ -95,7 +99,7 @@ function labelOf(result: Result, { kind, part, atMs }: Incident): string {
     : partLabel(result, part);
 }
 
-/** How many servers or shards of a service a fault hit, and of how many if scaling does not change that; undefined if it hit the whole service. */
+/** How many servers or shards of a service a fault hit, and of how many if neither scaling nor an action changes that; undefined if it hit the whole service. */
 function serversHit(
   result: Result,
   incident: Incident,
@@ -116,7 +120,14 @@ function serversHit(
   const hit = Math.max(
     ...faults.map(({ servers, region }) => Number(servers) * (region === undefined ? regions.length : 1)),
   );
-  if (typeof of !== "number" || scenarioValue(result, "services", incident.part, "scaling") !== undefined)
+  const isResized = scenarioList(result, "actions").some(
+    ({ set }) => set === `services.${incident.part}.servers`,
+  );
+  if (
+    typeof of !== "number" ||
+    isResized ||
+    scenarioValue(result, "services", incident.part, "scaling") !== undefined
+  )
     return { hit, unit: "server" };
   return hit < of ? { hit, of, unit: "server" } : undefined;
 }

@@ -1,22 +1,15 @@
-import { figureText, limitText, NO_ANSWER_COUNTS, roughFigureText, sliceText } from "../figure-text.ts";
+import { figureText, limitText, NO_ANSWER_COUNTS, roughFigureText } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { windowsOf, windowsWithLosses } from "../loss-windows.ts";
-import {
-  type FormattedNumber,
-  type Key,
-  msg,
-  type Sentence,
-  sumAt,
-  withText,
-  withTimeText,
-} from "../message.ts";
+import { type FormattedNumber, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
-import { isJsonRecord, type JsonRecord, scenarioList, textMember } from "../resolved.ts";
-import type { Goal, Result, Step } from "../result.ts";
-import { coreStepsOf, customStep, stepsOf } from "../steps.ts";
+import { type JsonRecord, scenarioList, textMember } from "../resolved.ts";
+import type { Goal, Incident, Result, Step } from "../result.ts";
+import { coreStepsOf, customStep, hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { calledFault } from "./fault-words.ts";
-import { partsText, wholeOf } from "./people-text.ts";
+import { calledFault, faultId } from "./fault-words.ts";
+import { budgetNumber, partText, since, whenText } from "./goal-scope.ts";
+import { partsText, roundedCountText, wholeOf } from "./people-text.ts";
 import { familyWord, partLabel, requestNoun } from "./words.ts";
 
 /** A goal in words that need no knowledge of the scenario file. */
@@ -40,20 +33,11 @@ export function goalWords(result: Result, place: number): GoalWords {
   const { text, value } = wording?.(context) ?? { text: msg`${{ name: goal.text }}, ${limitOf(context)}` };
   const used = usedInTime(goal, budget) ?? usedOf(goal);
   return {
-    // A goal's own text names its slices already.
-    text: msg`${text}${budget === undefined || (wording === undefined && budget.slices !== undefined) ? [] : whenText(result, budget)}${partText(context)}`,
+    // A goal's own text names its slices and its period already.
+    text: msg`${text}${budget === undefined || wording === undefined ? [] : whenText(result, budget)}${partText(result, goal, context.budget)}`,
     value: value ?? figureOf(context),
     ...(used === undefined ? {} : { used }),
   };
-}
-
-/** " (room)" for one of several parts that are each judged, " (worst region)" if that one decides. */
-function partText({ result, goal, budget }: GoalContext): Sentence {
-  const [, part] = /\[(.+)\]$/s.exec(goal.id) ?? [];
-  if (part !== undefined && budget.judge !== "eachStep") return msg` (${{ name: partLabel(result, part) }})`;
-  return budget.judge === "worst" && ("steps" in budget || "step" in budget)
-    ? [` (worst ${budget.carriers === undefined ? "region" : "carrier"})`]
-    : [];
 }
 
 /** The figure that a goal limits. Older results name it only in the budget. */
@@ -126,7 +110,7 @@ function figureOf({ result, goal: { value, max, min, unit, between, figure }, pl
     withText(sumAt(result, "goals", place, ...path), (figure) => roughFigureText(figure, unit, max, min));
   return between === undefined
     ? [rough("value")]
-    : msg`${rough("between", 0)} to ${rough("between", 1)}, by chance`;
+    : msg`between ${rough("between", 0)} and ${rough("between", 1)}`;
 }
 
 const NO_DATA: Sentence = ["no data"];
@@ -205,19 +189,21 @@ function listed(all: readonly Sentence[]): Sentence {
 
 /** Whether the goal is a minimum. A file that demonstrates a failure may limit a latency from below. */
 const isMinimum = ({ goal }: Pick<GoalContext, "goal">): boolean => goal.max === null;
+const isAtServers = ({ budget }: GoalContext): boolean => budget.clock === "service";
 const atMost = (context: GoalContext): string => (isMinimum(context) ? "at least" : "at most");
 const within = (context: GoalContext): string => (isMinimum(context) ? "no sooner than" : "within");
 
 /** The quantile as a share: "99 in 100", "at most 99 in 100" for a minimum. */
 function quantileOf(context: GoalContext): Sentence {
-  const at = scenarioList(context.result, "budgets").indexOf(context.budget);
-  const quantile = sumAt(context.result, "scenario", "resolved", "budgets", at, "quantile");
+  const quantile = budgetNumber(context.result, context.budget, "quantile");
   return msg`${isMinimum(context) ? "at most " : ""}${withText(quantile, (share) => partsText(share, wholeOf(1 - share)))}`;
 }
 
+const BLASTED: Readonly<Record<string, string>> = { clusters: "access clusters", carriers: "carriers" };
+
 const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   latency: (of) => {
-    const verb = textMember(of.budget, "clock") === "service" ? "handled" : "answered";
+    const verb = isAtServers(of) ? "handled" : "answered";
     // Another goal may count the unanswered requests.
     const isOfAnswered =
       !isMinimum(of) &&
@@ -233,7 +219,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   meanLatency: (of) => ({
     text: isMinimum(of)
       ? msg`${stepWords(of)} answered after ${bound(of)} or more on average`
-      : msg`${stepWords(of)} answered within ${bound(of)} on average${unansweredText(of)}`,
+      : msg`${stepWords(of)} answered within ${bound(of)} on average${isAtServers(of) ? " at the servers" : ""}${unansweredText(of)}`,
   }),
   availability: (of) => {
     const isFull = textMember(of.budget, "answers") === "full";
@@ -244,14 +230,21 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   },
   refused: (of) => maximumShare(of, msg`${requestsOf(of)} refused`),
   failed: (of) => maximumShare(of, msg`${requestsOf(of)} failed`),
-  goodput: (of) => ({ text: msg`${requestsOf(of)} answered at ${atMost(of)} ${bound(of)}` }),
+  goodput: (of) => ({ text: msg`${requestsOf(of)} answered at a rate of ${atMost(of)} ${bound(of)}` }),
+  blastRadius: (of) => {
+    const hurt = withText(budgetNumber(of.result, of.budget, "hurt"), (share) => figureText(share, "share"));
+    return {
+      text: msg`${atMost(of)} ${bound(of)} of the ${BLASTED[textMember(of.budget, "of")] ?? (hasPackets(of.result) ? "sets" : "databases")} fail over ${hurt} of their requests at once`,
+    };
+  },
   amplification: (of) => ({
-    text: msg`${atMost(of)} ${bound(of)} attempts for each request`,
+    text: msg`${atMost(of)} ${bound(of)} attempts for each of the ${requestsOf(of)}`,
   }),
   staleReads: (of) => maximumShare(of, ["pages out of date"]),
   lag: (of) => ({ text: msg`copies ${atMost(of)} ${bound(of)} behind` }),
   queueAge: (of) => ({
     text: msg`${isMinimum(of) ? "some" : "no"} ${queueWord(of, "queue")} message older than ${bound(of)}`,
+    value: withLost(of),
   }),
   lateCredits: (of) =>
     textMember(of.budget, "book") === "wallet"
@@ -269,7 +262,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   },
   lateRecords: (of) => maximumShare(of, msg`${queueWord(of, "of")} messages late or missing`),
   moneyRight: (of) => ({
-    text: msg`all payments made ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
+    text: msg`all ${of.budget.book === "wallet" ? ["payments made"] : msg`records of ${queueWord(of, "book")} written`} ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
   }),
   allRight: (of) => ({
     text: msg`all ${queueWord(of, "of")} messages caught up ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
@@ -285,10 +278,19 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   lapsed: (of) => maximumShare(of, msg`${stepWords(of)} too late for what was held`),
   utilisation: (of) => ({ text: msg`${partsOf(of)} ${atMost(of)} ${bound(of)} busy` }),
   recovery: (of) => ({
-    text: msg`${requestsOf(of)} answered again for good ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
-    value: neverRecovered(of),
+    text: msg`${goodShare(of)}${requestsOf(of)} answered ${of.budget.answers === "full" ? "in full " : ""}again for good ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
+    value: neverRecovered(of) ?? afterLaterFault(of),
   }),
 };
+
+/** A recovery to this share of the requests needs no number. */
+const ALL = 0.999;
+
+/** "95 in 100 " */
+function goodShare({ result, budget }: GoalContext): Sentence {
+  const good = budgetNumber(result, budget, "good");
+  return good.value >= ALL ? [] : msg`${withText(good, (share) => partsText(share, wholeOf(1 - share)))} `;
+}
 
 /** If requests failed until the traffic ended, the figure is only the time until then. */
 function neverRecovered({ result, goal, place, budget: { steps } }: GoalContext): Sentence | undefined {
@@ -299,10 +301,33 @@ function neverRecovered({ result, goal, place, budget: { steps } }: GoalContext)
   return isOpen && goal.isKept === false && goal.max !== null ? msg`${time} or more` : undefined;
 }
 
+/** The last requests that failed may be those of another fault. */
+function afterLaterFault(context: GoalContext): Sentence | undefined {
+  const { result, goal, budget } = context;
+  const isOwn = (incident: Incident) => faultId(result, incident) === budget.fault;
+  const sinceMs = result.incidents?.find(isOwn)?.atMs;
+  if (sinceMs === undefined || goal.isKept !== false) return undefined;
+  const later = result.incidents?.findLast(
+    (other) => !isOwn(other) && other.atMs > sinceMs && other.atMs < sinceMs + (goal.value ?? 0),
+  );
+  return (
+    later &&
+    msg`${figureOf(context)}, with ${{ name: `“${calledFault(result, faultId(result, later))}”` }} in between`
+  );
+}
+
 /** A few unanswered requests raise a mean by far. */
 function unansweredText({ goal }: GoalContext): Sentence {
   const [counting] = new RegExp(`${NO_ANSWER_COUNTS} [^,]+`).exec(goal.text) ?? [];
   return counting === undefined ? [] : msg`, ${{ name: counting }}`;
+}
+
+/** Messages that were given up have no age, so a met goal would hide them. */
+function withLost(context: GoalContext): Sentence | undefined {
+  const lost = sumAt(context.result, "books", textMember(context.budget, "queue"), "missing");
+  return lost.value > 0 && context.goal.isKept === true
+    ? msg`${figureOf(context)}, apart from ${withText(lost, roundedCountText)} that were lost`
+    : undefined;
 }
 
 const isItem = ({ result, budget }: GoalContext): boolean =>
@@ -336,36 +361,3 @@ const stepWords = ({ result, budget }: GoalContext): Sentence =>
 const queueWord = ({ result, budget }: GoalContext, key: string): Sentence => [
   { name: partLabel(result, textMember(budget, key)) },
 ];
-
-const since = (result: Result, budget: JsonRecord): Sentence => {
-  const fault = textMember(budget, "fault");
-  const name = fault || textMember(budget, "phase");
-  const isFromEnd = fault === "" && budget.figure === "recovery";
-  return name === ""
-    ? []
-    : msg` after the ${isFromEnd ? "end" : "start"} of ${{ name: `“${calledFault(result, name)}”` }}`;
-};
-
-/** "in every 10 s", "from 11:58:00 to 12:04:00", "during “line cut”". */
-function whenText(result: Result, budget: JsonRecord): Sentence {
-  const { slices, when } = budget;
-  const at = scenarioList(result, "budgets").indexOf(budget);
-  const each = sumAt(result, "scenario", "resolved", "budgets", at, "slices", "each");
-  const bad = sumAt(result, "scenario", "resolved", "budgets", at, "slices", "bad");
-  const except =
-    bad.value > 0
-      ? msg` except the worst ${withText(bad, (count) => (count === 1 ? "one" : String(count)))}`
-      : [];
-  const slice = isJsonRecord(slices) ? msg`, in every ${withText(each, sliceText)}${except}` : [];
-  if (!isJsonRecord(when)) return slice;
-  const [during, after] = [textMember(when, "during"), textMember(when, "after")];
-  if (during !== "") return msg`${slice} during ${{ name: `“${calledFault(result, during)}”` }}`;
-  const lasts = withText(sumAt(result, "scenario", "resolved", "budgets", at, "when", "for"), durationText);
-  if (after !== "")
-    return msg`${slice}${lasts.value > 0 ? msg` in the ${lasts}` : []} after ${{ name: `“${calledFault(result, after)}”` }}`;
-  const moment = (name: string): Sentence =>
-    typeof when[name] === "number"
-      ? msg` ${name} ${withTimeText(result, sumAt(result, "scenario", "resolved", "budgets", at, "when", name))}`
-      : [];
-  return msg`${slice}${moment("from")}${moment("to")}`;
-}

@@ -1,6 +1,8 @@
 import { aboutFile } from "../command-text.ts";
+import { budgetFigure } from "../figures/budget-figures.ts";
 import { judgementOf } from "../judgement.ts";
-import type { Result } from "../result.ts";
+import type { Goal, Result } from "../result.ts";
+import { figureOfGoal, isClaim } from "./goal-words.ts";
 
 /** The `hongbao ask` command for a result's scenario, with the run's overrides. */
 export function askCommand({ command = "" }: Result, question: string): string {
@@ -13,5 +15,12 @@ export function nextQuestion(result: Result): "cure" | "room" | undefined {
   const { tone, doubt } = judgementOf(result);
   if (doubt !== undefined) return undefined;
   const { goals = [] } = result;
-  return tone === "bad" || goals.some(({ isKept }) => isKept === false) ? "cure" : "room";
+  if (goals.some(({ isKept }) => isKept === false)) return "cure";
+  if (tone !== "bad") return "room";
+  // The search for a fix assumes a goal for requests only if the scenario has none.
+  const isOfRequests = (goal: Goal) =>
+    goal.severity === "error" &&
+    !isClaim(result, goal) &&
+    budgetFigure(figureOfGoal(result, goal))?.tells !== undefined;
+  return goals.some(isOfRequests) ? undefined : "cure";
 }

@@ -47,6 +47,7 @@ export function databaseWords(result: Result, name: string): string {
   const isOne = scenarioValue(result, "sets", "count") === 1;
   return name
     .replace(/^set-\d+\/(?=\D)/, isOne ? "" : "$&")
+    .replace(/\b(set-\d+)\/(\d+)\b/g, "copy $2 of $1")
     .replace(/\bset-(\d+)\b/g, (_, place) => (isOne ? "database" : `database ${Number(place) + 1}`));
 }
 
@@ -73,6 +74,8 @@ export function partLabel(result: Result, part: string): string {
     scenarioList(result, "regions").some((one) => textMember(one, "id") === within)
   )
     return `${partLabel(result, service)} in ${nameOf(within ?? "")}`;
+  const [, set, copy] = /^(set-\d+)\/(\d+)$/.exec(part) ?? [];
+  if (set !== undefined && !hasPackets(result)) return `${copy} of ${databaseWords(result, set)}`;
   const [place = "", ...rest] = part.split("/");
   const region = scenarioList(result, "regions").find((entry) => textMember(entry, "id") === place);
   if (region === undefined || rest.length === 0) return databaseWords(result, part);

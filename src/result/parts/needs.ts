@@ -153,7 +153,14 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
     const name = kind.key.exec(need.key)?.[1] ?? "";
     const figure = withText(sumAt(result, "needs", place, "most"), (count) => countText(count));
     const what = need.most === 1 ? kind.what.replace(/s$/, "") : kind.what;
-    return [{ who: name || kind.who, used: msg`needs ${figure} ${what}${kind.unit}` }];
+    const isSlowed =
+      kind.who === OF_DATABASE.who && result.incidents?.some((fault) => fault.kind === "slowDatabase");
+    return [
+      {
+        who: name || kind.who,
+        used: msg`needs ${figure} ${what}${kind.unit}${isSlowed ? " to keep up when it is slowed" : ""}`,
+      },
+    ];
   });
 }
 

@@ -33,7 +33,7 @@ export function smallestHeadroom(result: Result): RoomLeft {
   const [fullest] = inAll;
   if (fullest === undefined) return { short: ["No data"], why: ["no part had any load"], isEstimate: false };
   if (!holds(result)) {
-    const why = msg`the run fails at the current load already; busiest part: ${partText(fullest)}, ${busyText(result, fullest)}`;
+    const why = msg`${result.goals?.some(({ isKept }) => isKept === false) ? "a goal is missed" : "the run fails"} at the current load already; busiest part: ${partText(fullest)}, ${busyText(result, fullest)}`;
     return { short: ["None"], why, isEstimate: false };
   }
   // If parts of a kind were saturated during faults and all goals were met, that does not limit the kind.
@@ -84,7 +84,12 @@ function busyText(result: Result, part: Headroom): Sentence {
   const { full, load, lost, lostIn } = part;
   const { family, lost: rejecting, mayLag } = load.kind;
   const share = withText(full, (value) => percentText(mayLag === undefined ? Math.min(1, value) : value));
-  const busy = mayLag === undefined ? msg`${share} busy` : msg`${share} of its capacity in time`;
+  const busy =
+    mayLag === undefined
+      ? msg`${share} busy`
+      : full.value > 1
+        ? [withText(full, () => "more work than it can do in time")]
+        : msg`${share} of what it can do in time`;
   if (lost === 0) return busy;
   const away = sumAt(result, "series", "parts", family, load.part, rejecting?.metric ?? "", lostIn);
   const turnedAway = msg`${withText(away, percentText)} ${rejecting?.verb ?? "rejected"}`;

@@ -172,7 +172,7 @@ export function observeLatency(
   const slices = slicesOf(span, budget.slices?.each);
   const unanswered = new Unanswered(budget, world);
   const users = usersOf(budget, world);
-  const limit = budget.figure === "latency" && users.length * slices.length > 1 ? budget.max : undefined;
+  const limit = budget.figure === "latency" ? budget.max : undefined;
   const parts = users.map(({ part, counts, latencies }) => {
     const timed = fine ? [wholeRun(budget, latencies, world)] : inWindows(budget, latencies, slices, world);
     return {

@@ -12,6 +12,8 @@ import {
   REPLICA_LAG,
 } from "../../result/figures/part-levels.ts";
 import { lateCredits, lateRecords, ledgerErrorFen } from "../../result/figures/standard-figures.ts";
+import { listText } from "../../result/listed.ts";
+import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetSpan, inPartWindows, inStepWindows, isMisfit } from "../../scenario/budgets/budget-span.ts";
@@ -25,15 +27,35 @@ import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, sli
 /** The figure that a budget limits, as measured in a run: a single figure, or one for each part. */
 export function observeBudget(budget: Budget, world: WorldSnapshot, result: Result): Figure[] {
   const seen = observed(budget, { world, result }, spanOf(budget, world));
-  return figuresOf(budget, { ...seen, text: `${seen.text}${whenText(budget, world, result)}` });
+  return figuresOf(budget, {
+    ...seen,
+    text: `${seen.text}${whereText(budget)}${whenText(budget, world, result)}`,
+  });
+}
+
+/** The users that a budget covers, unless each region or carrier has a figure of its own. */
+function whereText(budget: Budget): string {
+  if (!("regions" in budget || "carriers" in budget) || budget.judge === "each") return "";
+  const { regions, carriers } = budget;
+  return `${carriers === undefined ? "" : `, on ${listText(carriers)}`}${regions === undefined ? "" : `, in ${listText(regions)}`}`;
 }
 
 /** The time that a budget covers, as text. It distinguishes two budgets on the same figure. */
 function whenText(budget: Budget, { params }: WorldSnapshot, { clock }: Result): string {
-  const { during, after, phase, from, to } = ("when" in budget ? budget.when : undefined) ?? {};
+  const {
+    during,
+    margin,
+    after,
+    for: forMs,
+    phase,
+    from,
+    to,
+  } = ("when" in budget ? budget.when : undefined) ?? {};
   const time = (atMs: number) => timeOfDay(clock.start, atMs);
-  if (during !== undefined) return `, during ${faultInWords(params.scenario, during)}`;
-  if (after !== undefined) return `, after ${faultInWords(params.scenario, after)}`;
+  if (during !== undefined)
+    return `, during ${faultInWords(params.scenario, during)}${margin ? ` and the ${durationText(margin)} after it` : ""}`;
+  if (after !== undefined)
+    return `, ${forMs === undefined ? "" : `in the ${durationText(forMs)} `}after ${faultInWords(params.scenario, after)}`;
   if (phase !== undefined) return `, in "${phase}"`;
   return `${from === undefined ? "" : `, from ${time(from)}`}${to === undefined ? "" : `${from === undefined ? "," : ""} to ${time(to)}`}`;
 }

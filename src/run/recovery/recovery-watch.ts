@@ -1,4 +1,4 @@
-import { deviation, mean } from "d3-array";
+import { deviation, mean, pairs, sum } from "d3-array";
 import type { Waiting } from "../../model/assembly/waiting.ts";
 import type { World } from "../../model/world.ts";
 import type { Recovery } from "../../result/figures/figure.ts";
@@ -35,8 +35,15 @@ const CLEARLY = 1.25;
 interface StretchCounts {
   readonly requests: { offered: number; answered: number; ended: number; underWay: number };
   /** Each kind of request by itself, because the loss of a rare kind does not show in the sum. */
-  readonly kinds: readonly { answered: number; ended: number }[];
+  readonly kinds: readonly Outcomes[];
+  /** Messages that were published, and those among them that were neither dropped nor given up. */
+  readonly messages: Outcomes;
   readonly waiting: Waiting;
+}
+
+interface Outcomes {
+  answered: number;
+  ended: number;
 }
 
 /**
@@ -51,6 +58,8 @@ export class RecoveryWatch {
   private readonly seen: StretchCounts[] = [];
   /** The normal state: the mean of the stretches before the disturbance. */
   private usual: StretchCounts | undefined;
+  /** Messages until the end of the last stretch. */
+  private messages: Outcomes = { answered: 0, ended: 0 };
   private lastMs = Number.NEGATIVE_INFINITY;
   /** Ends of the last stretches that were worse than normal, and that were not. */
   private badMs: number;
@@ -72,14 +81,17 @@ export class RecoveryWatch {
     const endMs = world.nowMs;
     if (endMs < this.lastMs + STRETCH_MS) return undefined;
     this.lastMs = endMs;
-    const now = lookAt(world);
+    const now = lookAt(world, this.messages);
+    this.messages = messagesIn(world);
     if (endMs <= trouble.atMs) {
       seen.push(now);
       return undefined;
     }
     if (this.usual === undefined) {
       this.usual = meanStretch(seen.slice(-BEFORE));
-      if (!isWell(this.usual, meanStretch(seen.slice(-2 * BEFORE, -BEFORE)))) return this.end("unwell");
+      const earlier = meanStretch(seen.slice(-2 * BEFORE, -BEFORE));
+      if (!isWell(this.usual, earlier) || grows(seen.slice(-2 * BEFORE), "messages"))
+        return this.end("unwell");
       seen.length = 0;
     }
     if (endMs - STRETCH_MS < trouble.overMs) return undefined;
@@ -125,7 +137,7 @@ export class RecoveryWatch {
 }
 
 /** Measurements at the end of a stretch. */
-function lookAt(world: World): StretchCounts {
+function lookAt(world: World, before: Outcomes): StretchCounts {
   // Counts that are updated lazily are brought up to date.
   for (const edge of world.edges) edge.catchUp();
   const counts = world.edges.flatMap(({ tallies }) => tallies.countsOf());
@@ -138,15 +150,26 @@ function lookAt(world: World): StretchCounts {
     const { answered, ended } = countIn(counts, [step], stretch);
     return { answered, ended };
   });
-  return { requests, kinds, waiting: world.waiting };
+  const { answered, ended } = messagesIn(world);
+  const messages = { answered: answered - before.answered, ended: ended - before.ended };
+  return { requests, kinds, messages, waiting: world.waiting };
+}
+
+/** A full queue that drops messages has no growing backlog, so they count like unanswered requests. */
+function messagesIn({ idcs }: World): Outcomes {
+  const queues = idcs.flatMap(({ cells }) =>
+    cells.flatMap(({ parts }) => parts.office.books.map(({ queue }) => queue)),
+  );
+  const ended = sum(queues, ({ published }) => published);
+  return { answered: ended - sum(queues, ({ lost, dead }) => lost + dead), ended };
 }
 
 /** Whether a system was healthy before the disturbance: it answered nearly all requests, and no queue grew. */
-function isWell(
-  { requests: { answered, ended, underWay, offered } }: StretchCounts,
-  earlier: StretchCounts,
-): boolean {
-  if (isBad(answered + chanceOf((1 - WELL) * ended * BEFORE) / BEFORE, ended, WELL)) return false;
+function isWell({ requests, messages }: StretchCounts, earlier: StretchCounts): boolean {
+  const { underWay, offered } = requests;
+  const isFailing = ({ answered, ended }: Outcomes) =>
+    isBad(answered + chanceOf((1 - WELL) * ended * BEFORE) / BEFORE, ended, WELL);
+  if (isFailing(requests) || isFailing(messages)) return false;
   return underWay <= MORE * earlier.requests.underWay + slackOf(underWay, offered);
 }
 
@@ -155,9 +178,9 @@ function isWell(
  *
  * @param times factor by which more requests may fail than before
  */
-function isAnswered({ kinds }: StretchCounts, usual: StretchCounts, times: number): boolean {
-  return kinds.every(({ answered, ended }, i) => {
-    const before = usual.kinds[i] ?? { answered: 0, ended: 0 };
+function isAnswered({ kinds, messages }: StretchCounts, usual: StretchCounts, times: number): boolean {
+  return [...kinds, messages].every(({ answered, ended }, i) => {
+    const before = [...usual.kinds, usual.messages][i] ?? { answered: 0, ended: 0 };
     const failing = (before.ended - before.answered + RARE / BEFORE) / before.ended;
     const allowed = times * failing + FEWER;
     return !isBad(answered + chanceOf(allowed * ended), ended, 1 - allowed);
@@ -215,16 +238,15 @@ function trendOf(
 
 /** Whether some backlog grows clearly, and by more than chance explains. */
 function isGrowing(seen: readonly StretchCounts[], usual: StretchCounts): boolean {
-  const [first, last] = [seen[0], seen.at(-1)];
-  return (
-    first !== undefined &&
-    last !== undefined &&
-    backlogs(first, usual).some((kind) => {
-      if (last.waiting[kind] < CLEARLY * first.waiting[kind]) return false;
-      const steps = seen.slice(1).map(({ waiting }, i) => waiting[kind] - (seen[i]?.waiting[kind] ?? 0));
-      return (mean(steps) ?? 0) * Math.sqrt(steps.length) > SIGMAS * (deviation(steps) ?? 0);
-    })
-  );
+  const [first] = seen;
+  return first !== undefined && backlogs(first, usual).some((kind) => grows(seen, kind));
+}
+
+function grows(seen: readonly StretchCounts[], kind: keyof Waiting): boolean {
+  const counts = seen.map(({ waiting }) => waiting[kind]);
+  if ((counts.at(-1) ?? 0) < CLEARLY * (counts[0] ?? 0)) return false;
+  const steps = pairs(counts, (before, after) => after - before);
+  return (mean(steps) ?? 0) * Math.sqrt(steps.length) > SIGMAS * (deviation(steps) ?? 0);
 }
 
 /** The mean of one or more stretches. */
@@ -234,6 +256,7 @@ function meanStretch(all: readonly StretchCounts[]): StretchCounts {
     kinds: (all[0]?.kinds ?? []).map((_, i) =>
       meanOf(all.map(({ kinds }) => kinds[i] ?? { answered: 0, ended: 0 })),
     ),
+    messages: meanOf(all.map((stretch) => stretch.messages)),
     waiting: meanOf(all.map((stretch) => stretch.waiting)),
   };
 }

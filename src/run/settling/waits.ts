@@ -1,4 +1,4 @@
-import { max, mean, sum } from "d3-array";
+import { max, mean, pairs, sum } from "d3-array";
 import type { LatencyWindows } from "../../model/measure/latencies.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Figure } from "../../result/figures/figure.ts";
@@ -26,6 +26,13 @@ const BUSY = 0.8;
 
 /** A queue is not blocked if its consumers process at least this share of the messages that are published. */
 const PROCESSED = 0.8;
+
+/** A backlog drains if its length and age have fallen to this share of their peaks, and fell in this many windows at the end. */
+const DRAINED = 0.5;
+const FALLING_MIN = 3;
+
+const isFalling = (values: readonly number[]): boolean =>
+  values.length >= FALLING_MIN && pairs(values).every(([before, after]) => after <= before);
 
 /** Measures whether waits still grow towards the end of a run, although nothing changes that affects them. */
 export class Waits {
@@ -153,7 +160,14 @@ export class Waits {
     const isBlocked =
       after - before >= apartMs / 2 && messages("doneRps") + messages("creditedRps") < PROCESSED * published;
     const keepsUp = order !== "user" && busiest < BUSY && !isBlocked;
-    return keepsUp
+    // A backlog that came later than the last change, as replayed messages do, may be older than before and yet nearly gone.
+    const isDraining = (["depth", "oldestAgeMs"] as const).every((metric) =>
+      setQueues.every(({ [metric]: values = [] }) => {
+        const some = values.slice(first, end).map(Number);
+        return (some.at(-1) ?? 0) <= DRAINED * (max(some) ?? 0) && isFalling(some.slice(-FALLING_MIN));
+      }),
+    );
+    return keepsUp || isDraining
       ? undefined
       : { grownMs: after - before, apartMs, samples: (published * partWindowMs) / 1000 / k };
   }

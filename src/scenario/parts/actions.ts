@@ -61,7 +61,7 @@ const NAMED = {
   "services.*.calls.*.pool": part(
     positive(count, whatIf("New number of connections of each calling server")),
     ({ pools }) => pools.map((call) => `services.${call}.pool`),
-    (to, names) => [names.join(" > "), `${count.print(to)} connections of each server`],
+    (to, names) => [names.join(" > "), `${count.print(to)} connection${to === 1 ? "" : "s"} of each server`],
   ),
   "services.*.calls.*.made": part(
     quantity(share, whatIf("New share of the calls that callers make")),

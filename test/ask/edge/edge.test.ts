@@ -25,12 +25,14 @@ const SLOW = "faults: [{kind: grayPartner, partner: bank, delay: 5s, at: 2min, f
 interface MadeUp {
   /** The longest trouble from which the system recovers, under a seed from 0 to 2 [ms]. */
   readonly recoversMs: (seed: number, night: Scenario) => number;
+  /** A trouble from which it recovers nevertheless [ms]. */
+  readonly luckyMs?: number;
   /** The longest trouble with which the run meets its goal [ms]. */
   readonly keptMs?: number;
 }
 
 /** The answer for a made-up system, and its number of runs. */
-async function answer(text: string, { recoversMs, keptMs = Number.POSITIVE_INFINITY }: MadeUp) {
+async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.POSITIVE_INFINITY }: MadeUp) {
   let runs = 0;
   const executor: Executor = {
     execute: async (tasks, options = {}) => {
@@ -39,7 +41,8 @@ async function answer(text: string, { recoversMs, keptMs = Number.POSITIVE_INFIN
         const night = scenario as Scenario;
         const [fault] = night.faults;
         const { atMs, overMs } = trouble ?? { atMs: 0, overMs: 0 };
-        const isBack = overMs === atMs || overMs - atMs <= recoversMs(Number(seed), night);
+        const isBack =
+          [0, luckyMs].includes(overMs - atMs) || overMs - atMs <= recoversMs(Number(seed), night);
         const recovery = isBack
           ? { how: "back" as const, afterMs: 60_000 }
           : { how: "down" as const, afterMs: null };
@@ -116,4 +119,9 @@ test("Without a fault or rush in the scenario, each part is silent in a run of i
   expect(headline).toContain("the silent partner bank");
   expect(edge?.points[0]?.always).toBeLessThanOrEqual(4000);
   expect(runs).toBeLessThanOrEqual(34);
+});
+
+test("A recovery from the longest trouble does not hide that the scenario's own one is too long.", async () => {
+  const { edge, tone } = await answer(SHOP + SLOW, { recoversMs: () => 5000, luckyMs: 300_000 });
+  expect([edge?.trouble.isBack, edge?.safe.holds, tone]).toEqual([false, null, "bad"]);
 });

@@ -44,10 +44,10 @@ export function refuted(own: Json, read: Read): Promise<string[]> {
 }
 
 /** The `result.json` of a small system, as `hongbao run` writes it. None of its sentences may be refuted. */
-export async function resultOf(text: string) {
+export async function resultOf(text: string, period = "to: 60s, drain: 10s") {
   const read = (set: readonly string[]) =>
     scenarioOf(
-      `version: 1\nname: small\ndefaults: neutral\nrun: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}\n${text}`,
+      `version: 1\nname: small\ndefaults: neutral\nrun: {from: 2026-01-01 12:00, ${period}, scale: 1/1}\n${text}`,
       set,
     );
   const own = await explained(read, true);
@@ -55,7 +55,7 @@ export async function resultOf(text: string) {
   return own;
 }
 
-export const sentencesOf = async (text: string): Promise<string[]> =>
-  (await resultOf(text)).findings.map((finding: { text: string }) => finding.text);
+export const sentencesOf = async (text: string, period?: string): Promise<string[]> =>
+  (await resultOf(text, period)).findings.map((finding: { text: string }) => finding.text);
 
 export const matching = (pattern: RegExp) => expect.stringMatching(pattern);

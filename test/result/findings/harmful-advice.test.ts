@@ -84,7 +84,7 @@ services:
   store: {servers: 2, threads: 4, cores: 1, does: [logic: {exponential: 10ms}]}
 budgets: [{id: up, figure: availability, min: 99.5%}]
 `);
-  expect(all).toContainEqual(matching(/^Cause: the hedged calls from front to store after 5 ms\./));
+  expect(all).toContainEqual(matching(/^Cause: the hedged calls from front to store\./));
 });
 
 test("A job that is too much on its own is not moved to another time of day.", async () => {

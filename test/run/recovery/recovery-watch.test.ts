@@ -96,3 +96,15 @@ test.each(SLOW)("The backlog of a saturated part grows in `world.waiting`: %s.",
   expect(before).toBeGreaterThan(0);
   expect(world.waiting[kind]).toBeGreaterThan(2 * before);
 });
+
+test.each(["depthMax: 100, whenFull: dropOldest", "allowedLag: 1h"])(
+  "A system whose consumers cannot keep up was not healthy before the disturbance (%s).",
+  async (terms) => {
+    const queue = (consumers: number) => `run: {to: 1h}
+traffic: {join: {background: [{from: 0s, to: 1h, rate: 60/s}]}}
+requests: {join: {does: [publish: mails]}}
+queues: {mails: {consumers: {all: ${consumers}}, serviceTime: 100ms, ${terms}}}`;
+    expect(await found(queue(4), 5, 2 * MINUTE_MS)).toEqual({ how: "unwell", afterMs: null });
+    expect(await found(queue(8), 5, 2 * MINUTE_MS)).toEqual({ how: "back", afterMs: 0 });
+  },
+);

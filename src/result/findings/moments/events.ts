@@ -10,9 +10,14 @@ import { eventAt, moment } from "./moment.ts";
 type Event = Result["timeline"][number];
 
 /** The first event of each group among the events of some kinds, with its time. */
-function firstEvents(result: Result, kinds: readonly string[], groupOf: (event: Event) => string) {
+function firstEvents(
+  result: Result,
+  kinds: readonly string[],
+  groupOf: (event: Event) => string,
+  isTold = (_event: Event) => true,
+) {
   const all = result.timeline.flatMap((event, i) =>
-    kinds.includes(event.kind) ? [{ ...event, at: eventAt(result, i) }] : [],
+    kinds.includes(event.kind) && isTold(event) ? [{ ...event, at: eventAt(result, i) }] : [],
   );
   return groups(all, groupOf).flatMap(([, some]) => some.slice(0, 1));
 }
@@ -43,11 +48,21 @@ export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
   );
 }
 
+/** Nobody notices a shorter lack of connections [ms]. */
+const NOTICED_MS = 1000;
+
 /** When servers of a service first had no connection to another one, because that refused more. */
-export const refusedConnections = (result: Result): Moment[] =>
-  firstEvents(result, ["connections"], ({ part }) => part).map(({ at, part, text }) =>
+export function refusedConnections(result: Result): Moment[] {
+  const isEnd = ({ kind, text }: Event) => kind === "connections" && !text.startsWith("no ");
+  const isNoticed = (event: Event) =>
+    !result.timeline.some(
+      (end) =>
+        isEnd(end) && end.part === event.part && end.atMs >= event.atMs && end.atMs < event.atMs + NOTICED_MS,
+    );
+  return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(({ at, part, text }) =>
     moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}`, [], part),
   );
+}
 
 /**
  * Route switches, circuit breakers and similar events, each kind once.

@@ -68,8 +68,14 @@ function withDatabaseWords(result: Result, text: Sentence): Sentence {
     typeof part === "object" && "name" in part ? { name: databaseWords(result, part.name) } : part,
   );
   // "database: database down" repeats itself.
-  const isRepeated = /^database: database\b/.test(plainText(words));
-  return isRepeated ? capitaliseSentence(words.slice(2)) : words;
+  if (/^database: database\b/.test(plainText(words))) return capitaliseSentence(words.slice(2));
+  // In "database 2: database 3 times as slow", the factor would read as a number.
+  const isNumbered = /^database \d+: database /.test(plainText(words));
+  return words.map((part, i) =>
+    isNumbered && i === 2 && typeof part === "object" && "name" in part
+      ? { name: part.name.replace(/^database /, "") }
+      : part,
+  );
 }
 
 /** @param part the faulty or overloaded part, if it is a single one */

@@ -3,7 +3,16 @@ import { databaseWords, partLabel } from "../../first/words.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
 import { lossShareText } from "../../losses.ts";
-import { countAt, dividedBy, maxAt, msg, type Sentence, sumAt, withText } from "../../message.ts";
+import {
+  countAt,
+  dividedBy,
+  maxAt,
+  msg,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../../message.ts";
 import { countText, percentText } from "../../number-text.ts";
 import {
   blockingCallees,
@@ -12,6 +21,7 @@ import {
   isPoolFull,
   saturatedBottlenecks,
 } from "../../parts/bottlenecks.ts";
+import { hasNoHeadroom, headroomByPart } from "../../parts/headroom.ts";
 import { pairText } from "../../parts/kinds.ts";
 import { allowedLagMs, FULL, type PartLoad, partLoads, wasSaturated } from "../../parts/part-loads.ts";
 import { scenarioValue } from "../../resolved.ts";
@@ -19,8 +29,10 @@ import type { Result } from "../../result.ts";
 import { timesText } from "../../sizes-text.ts";
 import { mergedSpans, type Span } from "../../span.ts";
 import type { Moment } from "../finding.ts";
-import { moment, sinceFault, startOf } from "./moment.ts";
+import { moment, requests, sinceFault, startOf } from "./moment.ts";
 
+/** Work waits for a part that is this busy. */
+const BUSY = 0.9;
 /** An increase in load by this factor within a window explains an overload. */
 const GROWS = 1.25;
 /** Parts of a family that give way within this time are counted together. */
@@ -52,10 +64,23 @@ export function saturationMoments(
   late: readonly string[],
 ): Moment[] {
   const bottleneckNames = new Set(saturatedBottlenecks(result).map(({ load }) => load.name));
+  const rooms = headroomByPart(result);
+  // A part with few requests can be busy for a whole window, and yet have headroom.
+  const isByChance = ({ load, window }: SaturatedPart) =>
+    load.late === undefined &&
+    !isHurt(result, windows, window) &&
+    rooms.some(
+      (room) =>
+        room.load.kind === load.kind &&
+        room.load.part === load.part &&
+        !hasNoHeadroom(room) &&
+        room.full.value < BUSY,
+    );
   const found = partLoads(result)
     // Every caller of a saturated part may run out of connections to it: only bottlenecks count.
     .filter(({ kind, name }) => kind.family !== "calls" || bottleneckNames.has(name))
     .flatMap((load) => overloadsOf(result, load, windows, late))
+    .filter((one) => !isByChance(one))
     .sort((a, b) => a.window - b.window);
   const families = new Set(found.map(({ load }) => load.kind.family));
   return Array.from(families, (family) => {
@@ -94,7 +119,7 @@ function overloadsOf(
     ];
   }
   if (!lateQueues.includes(part)) return [];
-  const isWorse = (window: number) => !catchesUp(result, load, window);
+  const isWorse = (window: number) => !catchesUp(result, load, window) && hasBacklog(result, load, window);
   return since(first(late, 1, isWorse), "oldestAgeMs", allowedLagMs(result, part).value);
 }
 
@@ -118,6 +143,9 @@ function isStruck({ incidents = [], series }: Result, part: string, window: numb
   );
 }
 
+const isAtFault = (result: Result, window: number): boolean =>
+  (result.incidents ?? []).some(({ part }) => isStruck(result, part, window));
+
 /** Whether the backlog is no longer than when a fault of the part ended: its messages are late, but it is catching up. */
 function catchesUp({ incidents = [], series }: Result, { kind, part }: PartLoad, window: number): boolean {
   const { depth = [] } = series.parts[kind.family]?.[part] ?? {};
@@ -127,6 +155,18 @@ function catchesUp({ incidents = [], series }: Result, { kind, part }: PartLoad,
     );
     return incident.part === part && end <= window && (depth[window] ?? 0) <= (depth[end] ?? 0);
   });
+}
+
+/** Single messages may be late, as those that always fail are. A backlog holds at least this share of what is published in the allowed lag. */
+const BACKLOG_MIN = 0.25;
+
+function hasBacklog(result: Result, { kind, part }: PartLoad, window: number): boolean {
+  const { depth = [], publishedRps = [] } = result.series.parts[kind.family]?.[part] ?? {};
+  const published = ((publishedRps[window] ?? 0) * allowedLagMs(result, part).value) / 1000;
+  return (
+    Math.max(depth[window - 1] ?? 0, depth[window] ?? 0) >=
+    Math.max(BACKLOG_MIN * published, REPORTED_MIN / 2)
+  );
 }
 
 /** Whether enough simulated requests went unanswered during a part's window to report it. */
@@ -157,9 +197,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const value = sumAt(result, "series", "parts", family, part, metric, window);
   const measure =
     load.late !== undefined
-      ? Number(scenarioValue(result, "queues", part, "poison") ?? 0) > 0
-        ? msg`messages that always fail hold up the others`
-        : msg`its ${what ?? "work"} cannot keep up`
+      ? whyLate(result, load, window)
       : family === "items"
         ? msg`requests wait in line for its busiest rows`
         : metric === load.metric
@@ -168,7 +206,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"
-      ? waitsFor(result, load, span, isAlone)
+      ? waitsFor(result, load, whileSaturated(load, span), isAlone)
       : bottleneckOfOthers(result, family, together.value, span);
   const describe = (how: string): Sentence => {
     const called = databaseWords(result, name.name);
@@ -181,20 +219,42 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       : msg`${withText(together, countText)} of ${withText(all, countText)} ${many} are ${how}`;
   };
   const text = describe(saturated.how);
+  const start = sinceFault(result, startOf(result, "partWindowMs", window), series.partWindowMs);
+  const loss = metric === kind.lost?.metric ? firstLoss(result, window) : start;
+  const at = loss.value > start.value ? loss : start;
   // While a fault lasts, it is a moment of its own.
   const isStill =
     window === saturated.window && wasSaturated(load, window - 1) && isStruck(result, part, window - 1);
   return {
     ...moment(
       result,
-      sinceFault(result, startOf(result, "partWindowMs", window), result.series.partWindowMs),
+      at,
       "broke",
-      msg`${isStill ? describe(`still ${saturated.how}`) : text}${waits}`,
+      msg`${isStill ? describe(`still ${saturated.how} after the fault`) : text}${waits}`,
       waits.length > 0 ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
       part,
     ),
     ...(load.late === undefined && { full: { text, spans: whileFull(result, family) } }),
   };
+}
+
+/** Empty if the series do not tell. */
+function whyLate(result: Result, { kind, part, full }: PartLoad, window: number): Sentence {
+  if (Number(scenarioValue(result, "queues", part, "poison") ?? 0) > 0 && !isAtFault(result, window))
+    return ["messages that always fail hold up the others"];
+  if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)
+    return msg`its ${kind.what ?? "work"} cannot keep up`;
+  const { byRetry = 0, dead = 0 } = result.books?.[part] ?? {};
+  return byRetry + dead > 0 ? ["messages fail, and wait for their next try"] : [];
+}
+
+/** The first second of a part's window in which requests went unanswered; without any, the start of the window. */
+function firstLoss(result: Result, window: number): SourcedNumber {
+  const each = result.series.partWindowMs / result.series.stepWindowMs;
+  const first = range(window * each, (window + 1) * each).find(
+    (at) => requests(result, [at, at + 1], "refused", "failed").value > 0,
+  );
+  return startOf(result, "stepWindowMs", first ?? window * each);
 }
 
 /** The number of a service's shards that were overloaded in a time, if the others were not. */
@@ -204,6 +264,11 @@ function shardsFullIn(result: Result, load: PartLoad, span: readonly [number, nu
   if (load.kind.family !== "services" || shards.length !== of) return undefined;
   const full = shards.filter((shard) => range(...span).some((window) => wasSaturated(shard, window))).length;
   return full > 0 && full < of ? { full, of } : undefined;
+}
+
+/** The windows at the start of a span in which a part stays saturated. */
+function whileSaturated(load: PartLoad, [from, to]: readonly [number, number]): readonly [number, number] {
+  return [from, range(from + 1, to).find((window) => !wasSaturated(load, window)) ?? to];
 }
 
 /** "up to 60 %", "nearly all" */

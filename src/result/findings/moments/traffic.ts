@@ -2,7 +2,7 @@ import { requestNoun } from "../../first/words.ts";
 import { busyWindows, REPORTED_MIN, WINDOW_MS, type Window, windowsOf } from "../../loss-windows.ts";
 import { capitaliseSentence, dividedBy, msg, sumAt, withText } from "../../message.ts";
 import { factorText } from "../../number-text.ts";
-import { scenarioValue } from "../../resolved.ts";
+import { scenarioList, scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import { isSignificant } from "../../significance.ts";
 import { hasPackets, stepsOf } from "../../steps.ts";
@@ -27,7 +27,9 @@ export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
       const more = isFirst ? i * offered : offered - before;
       const isMany = more >= REPORTED_MIN * result.scale.k && isSignificant(offered, before, result.scale.k);
       // Requests that follow others set in some time after the start.
-      const isRampingUp = i <= 1 && scenarioValue(result, "traffic", step) === undefined;
+      const isRampingUp =
+        i <= 1 &&
+        (scenarioValue(result, "traffic", step) === undefined || (before > 0 && isFollowing(result, step)));
       return !isRampingUp && isNear && isMany && offered >= SURGE_MIN * before;
     });
     const [before, now] = [windows[w - 1], windows[w]];
@@ -38,6 +40,11 @@ export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
     return [moment(result, startOf(result, "stepWindowMs", now.span[0]), "fault", capitaliseSentence(text))];
   });
 }
+
+const isFollowing = (result: Result, step: string): boolean =>
+  stepsOf(result).some((other) =>
+    scenarioList(result, "requests", other, "then").some(({ request }) => request === step),
+  );
 
 /** A surge explains losses within this time. */
 const SURGE_MS = 60_000;
@@ -53,7 +60,7 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   const mean = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
   const load = mean.value > highest.value ? mean : highest;
   const who = hasPackets(result) ? "Phones" : "Clients";
-  const many = msg`up to ${withText(load, (value) => factorText(value, 2))} attempts for each new request`;
+  const many = msg`up to ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
   const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
   return [moment(result, at, "broke", [`${who} retry`], many)];
 }

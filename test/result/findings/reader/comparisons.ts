@@ -93,11 +93,12 @@ const VERDICTS: readonly Form<Compared>[] = [
     "(?:only just meets|would only just have met) (.+)",
     (compared, list) => areGoals(compared, list, isWithin),
   ],
-  ["still misses (.+)", (compared, list) => areGoals(compared, list, (goal) => !isMet(goal))],
+  ["may still miss (.+)", (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== false)],
+  ["still misses (.+)", (compared, list) => areGoals(compared, list, (goal) => goal.isKept === false)],
 ];
 
 const clausesOf = (text: string): string[] =>
-  text.replace(/the goals? /, "").split(/, (?:and |but )?(?=would|meets|only just|still)/);
+  text.replace(/the goals? /, "").split(/, (?:and |but )?(?=would|meets|only just|still|may still)/);
 
 async function areVerdicts(compared: Compared, text: string): Promise<Verdict> {
   for (const clause of clausesOf(text)) {
@@ -225,7 +226,7 @@ async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
 export async function isConfirmed(compared: Compared): Promise<Verdict> {
   const [, verdicts = ""] = /This ((?:would|meets|only just) [^.]+)/.exec(compared.text) ?? [];
   const met = clausesOf(verdicts)
-    .filter((clause) => !clause.startsWith("still"))
+    .filter((clause) => !/^(may )?still/.test(clause))
     .flatMap((clause) => idsIn(clause.replace(/^[^“]+/, "")).ids);
   const missed = (await missedWithOtherSeeds(compared)).filter((id) => met.includes(id));
   if (missed.length > 0) return `other seeds miss ${missed}`;
@@ -268,14 +269,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       );
     },
   ],
+  [
+    "(?:But with it|Even so), (.+) would have been missed",
+    (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => goal.isKept === false),
+  ],
   ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|(?:Hardly a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
-  ["This ((?:would|meets|only just|still) .+)", areVerdicts],
+  ["This ((?:would|meets|only just|still|may still) .+)", areVerdicts],
   [
-    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT})`,
+    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow )?answers?|(?:late|lost) messages?))`,
     async (compared, difference) => {
       const all = await withOtherSeeds(compared);
       const count = measureIn(compared);
@@ -322,9 +327,14 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       isNear(amount, (changed.costs?.total ?? 0) - (own.costs?.total ?? 0)) ||
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
+  ["It may not last: calls from .+ have no time-out, so .+", () => true],
+  [
+    "It may not last: (.+)",
+    ({ changed }, why) => changed.goals?.some((goal) => goal.unsettled === why) !== false || "no wait grows",
+  ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|Only if .+|The added servers cost money in quiet hours, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|Only if .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

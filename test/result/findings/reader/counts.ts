@@ -218,6 +218,6 @@ export const COUNTS: readonly Form<Json>[] = [
     "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But .+: |Tried: ).+",
     () => true,
   ],
-  [String.raw`No (?:cause|fix) was found in \d+ runs? with changes`, () => true],
+  [String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes)?`, () => true],
   ["Other random numbers (?:confirm (?:this|the cause)|were not tried)", () => true],
 ];

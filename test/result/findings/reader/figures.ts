@@ -68,6 +68,7 @@ export interface Json {
 type Outcome = "offered" | "attempts" | "full" | "degraded" | "refused" | "failed" | "inFlight";
 
 export interface Goal {
+  readonly unsettled?: string;
   readonly id: string;
   readonly isKept: boolean | null;
   readonly value: number | null;

@@ -21,8 +21,9 @@ export async function falseClaims(own: Json, simulate: Simulate): Promise<string
 }
 
 const isInNumber = (text: string): Verdict =>
-  !/(?<![\d,.]|in )1 (?!in |of |s |k )(?:\w+ )?(?:requests|messages|answers|servers|calls)\b/.test(text) ||
-  "one is no plural";
+  !/(?<![\d,.]|in )1 (?!in |of |s |k |million |billion )(?:\w+ )?(?:requests|messages|answers|servers|calls)\b/.test(
+    text,
+  ) || "one is no plural";
 
 async function verdictsOn(
   own: Json,

@@ -1,0 +1,103 @@
+import { expect, test } from "vitest";
+import { mergeOverrides } from "../../src/ask/overrides.ts";
+import { matching } from "../result/findings/claims-of.ts";
+import { answerAbout } from "./every-question.ts";
+
+const system = (text: string) => `version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+${text}`;
+const steady = (rate: number) => `{background: [{from: 0s, to: 60s, rate: ${rate}/s}]}`;
+
+test("Overrides never name a path twice, even if two suspects change the same value.", () => {
+  expect(mergeOverrides(["a.b=1", "c=1"], ["d=2", "a={b: 2}", "d=3"])).toEqual(["c=1", "a={b: 2}", "d=3"]);
+});
+
+test.each(["duration", "edge"] as const)(
+  "The question %s shortens and leaves out a fault that a goal refers to.",
+  async (question) => {
+    const [first] = await answerAbout(
+      system(`
+traffic: {pay: ${steady(20)}}
+requests: {pay: {does: [call: bank]}}
+partners: {bank: {serviceTime: 20ms}}
+faults: [{kind: grayPartner, name: down, partner: bank, failures: 100%, at: 20s, for: 6s}]
+budgets: [{id: then, figure: availability, when: {during: down}, min: 99%}]`),
+      question,
+    );
+    expect(first).toMatch(/^Even with 1(\.5)? s of the failing partner bank, the goal “then” is missed\./);
+  },
+);
+
+test("A switch waits for the fault that it is against.", async () => {
+  const [first] = await answerAbout(
+    system(`
+traffic: {feed: ${steady(40)}}
+requests: {feed: {does: [call: web]}}
+services: {web: {threads: 20, does: [call: cache, {part: ads, does: [call: ads]}]}}
+partners: {cache: {serviceTime: 5ms}, ads: {serviceTime: 20ms}}
+faults:
+  - {kind: grayPartner, partner: cache, delay: 5ms, at: 10s, for: 5s}
+  - {kind: grayPartner, partner: ads, failures: 100%, at: 30s, for: 20s}
+switches: [{name: no ads, set: services.web.does.ads.share, to: 0%}]
+budgets: [{id: up, figure: availability, min: 99%}]`),
+    "plan",
+  );
+  expect(first).toMatch(/^What would help: the switch "no ads", thrown at 12:00:30\./);
+});
+
+const RUSHES = (rounds: string) =>
+  system(`
+traffic: {play: {rounds: [${rounds}]}}
+requests: {play: {does: [call: drm]}}
+services: {drm: {threads: 2, cores: 1, queue: 10, does: [logic: 16ms]}}
+budgets: [{id: up, figure: availability, min: 99%}]`);
+
+test("A waiting room lets nobody in before they have come.", async () => {
+  const ramp = "{name: ramp, at: 0s, frames: [{after: 0s, rate: 5/s}, {after: 60s, rate: 90/s}]}";
+  expect((await answerAbout(RUSHES(ramp), "cure")).join()).not.toContain("waiting room");
+});
+
+test("A waiting room spreads every rush.", async () => {
+  const rush = (at: number) =>
+    `{name: r${at}, at: ${at}s, frames: [{after: 0s, rate: 100/s}, {after: 5s, rate: 100/s}]}`;
+  expect(await answerAbout(RUSHES([5, 35].map(rush).join()), "cure")).toContainEqual(
+    matching(
+      /^What would help: a waiting room that spreads each rush of “play” requests\. .* This meets the goal “up”\./,
+    ),
+  );
+});
+
+test("Ranges of settings do not claim a goal that is too close to its limit.", async () => {
+  const all = await answerAbout(
+    system(`
+traffic: {pay: ${steady(30)}}
+requests: {pay: {does: [call: web]}}
+services: {web: {threads: 20, does: [call: bank], calls: {bank: {timeout: 1s}}}}
+partners: {bank: {serviceTime: 200ms}}
+faults: [{kind: grayPartner, partner: bank, failures: 5%, at: 0s}]
+budgets: [{id: close, figure: availability, min: 94.5%}, {id: half, figure: availability, min: 50%}]`),
+    "settings",
+  );
+  expect(all).toContainEqual(matching(/^The other goals are met with /));
+  expect(all).toContainEqual(matching(/^Left out, .*: close\.$/));
+  expect(all.join()).not.toMatch(/All goals|any goal/);
+});
+
+test("More threads against calls without a time-out come with a warning.", async () => {
+  const all = await answerAbout(
+    system(`
+traffic: {get: ${steady(40)}, upload: ${steady(2)}}
+requests: {get: {does: [call: web/get]}, upload: {does: [call: web/upload]}}
+services: {web: {threads: 6, cores: 2, does: {get: [logic: 10ms], upload: [call: store]}}}
+partners: {store: {serviceTime: 1500ms}}
+faults: [{kind: grayPartner, partner: store, silent: 100%, at: 10s, for: 10s}]
+budgets: [{id: up, figure: availability, steps: [get], min: 99%}]`),
+    "cure",
+  );
+  expect(all).toContainEqual(
+    matching(/threads of each server of web .* It may not last: calls from web to store have no time-out/),
+  );
+});
