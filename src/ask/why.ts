@@ -65,7 +65,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   if (causes.length === 0) return { tone: "good", findings: [edge], tries };
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
-  const ofRun = findingsOn("why", { ...result, reruns });
+  // The goals without a cause have a sentence of their own.
+  const ofRun = findingsOn("why", { ...result, reruns }).filter(
+    (one) => open.length === 0 || one.kind !== "ofRun" || one.finding.kind !== "notFound",
+  );
   const hasCause = ofRun.some(
     (one) => one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind),
   );

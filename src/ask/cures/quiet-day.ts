@@ -56,6 +56,6 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
   return (
     after.goalsThatAre("missed").some((goal) => before?.stateOf(goal) !== "missed") ||
     isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
-    isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.many)
+    isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.some)
   );
 }

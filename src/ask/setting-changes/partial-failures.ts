@@ -9,7 +9,7 @@ import { partsHit } from "./trouble.ts";
 /** After this many failed calls in a row, callers avoid a server for a while. */
 const AVOIDED = { failures: 3, restMs: 30_000 };
 
-/** Where only some servers of a service are slow or fail, passive health checks take them out, and the others answer. */
+/** Where only some servers of a service are slow, fail or are lost, passive health checks take them out, and the others answer. */
 export function badServerChanges(scenario: Scenario, result: Result): SettingChange[] {
   const { faults, services = {} } = scenario;
   const blocking = blockingCalls(scenario, result);
@@ -32,7 +32,8 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
   });
 }
 
-const areSomeBad = (fault: Fault): boolean => fault.kind === "grayService" && fault.servers !== undefined;
+const areSomeBad = (fault: Fault): boolean =>
+  (fault.kind === "grayService" || fault.kind === "loseServers") && (fault.servers ?? 0) > 0;
 
 /** Whether a fault loses single calls, so that the next attempt probably succeeds. */
 const areSomeLost = (fault: Fault): boolean =>

@@ -85,7 +85,8 @@ export function causes(result: Result): Finding[] {
   const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
-    ...(shown.length > 0 || runs.value === 0
+    // Beside a larger size that helps, "no cause" would be a riddle.
+    ...(shown.length > 0 || runs.value === 0 || result.cures?.some(({ more }) => more.length > 0)
       ? []
       : [{ question: "why", kind: "notFound", weight: 0, runs } as const]),
     ...groups

@@ -122,3 +122,17 @@ budgets: [{id: fresh, figure: queueAge, queue: events, max: 3s}]
 `);
   expect(advice(all)).toEqual([matching(/^What would help: 2 consumers of events instead of 1\./)]);
 });
+
+test("A lost server is taken out, instead of answering without its shard on all other days, too.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {query: {background: [{from: 0s, to: 60s, rate: 60/s}]}}
+requests: {query: {does: [call: front]}}
+services:
+  front: {threads: 160, does: [logic: 3ms, all: [{call: index, shards: all}]], calls: {index: {timeout: 800ms}}}
+  index: {shards: 4, servers: 8, threads: 8, cores: 1, does: [logic: {exponential: 12ms}]}
+faults: [{kind: loseServers, service: index, shards: 1, servers: 1, at: 10s, for: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]
+`);
+  expect(advice(all)).toEqual([matching(/^What would help: passive health checks .* meets the goal “up”/)]);
+});
