@@ -57,7 +57,11 @@ export function madeUpTrials({
           waited: {},
           late: {},
         };
-        const reached = until.find(({ goal, unanswered }) => (1 - (shares[goal] ?? 1)) * ALL >= unanswered);
+        // Limits on other requests are computed from no requests at all.
+        const reached = until.find(
+          ({ goal, steps, unanswered }) =>
+            steps.includes("shake") && (1 - (shares[goal] ?? 1)) * ALL >= unanswered,
+        );
         const ended = reached === undefined ? {} : { complete: false, lost: reached.goal };
         const replication = {
           ...runOf(Object.fromEntries(observed)),

@@ -125,7 +125,7 @@ ${tableMarkup({
       row.comparison.effect === "none" && !isByGoals(row) ? { tone: "same" as const } : {},
     ),
   ],
-  look: missed.value > 0 ? "why counted" : "why",
+  look: `why${missed.value > 0 ? " counted" : ""}${isMixed ? " mixed" : ""}`,
 })}
 ${rest.length === 0 ? null : html`<p>${sentence(joined(rest, " "), REST_MAX)}</p>`}
 ${open.map((question) => html`<p class="note">${question === "why" ? "To try more causes" : "To try more changes"}, with more seeds: <code>${askCommand(result, question)}</code></p>`)}</section>`;

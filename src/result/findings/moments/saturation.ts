@@ -234,7 +234,9 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       waits.length > 0 ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
       part,
     ),
-    ...(load.late === undefined && { full: { text, spans: whileFull(result, family) } }),
+    ...(load.late === undefined && {
+      full: { text, spans: whileFull(result, family, isAlone ? load.name : undefined) },
+    }),
   };
 }
 
@@ -287,10 +289,12 @@ function blockedFrom(result: Result, { load, window, metric, above }: SaturatedP
   return blocked < 0 ? window : blocked;
 }
 
-/** When any part of a family was saturated, apart from faults. */
-function whileFull(result: Result, family: string): Span[] {
+/** When a part, or any part of a family, was saturated, apart from faults. */
+function whileFull(result: Result, family: string, only: string | undefined): Span[] {
   const { fromMs, partWindowMs } = result.series;
-  const loads = partLoads(result).filter(({ kind }) => kind.family === family);
+  const loads = partLoads(result).filter(
+    ({ kind, name }) => kind.family === family && (only ?? name) === name,
+  );
   return mergedSpans(
     loads.flatMap((load) =>
       load.full.flatMap((_, window) => {
