@@ -30,5 +30,5 @@ test("a service that is far too small gets the servers that its load needs", asy
 test("where servers are lost, a load balancer should notice it sooner", async () => {
   const faults = 'faults: [{kind: loseServers, service: web, servers: 1, at: "12:00:05"}]';
   const [cure] = await cures(system(100, faults));
-  expect(cure?.set).toEqual(["services.web.health.every=2s"]);
+  expect(cure?.set).toEqual(["services.web.health.passive={failures: 3, rest: 30s}"]);
 });
