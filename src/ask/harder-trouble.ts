@@ -1,5 +1,5 @@
 import { isActiveFault } from "../scenario/names.ts";
-import { curvesOf } from "../scenario/parts/traffic.ts";
+import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { duration, rate } from "../scenario/units/unit.ts";
 import type { Overrides } from "./overrides.ts";
@@ -40,7 +40,7 @@ function harderFaults(scenario: Scenario): HarderTrouble | undefined {
 function longerRushes({ traffic, run }: Scenario): HarderTrouble | undefined {
   const sets = curvesOf(traffic).flatMap(([name, { rounds }]) =>
     rounds.flatMap(({ at, frames }, i) => {
-      const isLongerPossible = at + Math.max(...frames.map(({ after }) => after)) < run.to;
+      const isLongerPossible = endOfRound({ at, frames }) < run.to;
       const longer = frames.map(
         (frame) =>
           `{after: ${duration.print(LONGER * frame.after)}, rate: ${rate.print(frame.rate)}, approach: ${frame.approach}}`,

@@ -90,6 +90,11 @@ export class TrialOutcome {
     return this.goalsThatAre("kept").filter((goal) => this.isClose(goal));
   }
 
+  /** Goals so close to their limits that chance decides them: seeds disagree, or a single run cannot tell. */
+  get marginalGoals(): string[] {
+    return [...this.goalsThatAre("edge"), ...this.closeGoals];
+  }
+
   /** Distance of a goal from its limit with the first seed, as a logarithm; below 0 it is met. */
   distanceOf(id: string): number {
     return this.readings.get(id)?.[0]?.log ?? Number.NEGATIVE_INFINITY;

@@ -52,7 +52,7 @@ interface Room {
   /** Goals in `never` that demand a rate of answers. */
   readonly ofRate: readonly string[];
   /** Goals on a rate of answers that are met now, and would limit a search for a lower load. */
-  readonly needLoad: readonly string[];
+  readonly needingLoad: readonly string[];
   /** Goals that a few requests decide, so that any load meets or misses them by chance. */
   readonly byChance: readonly string[];
   /** The outcome at the current load. */
@@ -114,11 +114,11 @@ async function roomOf(trials: Trials, scenario: Scenario, also: Overrides): Prom
   const byChance = [...own.readings.keys()].filter(
     (goal) => !never.includes(goal) && isDecidedByFew(goal, scenario, own),
   );
-  const needLoad = (least?.goalsThatAre("missed") ?? []).filter(
+  const needingLoad = (least?.goalsThatAre("missed") ?? []).filter(
     (goal) => !missed.includes(goal) && figureOf(goal, scenario) === "goodput",
   );
-  const known = { never, ofRate, needLoad, byChance, own };
-  const leftOut = [...never, ...needLoad, ...byChance, ...own.goalsThatAre("unseen")].map((id) =>
+  const known = { never, ofRate, needingLoad, byChance, own };
+  const leftOut = [...never, ...needingLoad, ...byChance, ...own.goalsThatAre("unseen")].map((id) =>
     budgetIdOf({ id }),
   );
   const limits = limitsOf(scenario).filter(({ id }) => !leftOut.includes(id));
@@ -209,13 +209,13 @@ function toneOf({ never, byChance, limit, beyond }: Room): AnswerDetails["tone"]
 
 /** Goals that are missed at any load, then the limit of the others. */
 function findingsOf(
-  { never, ofRate, needLoad, byChance, limit, first = [], beyond, why, own }: Room,
+  { never, ofRate, needingLoad, byChance, limit, first = [], beyond, why, own }: Room,
   given?: string,
 ): AnswerFinding[] {
   const common = {
     kind: "limit",
     ...(given && { given }),
-    isOfOthers: never.length + needLoad.length + byChance.length + own.goalsThatAre("unseen").length > 0,
+    isOfOthers: never.length + needingLoad.length + byChance.length + own.goalsThatAre("unseen").length > 0,
   } as const;
   const least = "even at an eighth of the current load";
   const isMetNow = first.length > 0 && first.every((goal) => own.stateOf(goal) === "kept");
@@ -253,7 +253,7 @@ function findingsOf(
             ...(first.length > 0 && { fails: { at: "above that", missed: first, ...(why && { why }) } }),
           },
         ]),
-    { kind: "needLoad", all: needLoad },
+    { kind: "needingLoad", all: needingLoad },
   ];
 }
 

@@ -109,7 +109,8 @@ export async function settings(
   const goalsKeptIn = (outcome: TrialOutcome) =>
     screen.goals.filter((goal) => outcome.stateOf(goal) === "kept");
   // If a goal is at its limit, chance would decide the ends of its range.
-  const isDecided = (goal: string) => own.stateOf(goal) !== "edge" && !own.closeGoals.includes(goal);
+  const { marginalGoals } = own;
+  const isDecided = (goal: string) => !marginalGoals.includes(goal);
 
   const decidesGoal = (dial: NumberParameter) =>
     [...(tried.get(dial)?.values() ?? [])].some(

@@ -22,7 +22,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     missed.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
   const cures = [...(await settingCures(trials, scenario, unmetBy(better))), ...better];
   const left = unmetBy(cures);
-  const close = [...own.goalsThatAre("edge"), ...own.closeGoals];
+  const close = own.marginalGoals;
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
     { kind: "unmet", all: left, tried: "single setting" },

@@ -3,7 +3,7 @@ import { timeOfDay } from "../result/clock-text.ts";
 import { roundedCountText } from "../result/first/people-text.ts";
 import { factorText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
-import { curvesOf } from "../scenario/parts/traffic.ts";
+import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { rate } from "../scenario/units/unit.ts";
@@ -94,7 +94,7 @@ const partsOf = ({ background, rounds }: TrafficCurve): TrafficPart[] => [
     ...{ fromMs: from, toMs: to, rate, path: `background.${i}.rate=0/s` },
   })),
   ...rounds.map(({ name, at, frames }, i) => ({
-    ...{ fromMs: at, toMs: at + Math.max(...frames.map(({ after }) => after)), called: name },
+    ...{ fromMs: at, toMs: endOfRound({ at, frames }), called: name },
     ...{ rate: Math.max(...frames.map(({ rate }) => rate)), path: `rounds.${i}.frames=${NOTHING}` },
   })),
 ];

@@ -37,7 +37,7 @@ export function peopleOf(result: Result): People {
 }
 
 /**
- * Whether a change makes more messages go missing or come twice than the requests that it saves have added. Both are worse than late ones.
+ * Whether more messages are lost or repeated with a change. Messages that saved requests have added do not count.
  *
  * @param k the scale, 1/k
  */

@@ -32,3 +32,11 @@ test("where servers are lost, a load balancer should notice it sooner", async ()
   const [cure] = await cures(system(100, faults));
   expect(cure?.set).toEqual(["services.web.health.passive={failures: 3, rest: 30s}"]);
 });
+
+test("where passive checks are too slow to notice a lost server, health checks should come more often", async () => {
+  const faults = 'faults: [{kind: loseServers, service: web, servers: 1, at: "12:00:05"}]';
+  const [cure] = await cures(
+    system(100, faults).replace("threads: 50", "threads: 50, health: {passive: {failures: 5000, rest: 30s}}"),
+  );
+  expect(cure?.set).toEqual(["services.web.health.every=2s"]);
+});

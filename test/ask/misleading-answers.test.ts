@@ -15,9 +15,12 @@ test("Overrides never name a path twice, even if two suspects change the same va
   expect(mergeOverrides(["a.b=1", "c=1"], ["d=2", "a={b: 2}", "d=3"])).toEqual(["c=1", "a={b: 2}", "d=3"]);
 });
 
-test.each(["duration", "edge"] as const)(
+test.each([
+  ["duration", "1.5 s"],
+  ["edge", "1 s"],
+] as const)(
   "The question %s shortens and leaves out a fault that a goal refers to.",
-  async (question) => {
+  async (question, shortest) => {
     const [first] = await answerAbout(
       system(`
 traffic: {pay: ${steady(20)}}
@@ -27,7 +30,7 @@ faults: [{kind: grayPartner, name: down, partner: bank, failures: 100%, at: 20s,
 budgets: [{id: then, figure: availability, when: {during: down}, min: 99%}]`),
       question,
     );
-    expect(first).toMatch(/^Even with 1(\.5)? s of the failing partner bank, the goal “then” is missed\./);
+    expect(first).toBe(`Even with ${shortest} of the failing partner bank, the goal “then” is missed.`);
   },
 );
 

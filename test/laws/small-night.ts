@@ -1,3 +1,4 @@
+import { mergeOverrides } from "../../src/ask/overrides.ts";
 import { World } from "../../src/model/world.ts";
 import type { Result } from "../../src/result/result.ts";
 import { collect } from "../../src/run/collect.ts";
@@ -28,16 +29,11 @@ sets: {count: 12}
 budgets: []
 `;
 
-/** A test may set anew what its helper sets for all: the command line refuses that, as a mistake. */
-function isLast(override: string, i: number, all: readonly string[]): boolean {
-  const pathOf = (text: string) => text.slice(0, text.indexOf("="));
-  return !all.slice(i + 1).some((later) => `${pathOf(override)}.`.startsWith(`${pathOf(later)}.`));
-}
-
 /** A scenario from a text that may extend the gallery's files; a test fails with its problems. */
 export function scenarioOf(text: string, set: readonly string[] = []): Scenario {
   const name = new URL("../../scenarios/under-test.yaml", import.meta.url).pathname;
-  const loaded = loadScenario({ text, name }, { set: set.filter(isLast) });
+  // A test may set anew what its helper sets for all tests. The command line refuses that as a mistake.
+  const loaded = loadScenario({ text, name }, { set: mergeOverrides([], set) });
   if (!loaded.ok) throw new InputError(loaded.problems.map(formatProblem).join("\n"));
   return loaded.scenario;
 }

@@ -73,6 +73,11 @@ export class CureList {
     if (!this.unchanged.has(unchanged.trial.k)) this.unchanged.set(unchanged.trial.k, unchanged);
   }
 
+  /** Adds a note to a change that was tried, which says why the change is not advised. */
+  noteOnTried(what: string, note: string): void {
+    if (this.tried.delete(what)) this.tried.add(`${what} (${note})`);
+  }
+
   /**
    * Adds a change unless it answers fewer requests or breaks another goal.
    *
@@ -88,14 +93,7 @@ export class CureList {
     const isTold = found.some(({ cure }) => cure.set.join() === outcome.trial.sets.join());
     if (isTold || isRegression(own, outcome, refuses)) return false;
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
-    // Requests that are refused publish no messages, which then cannot be late.
-    const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
-    if (goals.length === 0 && added("unanswered") > Math.max(0, -added("late"))) return false;
-    // In an outage, slow answers that fail instead would meet a goal on latency.
-    const isOfLatency = (id: string) =>
-      this.result.goals?.find((goal) => goal.id === id)?.figure === "latency";
-    const isOutage = own.people("unanswered") > LOSS_SHARES.many * own.people("asked");
-    if (isOutage && added("unanswered") > 0 && goals.every(isOfLatency)) return false;
+    if (this.gainsByAnsweringLess(outcome, goals)) return false;
     const cure = cureRecord(this.result, own, outcome, { ...how, goals });
     found.push({ cure, outcome, place, ...more });
     const without = (goals: readonly string[]) => goals.filter((goal) => !this.isKept(outcome, goal));
@@ -105,6 +103,16 @@ export class CureList {
     // A change that meets all goals ends the search.
     if (missed.every((goal) => !this.open.includes(goal))) this.open = [];
     return true;
+  }
+
+  /** Refused requests publish no late messages. In an outage, slow answers that fail instead meet a goal on latency. */
+  private gainsByAnsweringLess(outcome: TrialOutcome, goals: readonly string[]): boolean {
+    const { own, result } = this;
+    const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
+    if (added("unanswered") <= 0) return false;
+    if (goals.length === 0 && added("unanswered") > -added("late")) return true;
+    const isOfLatency = (id: string) => result.goals?.find((goal) => goal.id === id)?.figure === "latency";
+    return own.people("unanswered") > LOSS_SHARES.many * own.people("asked") && goals.every(isOfLatency);
   }
 }
 
@@ -124,11 +132,12 @@ export function cureRecord(
   } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
+  const { unsettled } = outcome;
   const unansweredBy = byStep(unanswered);
   const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
   return {
     ...{ more: [], ...how, set: [...outcome.trial.sets], closeGoals, missed: outcome.missedInRun },
-    ...(outcome.unsettled !== undefined && { unsettled: outcome.unsettled }),
+    ...(unsettled !== undefined && { unsettled }),
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),

@@ -48,8 +48,7 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
       if (!way.goals.every((goal) => list.isKept(outcome, goal))) continue;
       if (degradesForGood(outcome, await trials.result()) || (await harmsQuietDay(search, sets, k))) {
-        for (const { what } of changes)
-          if (list.tried.delete(what)) list.tried.add(`${what} (harmful outside the fault)`);
+        for (const { what } of changes) list.noteOnTried(what, "harmful outside the fault");
         continue;
       }
       const refuses = changes[0]?.refuses;

@@ -9,7 +9,7 @@ import { undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import { callsTo, partsLosingCalls } from "../setting-changes/blocking-calls.ts";
-import { HARMS, isRegression } from "../setting-changes/fixes.ts";
+import { ALIKE, isRegression, OTHER_HARM } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
   advisableSizes,
@@ -126,6 +126,7 @@ async function addCheapest(
     list.missed.length === 0 ||
     list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
+  const unsettled = threadLeakText(scenario);
   for (const way of ranked) {
     const least = await size.least(way, k, isQuick ? QUICK : THOROUGH);
     if (least === undefined) continue;
@@ -135,9 +136,8 @@ async function addCheapest(
     const cost = size.costOf({ ...way, factor });
     const others = isQuick
       ? []
-      : await alikeWays(search, size, { ...way, factor }, ranked.slice(ranked.indexOf(way) + 1), k);
+      : await equivalentSizes(search, size, { ...way, factor }, ranked.slice(ranked.indexOf(way) + 1), k);
     const [condition] = way.levers.flatMap((lever) => conditionOf(scenario, lever) ?? []);
-    const unsettled = leakIn(scenario);
     const how = {
       more,
       ...(unsettled && { unsettled }),
@@ -147,13 +147,12 @@ async function addCheapest(
     if (condition === undefined) await addFewerServers(search, size, way, factor);
     if (list.add(outcome, how, { way: { ...way, factor }, others }) && condition === undefined) return;
     if (isRegression(list.own, outcome))
-      for (const { what } of way.levers)
-        if (list.tried.delete(`more ${what}`)) list.tried.add(`more ${what}${HARMS}`);
+      for (const { what } of way.levers) list.noteOnTried(`more ${what}`, OTHER_HARM);
   }
 }
 
-/** Calls without a time-out that a fault never answers. More threads only hold more of them. */
-function leakIn(scenario: Scenario): string | undefined {
+/** A warning if a fault loses calls that have no time-out. A larger size only delays the moment when all threads are blocked. */
+function threadLeakText(scenario: Scenario): string | undefined {
   const [call] = [...partsLosingCalls(scenario)]
     .flatMap((part) => callsTo(scenario, part))
     .filter(
@@ -166,11 +165,8 @@ function leakIn(scenario: Scenario): string | undefined {
   );
 }
 
-/** Sizes do as much as others if they leave at most this many times as many requests unanswered. */
-const ALIKE = 1.25;
-
 /** The sizes that do as much as the advised one at scale 1/k, and no other harm. */
-async function alikeWays(
+async function equivalentSizes(
   { trials }: CureSearch,
   size: Sizing,
   advised: ResizeFix,

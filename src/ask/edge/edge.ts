@@ -102,14 +102,14 @@ async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<E
     limit.fails === null ? {} : await helpfulRemedies(runs, limit.fails);
   const checked = await checkLimit(runs, limit, ownK);
   return {
-    ...{ ...common, k: runs.k, goal: belowCollapse(goal, checked), safe, remedies, unhelpful },
+    ...{ ...common, k: runs.k, goal: cappedByRecovery(goal, checked), safe, remedies, unhelpful },
     well: { holds: 1, fails: null },
     limit: { ...limit, ...checked },
   };
 }
 
 /** A run that met its goals after a trouble from which other seeds do not recover was lucky. */
-function belowCollapse(goal: GoalLimit, { below, above, isAboveSure }: CheckedLimit): GoalLimit {
+function cappedByRecovery(goal: GoalLimit, { below, above, isAboveSure }: CheckedLimit): GoalLimit {
   const isLucky = isAboveSure && above !== null && goal.missedMs !== null && (goal.keptMs ?? 0) >= above;
   return isLucky ? { ...goal, keptMs: below, isSure: false } : goal;
 }

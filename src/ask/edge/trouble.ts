@@ -1,6 +1,6 @@
 import { searchSteadyMs } from "../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
-import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
+import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 
 const SECOND_MS = 1000;
@@ -64,8 +64,6 @@ function disturbanceUntil(
 }
 
 type Round = TrafficCurve["rounds"][number];
-
-const endOfRound = ({ at, frames }: Round): number => at + Math.max(...frames.map(({ after }) => after));
 
 /** The rate of a round at a moment [1/s]. */
 function rateIn({ at, frames }: Round, ms: number): number {

@@ -9,7 +9,7 @@ import type { Result } from "../../result/result.ts";
 import { coreStepsOf } from "../../result/steps.ts";
 import { isBad } from "../../run/recovery/recovered.ts";
 import { activeFaults } from "../../scenario/names.ts";
-import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { findEdge } from "../limit/edge.ts";
 
@@ -102,7 +102,7 @@ export function lastTrigger(scenario: Scenario, fromMs: number, toMs: number): T
   const all = curvesOf(scenario.traffic).flatMap(([, curve]) => curve.rounds);
   const rounds = all.map(({ name, at, frames }) => ({
     name,
-    overMs: at + Math.max(...frames.map(({ after }) => after)),
+    overMs: endOfRound({ at, frames }),
     varied: "background" as const,
   }));
   return latestTrigger(faults, fromMs, toMs) ?? latestTrigger(rounds, fromMs, toMs);

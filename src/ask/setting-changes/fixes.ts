@@ -54,7 +54,7 @@ export async function settingFixes(
     const kept = keptIn(outcome, change.refuses);
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
     const isHarmful = kept.length === 0 && goals.some((goal) => isKept(outcome, goal));
-    triedChanges.add(`${change.what}${isOnlyMoved || isHarmful ? HARMS : ""}`);
+    triedChanges.add(isOnlyMoved || isHarmful ? `${change.what} (${OTHER_HARM})` : change.what);
     if (isOnlyMoved) continue;
     const way = {
       ...{ ...wayOf([change]), goals: kept },
@@ -85,8 +85,8 @@ export async function settingFixes(
   );
 }
 
-/** Follows a tried change that meets a goal, but is not advised. */
-export const HARMS = " (helps, but does other harm)";
+/** The note on a tried change that meets a goal, but is not advised. */
+export const OTHER_HARM = "helps, but does other harm";
 
 /** Whether a change only moves the harm to another time. */
 async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
@@ -127,8 +127,8 @@ const isMilder = (one: SettingFix, other: SettingFix): boolean =>
   other.goals.every((goal) => one.goals.includes(goal)) &&
   (one.lostCore ?? 0) <= ALIKE * (other.lostCore ?? 0);
 
-/** Two values of a setting have the same effect if one loses at most this many times as many core requests as the other. */
-const ALIKE = 1.25;
+/** Two changes have the same effect if their numbers of unanswered requests differ by at most this factor. */
+export const ALIKE = 1.25;
 
 const setsOf = (changes: readonly SettingChange[]): Overrides =>
   changes.reduce<Overrides>((before, { sets }) => mergeOverrides(before, sets), []);
@@ -186,13 +186,13 @@ export function isRegression(
   return (
     reducedHarms(after, before).includes("unanswered") ||
     // The reader is told the counts of the first seed.
-    (spared < 0 && isClearlyMore(lostFirst(after), lostFirst(before), before.trial.k)) ||
+    (spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), before.trial.k)) ||
     (late > Math.max(REPORTED_MIN * before.trial.k, spared) && !before.losesMoreMessages(after)) ||
     waiting > Math.max(REPORTED_MIN * before.trial.k, WAITING * spared)
   );
 }
 
-const lostFirst = ({ peopleBySeed: [first] }: TrialOutcome): number =>
+const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
   sum(Object.values(first?.unanswered ?? {}));
 
 /** Of the requests that a change spares, at most this share may wait for more than 10 s. */

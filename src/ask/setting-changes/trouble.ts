@@ -4,7 +4,7 @@ import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { isActiveFault, setNames } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
-import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
@@ -39,7 +39,7 @@ export function troubleOfRun(scenario: Scenario, result: Result): Span | undefin
   const rounds = curvesOf(scenario.traffic).flatMap(([, curve]) =>
     curve.rounds.map(({ at, frames }) => ({
       fromMs: at,
-      toMs: at + Math.max(...frames.map(({ after }) => after)),
+      toMs: endOfRound({ at, frames }),
     })),
   );
   const causes = [...faults, ...rounds].filter((cause) => cause.fromMs < last && cause.toMs > first);

@@ -7,7 +7,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
 import { estimateLoad, partsOfFlow, utilisationOf } from "../../scenario/flow/flow.ts";
-import { curvesOf, customTraffic } from "../../scenario/parts/traffic.ts";
+import { curvesOf, customTraffic, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../scenario/scenario.ts";
 import { duration, rate } from "../../scenario/units/unit.ts";
 import type { SettingChange } from "./change.ts";
@@ -109,10 +109,9 @@ function answerableRate(scenario: Scenario, name: string, place: number): number
   const curve = Object.fromEntries(curvesOf(scenario.traffic))[name] as TrafficCurve;
   const own = curve.rounds[place] as Round;
   const peak = peakOf(own);
-  const endOf = ({ at, frames }: Round) => at + (frames.at(-1)?.after ?? 0);
   // The peak of a rush at another time would hide this one.
   const others = curve.rounds.filter(
-    (round) => round !== own && round.at < endOf(own) && own.at < endOf(round),
+    (round) => round !== own && round.at < endOfRound(own) && own.at < endOfRound(round),
   );
   const usedAt = (perSecond: number) => {
     const frames = own.frames.map((frame) => ({ ...frame, rate: perSecond as typeof frame.rate }));

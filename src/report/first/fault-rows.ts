@@ -172,6 +172,7 @@ function harmMarkup(
   return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(msg`${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}`;
 }
 
+/** A share of a count that chance may explain. */
 const SMALL = 0.1;
 
 const isSameHarm = (saved: SourcedNumber, harm: HarmAtTime | undefined): boolean =>

@@ -94,7 +94,7 @@ const LISTED = {
   byChance: (all) =>
     `Only a few requests decide ${goalsText(all, NAMES_MAX)}, so finding a limit takes a longer run.`,
   /** Goals on a rate of answers, in a search for a lower load. */
-  needLoad: (all) => `Left out, because less load cannot meet a rate of answers: ${names(all)}.`,
+  needingLoad: (all) => `Left out, because less load cannot meet a rate of answers: ${names(all)}.`,
   /** Goals that need a finer scale than the search could afford. */
   unjudged: (all) => `Not judged, for lack of a finer scale: ${names(all)}.`,
   /** Goals that no change meets, unless it does other harm. */

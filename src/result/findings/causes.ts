@@ -85,7 +85,7 @@ export function causes(result: Result): Finding[] {
   const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
-    // Beside a larger size that helps, "no cause" would be a riddle.
+    // If a larger size helps, "no cause was found" would contradict the advice.
     ...(shown.length > 0 || runs.value === 0 || result.cures?.some(({ more }) => more.length > 0)
       ? []
       : [{ question: "why", kind: "notFound", weight: 0, runs } as const]),
@@ -143,7 +143,7 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         (result.incidents?.[place]?.atMs ?? 0) <=
         (lost.spells.at(-1)?.fromMs.value ?? 0) + result.series.stepWindowMs,
     ) &&
-    // Neither is one that began long after them.
+    // Neither is an outage that began long after its faults.
     (lost.spells.at(-1)?.fromMs.value ?? 0) <= endOf(last) + WINDOW_MS &&
     endOf(last) + RECOVERY_MS <= result.clock.toMs;
   return causes.map((cause) => {

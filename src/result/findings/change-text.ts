@@ -81,9 +81,9 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
   // Of several changes, some may be needed only for a goal on latency or on messages.
-  const isOfMore = comparison.set.length > 1 && missed.some(({ unit }) => unit !== "share");
+  const hasOtherGoal = comparison.set.length > 1 && missed.some(({ unit }) => unit !== "share");
   const isObvious =
-    after.value === 0 && goals.length === missed.length && !isOfMore && unconfirmed.length === 0;
+    after.value === 0 && goals.length === missed.length && !hasOtherGoal && unconfirmed.length === 0;
   const meets = isObvious ? [] : verdict(met);
   return joined(
     [

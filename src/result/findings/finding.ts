@@ -209,8 +209,9 @@ export type Finding = {
       readonly hint?: string;
     }
   | {
-      /** Runs with changes that showed no cause, or no remedy; absent if the search for causes had done some of them. */
+      /** Runs with changes that showed no cause, or no remedy. */
       readonly kind: "notFound";
+      /** Absent if more changes were tried than runs were counted, because the search for causes had done some runs. */
       readonly runs?: SourcedNumber;
     }
   | {

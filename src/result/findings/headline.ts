@@ -111,12 +111,12 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
     }
     case "late": {
       const how = finding.isNeverHandled ? "never handled" : lateWords(result);
-      const isOfAll = lateMessageCount(result).value === finding.count.value;
+      const all = lateMessageCount(result);
       return hasPackets(result)
         ? [msg`${count(finding.count)} payments came late`]
         : [
             msg`${count(finding.count)} messages of ${{ name: partLabel(result, finding.queue) }} were ${how}`,
-            msg`${count(lateMessageCount(result))} messages were ${isOfAll ? how : lateWords(result)}`,
+            msg`${count(all)} messages were ${all.value === finding.count.value ? how : lateWords(result)}`,
           ];
     }
     case "twice":

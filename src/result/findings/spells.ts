@@ -45,8 +45,8 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
 /** A time without losses is no chance if this many would have been expected in it. */
 const EXPECTED_MIN = 20;
 
-/** Half the calm time is enough if it has so many requests that this part of the spell's losses would have been expected in it. */
-const MISSED = 0.2;
+/** A gap without losses is busy if it should have had this share of the spell's losses. A busy gap splits a spell at half the usual length. */
+const BUSY_GAP = 0.2;
 
 /** Divides a spell at its longest time without any loss, if that is a good part of it. */
 function split(
@@ -60,7 +60,7 @@ function split(
   const gap = greatest(gaps, ([first, end]) => end - first);
   if (gap === undefined) return [[from, to]];
   const expected = share * sumIn(answered, gap);
-  const calm = expected >= MISSED * sumIn(lost, [from, to]) ? CALM / 2 : CALM;
+  const calm = expected >= BUSY_GAP * sumIn(lost, [from, to]) ? CALM / 2 : CALM;
   return expected >= EXPECTED_MIN && gap[1] - gap[0] >= calm * (to - from)
     ? [
         [from, gap[0]],

@@ -199,7 +199,10 @@ function quantileOf(context: GoalContext): Sentence {
   return msg`${isMinimum(context) ? "at most " : ""}${withText(quantile, (share) => partsText(share, wholeOf(1 - share)))}`;
 }
 
-const BLASTED: Readonly<Record<string, string>> = { clusters: "access clusters", carriers: "carriers" };
+const BLAST_RADIUS_NOUNS: Readonly<Record<string, string>> = {
+  clusters: "access clusters",
+  carriers: "carriers",
+};
 
 const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   latency: (of) => {
@@ -234,7 +237,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   blastRadius: (of) => {
     const hurt = withText(budgetNumber(of.result, of.budget, "hurt"), (share) => figureText(share, "share"));
     return {
-      text: msg`${atMost(of)} ${bound(of)} of the ${BLASTED[textMember(of.budget, "of")] ?? (hasPackets(of.result) ? "sets" : "databases")} fail over ${hurt} of their requests at once`,
+      text: msg`${atMost(of)} ${bound(of)} of the ${BLAST_RADIUS_NOUNS[textMember(of.budget, "of")] ?? (hasPackets(of.result) ? "sets" : "databases")} lose more than ${hurt} of their requests at once`,
     };
   },
   amplification: (of) => ({
@@ -284,12 +287,14 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
 };
 
 /** A recovery to this share of the requests needs no number. */
-const ALL = 0.999;
+const NEARLY_ALL = 0.999;
 
 /** "95 in 100 " */
 function goodShare({ result, budget }: GoalContext): Sentence {
   const good = budgetNumber(result, budget, "good");
-  return good.value >= ALL ? [] : msg`${withText(good, (share) => partsText(share, wholeOf(1 - share)))} `;
+  return good.value >= NEARLY_ALL
+    ? []
+    : msg`${withText(good, (share) => partsText(share, wholeOf(1 - share)))} `;
 }
 
 /** If requests failed until the traffic ended, the figure is only the time until then. */

@@ -50,10 +50,11 @@ export function headroomByPart(
       if (share !== null && share > lost && isIncluded(window)) [lost, lostIn] = [share, window];
     });
     // A window in which a saturated part rejected requests was not busy by chance.
-    const then = sumAt(result, "series", "parts", load.kind.family, load.part, load.metric, lostIn);
-    const isFull =
-      load.kind.mayLag === undefined && lost > LOST_MIN && then.value >= FULL && found.full.value < FULL;
-    return [{ load, ...(isFull ? { full: then, span: [lostIn, lostIn + 1] } : found), lost, lostIn }];
+    if (load.kind.mayLag === undefined && lost > LOST_MIN && found.full.value < FULL) {
+      const full = sumAt(result, "series", "parts", load.kind.family, load.part, load.metric, lostIn);
+      if (full.value >= FULL) return [{ load, full, span: [lostIn, lostIn + 1], lost, lostIn }];
+    }
+    return [{ load, ...found, lost, lostIn }];
   });
   // A service rejects requests for lack of its fullest resource, not of the others.
   const isFuller = (other: Headroom, { load, full }: Headroom) =>

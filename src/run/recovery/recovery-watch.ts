@@ -36,11 +36,12 @@ interface StretchCounts {
   readonly requests: { offered: number; answered: number; ended: number; underWay: number };
   /** Each kind of request by itself, because the loss of a rare kind does not show in the sum. */
   readonly kinds: readonly Outcomes[];
-  /** Messages that were published, and those among them that were neither dropped nor given up. */
+  /** Messages that were published. */
   readonly messages: Outcomes;
   readonly waiting: Waiting;
 }
 
+/** Requests that ended, and those among them with an answer. A message counts as answered unless it was dropped or given up. */
 interface Outcomes {
   answered: number;
   ended: number;
@@ -81,8 +82,7 @@ export class RecoveryWatch {
     const endMs = world.nowMs;
     if (endMs < this.lastMs + STRETCH_MS) return undefined;
     this.lastMs = endMs;
-    const now = lookAt(world, this.messages);
-    this.messages = messagesIn(world);
+    const now = { ...lookAt(world), messages: this.messagesSinceLastLook(world) };
     if (endMs <= trouble.atMs) {
       seen.push(now);
       return undefined;
@@ -103,6 +103,12 @@ export class RecoveryWatch {
     else this.goodMs = endMs;
     if (endMs - this.badMs >= trouble.steadyMs) return this.end("back", this.badMs - trouble.overMs);
     return this.isDown(world.params.scenario, this.usual) ? this.end("down") : undefined;
+  }
+
+  private messagesSinceLastLook(world: World): Outcomes {
+    const before = this.messages;
+    this.messages = messagesIn(world);
+    return { answered: this.messages.answered - before.answered, ended: this.messages.ended - before.ended };
   }
 
   private isDown(scenario: Scenario, usual: StretchCounts): boolean {
@@ -137,7 +143,7 @@ export class RecoveryWatch {
 }
 
 /** Measurements at the end of a stretch. */
-function lookAt(world: World, before: Outcomes): StretchCounts {
+function lookAt(world: World): Omit<StretchCounts, "messages"> {
   // Counts that are updated lazily are brought up to date.
   for (const edge of world.edges) edge.catchUp();
   const counts = world.edges.flatMap(({ tallies }) => tallies.countsOf());
@@ -150,9 +156,7 @@ function lookAt(world: World, before: Outcomes): StretchCounts {
     const { answered, ended } = countIn(counts, [step], stretch);
     return { answered, ended };
   });
-  const { answered, ended } = messagesIn(world);
-  const messages = { answered: answered - before.answered, ended: ended - before.ended };
-  return { requests, kinds, messages, waiting: world.waiting };
+  return { requests, kinds, waiting: world.waiting };
 }
 
 /** A full queue that drops messages has no growing backlog, so they count like unanswered requests. */

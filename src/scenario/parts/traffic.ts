@@ -203,3 +203,7 @@ function membersOf(what: string, source: string) {
     ...measuredMembers(),
   };
 }
+
+/** When a round of traffic ends [ms]. */
+export const endOfRound = ({ at, frames }: Pick<TrafficCurve["rounds"][number], "at" | "frames">): number =>
+  at + Math.max(...frames.map(({ after }) => after));

@@ -143,7 +143,7 @@ function isStruck({ incidents = [], series }: Result, part: string, window: numb
   );
 }
 
-const isAtFault = (result: Result, window: number): boolean =>
+const isDuringFault = (result: Result, window: number): boolean =>
   (result.incidents ?? []).some(({ part }) => isStruck(result, part, window));
 
 /** Whether the backlog is no longer than when a fault of the part ended: its messages are late, but it is catching up. */
@@ -240,9 +240,9 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   };
 }
 
-/** Empty if the series do not tell. */
+/** Why the messages of a queue are late; empty if the series show no reason. */
 function whyLate(result: Result, { kind, part, full }: PartLoad, window: number): Sentence {
-  if (Number(scenarioValue(result, "queues", part, "poison") ?? 0) > 0 && !isAtFault(result, window))
+  if (Number(scenarioValue(result, "queues", part, "poison") ?? 0) > 0 && !isDuringFault(result, window))
     return ["messages that always fail hold up the others"];
   if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)
     return msg`its ${kind.what ?? "work"} cannot keep up`;
@@ -293,7 +293,7 @@ function blockedFrom(result: Result, { load, window, metric, above }: SaturatedP
 function whileFull(result: Result, family: string, only: string | undefined): Span[] {
   const { fromMs, partWindowMs } = result.series;
   const loads = partLoads(result).filter(
-    ({ kind, name }) => kind.family === family && (only ?? name) === name,
+    ({ kind, name }) => kind.family === family && (only === undefined || name === only),
   );
   return mergedSpans(
     loads.flatMap((load) =>
