@@ -1,5 +1,5 @@
 import type { AskResult, Tried } from "../result/ask/asked.ts";
-import type { AnswerFinding, Tested } from "../result/findings/answer-text.ts";
+import type { AnswerFinding, Held, Tested } from "../result/findings/answer-text.ts";
 import type { CountByName } from "../result/people.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { AlertInputs } from "./alerts/alerts.ts";
@@ -78,3 +78,11 @@ export const testedAt = (at: string, outcome: TrialOutcome, goals?: readonly str
     );
   return { at, missed: having("missed"), met: having("kept"), undecided: having("edge") };
 };
+
+/** The goals that all these outcomes meet, except those that a search has left out. */
+export function heldAt(at: string, outcomes: readonly TrialOutcome[], leftOut: readonly string[] = []): Held {
+  const all = [...new Set(outcomes.flatMap(({ readings }) => [...readings.keys()]))];
+  const isMet = (goal: string) =>
+    !leftOut.includes(goal) && outcomes.every((outcome) => outcome.stateOf(goal) === "kept");
+  return { at, met: all.filter(isMet), others: all.filter((goal) => !isMet(goal)) };
+}

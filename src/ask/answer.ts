@@ -1,6 +1,6 @@
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
-import { answerText, NONE_MISSED } from "../result/findings/answer-text.ts";
+import { answerRecords } from "../result/findings/answer-text.ts";
 import { scenarioHash } from "../scenario/canonical.ts";
 import { type Experiment, trialRecord } from "./answer-details.ts";
 import { addedGoals } from "./goals.ts";
@@ -12,7 +12,11 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
   const { answer } = await QUESTIONS[question].load();
   const { tone, findings, tries, more } = await answer(experiment);
   const assumed = question === "alerts" ? [] : addedGoals(scenario);
-  const [headline = NONE_MISSED, ...told] = findings.flatMap(answerText);
+  const records = findings.flatMap(answerRecords);
+  if (records.length === 0) records.push(...answerRecords({ kind: "noneMissed" }));
+  for (const { id, min = 0 } of assumed)
+    records.push(...answerRecords({ kind: "assumedGoal", goal: id, min }));
+  const [headline = "", ...told] = records.map(({ text }) => text);
   return {
     format: ASKED_FORMAT,
     version: ASKED_VERSION,
@@ -25,10 +29,8 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
     question,
     tone,
     headline,
-    told: [
-      ...told,
-      ...assumed.flatMap((goal) => answerText({ kind: "assumedGoal", goal: goal.id, min: goal.min ?? 0 })),
-    ],
+    told,
+    findings: records,
     ...more,
     tries: tries.map((attempt) => trialRecord(attempt, commandOf)),
     runs: trials.runs,

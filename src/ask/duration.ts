@@ -6,13 +6,11 @@ import type { Fault, Scenario } from "../scenario/scenario.ts";
 import { duration as durationUnit } from "../scenario/units/unit.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
-import { faultNoun, lastingLimit } from "./edge/words.ts";
-import { findEdge } from "./limit/edge.ts";
+import { namedFault } from "./edge/words.ts";
+import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { segmentOf } from "./suspects.ts";
 
-/** The search ends when the two durations at the limit differ by at most this factor. */
-const CLOSE = 1.1;
 /** The shortest duration that is tried [ms]. */
 const SHORTEST_MS = 10;
 /** Duration to try first, for a fault without one [ms]. */
@@ -30,90 +28,56 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const what = "fault whose duration could be varied";
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
-  const { one } = faultNoun(fault);
+  const { one } = namedFault(fault);
   const isRepeated = scenario.faults.some(
-    (other) => other !== fault && !other.off && faultNoun(other).one === one,
+    (other) => other !== fault && !other.off && namedFault(other).one === one,
   );
   const trouble = isRepeated ? `${one} at ${timeOfDay(scenario.run.from, fault.at)}` : one;
-  const mostMs = window.toMs - fault.at;
-  const firstMs = Math.min(fault.for ?? USUAL_MS, mostMs);
   const keyOf = (i: number) => `faults.${segmentOf(scenario, i)}`;
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
   );
-  const run = async (sets: readonly string[]) =>
-    (await trials.run([{ sets, k: window.k, seeds: SEEDS }]))[0] as TrialOutcome;
-  const without = await run([`${keyOf(place)}.off=true`]);
-  const [unseen, close] = [without.goalsThatAre("unseen"), without.goalsThatAre("edge")];
-  const unmetIn = (outcome: TrialOutcome | undefined) =>
-    outcome === undefined
-      ? []
-      : [
-          ...outcome.goalsThatAre("missed"),
-          ...outcome.goalsThatAre("edge").filter((goal) => !close.includes(goal)),
-        ];
-  const isMissedAnyway = unmetIn(without).length > 0;
-  const isAlone = isMissedAnyway && others.length > 0;
-  const tries = new Map<number, TrialOutcome>();
-  const setsAt = (factor: number) => [
+  const run = async (sets: readonly string[], seeds = SEEDS) =>
+    (await trials.run([{ sets, k: window.k, seeds }]))[0] as TrialOutcome;
+  const off = `${keyOf(place)}.off=true`;
+  const without = await run([off]);
+  const anyway = without.goalsThatAre("missed");
+  const isAlone = anyway.length > 0 && others.length > 0;
+  const quiet = isAlone ? await run([...others, off]) : without;
+  const setsAt = (ms: number) => [
     ...(isAlone ? others : []),
-    `${keyOf(place)}.for=${durationUnit.print(rounded(factor * firstMs))}`,
+    `${keyOf(place)}.for=${durationUnit.print(ms)}`,
   ];
-  // A goal for the time during or after the fault needs whole windows within the run.
-  const isValid = (factor: number) => trials.isValid(setsAt(factor));
-  const isKept = async (factor: number) => {
-    const outcome = await run(setsAt(factor));
-    tries.set(rounded(factor * firstMs), outcome);
-    return unmetIn(outcome).length === 0;
-  };
-  const powers = (most: number) => Array.from({ length: Math.ceil(Math.log2(most)) }, (_, i) => 2 ** (i + 1));
-  const { holds, fails } = await findEdge(await isKept(1), isKept, {
-    up: powers(mostMs / firstMs)
-      .map((factor) => Math.min(factor, mostMs / firstMs))
-      .filter(isValid),
-    down: powers(firstMs / SHORTEST_MS)
-      .map((factor) => 1 / factor)
-      .filter(isValid),
-    close: CLOSE,
+  const limit = await lastingLimit({
+    ...{ ownMs: fault.for ?? USUAL_MS, shortestMs: SHORTEST_MS, longestMs: window.toMs - fault.at },
+    close: quiet.goalsThatAre("edge"),
+    // A goal for the time during or after the fault needs whole windows within the run.
+    isValid: (ms) => trials.isValid(setsAt(ms)),
+    run: (ms, seeds) => run(setsAt(ms), seeds),
   });
-  const lengthOf = (factor: number | null) => (factor === null ? null : rounded(factor * firstMs));
-  const [longestMs, missedMs] = [lengthOf(holds), lengthOf(fails)];
-  const failed = missedMs === null ? undefined : tries.get(missedMs);
-  const missed = unmetIn(failed);
+  const [longestMs, missedMs] = [limit.kept?.ms ?? null, limit.missed?.ms ?? null];
+  const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
+  const isAllMet = anyway.length + limit.close.length === 0 && limit.shorter === undefined;
   return {
-    tone: longestMs === null ? "bad" : close.length > 0 ? "warn" : "good",
+    tone: longestMs === null ? "bad" : isAllMet ? "good" : "warn",
     findings: [
-      ...(isMissedAnyway
+      ...(anyway.length > 0
         ? [{ kind: "limit", fails: testedAt(`even without ${trouble}`, without) } as const]
         : []),
-      ...(isMissedAnyway && !isAlone && longestMs === null
+      ...(anyway.length > 0 && !isAlone && longestMs === null
         ? []
-        : [
-            {
-              ...lastingLimit(trouble, longestMs, missedMs, failed),
-              isOfOthers: unseen.length > 0,
-              isClose: close.length > 0,
-              ...(isAlone ? { given: "without the other faults" } : {}),
-            },
-          ]),
-      { kind: "unseen", all: unseen.filter((goal) => !missed.includes(goal)) },
-      { kind: "close", all: isMissedAnyway ? [] : close },
+        : lastingFindings(trouble, limit, isAlone ? "without the other faults" : undefined)),
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
     ],
     tries: [
       { what: "without it", outcome: without },
-      ...[...tries]
-        .sort(([a], [b]) => a - b)
-        .map(([lastsMs, outcome]) => ({ what: `for ${durationText(lastsMs)}`, outcome })),
+      ...limit.tries.map(({ ms, outcome }) => ({ what: `for ${durationText(ms)}`, outcome })),
     ],
     more: {
       duration: { fault: faultText(fault), part: faultTarget(fault).part, longestMs, missedMs, missed },
     },
   };
 }
-
-/** Two digits: the limit is not known more exactly. */
-const rounded = (ms: number): number => Number(ms.toPrecision(2));
 
 /** A fault that locks a table of a service which the scenario has, if it has services. */
 function lockExample({ services = {} }: Scenario): string {

@@ -43,6 +43,8 @@ interface Guesses {
   readonly untried: number;
   /** Number of guesses without any effect when halved or doubled. */
   readonly idle: number;
+  /** Guesses that change a verdict with the first seed, but not with all. */
+  readonly unsure: readonly string[];
   /** The smallest change first. The first few are confirmed. */
   readonly turning: readonly DecisiveGuess[];
 }
@@ -72,13 +74,13 @@ interface Candidate {
 
 /** The guesses to measure first: a small error in them decides a goal. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, screen, all, untried, idle, turning } = await guesses(trials, scenario);
+  const { own, screen, all, untried, idle, turning, unsure } = await guesses(trials, scenario);
   const listed = turning.slice(0, LISTED_MAX);
   const others = turning.slice(LISTED_MAX).map(({ dial }) => dial.path);
   const close = own.goalsThatAre("edge");
-  const quiet = all - untried - turning.length;
+  const quiet = all - untried - turning.length - unsure.length;
   return {
-    tone: turning.length === 0 ? "good" : "plain",
+    tone: turning.length + unsure.length === 0 ? "good" : "plain",
     findings: [
       ...listed.map(({ dial, text, goals, outcome }, i) => {
         const at = i === 0 ? `measure ${dial.path} first: if it` : `if ${dial.path}`;
@@ -88,14 +90,15 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         } as const;
       }),
       { kind: "decisive", all: others },
+      { kind: "unsure", all: unsure },
       {
-        kind: close.length > 0 ? "idleForOthers" : "idle",
-        all: [`${quiet} of ${all - untried} assumed values`],
-        tried: ", even halved or doubled",
+        kind: "idle",
+        tried: "with half or twice",
+        all: quiet === 0 ? [] : [`any one of the ${quiet}${quiet < all ? " other" : ""} assumed values`],
       },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
-      { kind: "leftOut", all: close },
+      { kind: "close", all: close },
     ],
     tries: [
       { what: "as it was", outcome: own },
@@ -106,6 +109,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         all,
         ...(untried === 0 ? {} : { untried }),
         idle,
+        ...(unsure.length > 0 && { unsure: [...unsure] }),
         turning: turning.map(({ dial, text, by, goals, sets }) => ({
           ...{ key: dial.path, meaning: dial.meaning, from: dial.text, to: text, by },
           ...{ goals: [...goals], set: [...sets] },
@@ -157,8 +161,10 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   const notFelt = new Set(guessed.map(({ dial }) => dial));
   for (const { one, outcome } of tried) if (!outcome.isSameAs(screen.as)) notFelt.delete(one.dial);
   const untried = new Set(guessed.slice(tried.length).map(({ dial }) => dial));
+  const told = [...turning, ...open].map(({ dial }) => dial);
   return {
     ...{ own, screen },
+    unsure: [...new Set(seen.flatMap(({ dial }) => (told.includes(dial) ? [] : [dial.path])))],
     all: new Set(guessed.map(({ dial }) => dial)).size,
     untried: untried.size,
     idle: [...notFelt].filter((dial) => !untried.has(dial)).length,

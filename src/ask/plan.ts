@@ -106,8 +106,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...(all === undefined || isWorseTogether ? [] : remedies({ ...result, cures: [all] }).flatMap(ofRun)),
       { kind: "notTogether", all: isWorseTogether ? rowsThat("helps").map(({ text }) => `"${text}"`) : [] },
       ...findingsThat("harms"),
-      { kind: "idle", all: rowsThat("nothing").map(({ text }) => `"${text}"`) },
-      { kind: "idle", all: harmless.map(({ name }) => name), tried: ", if alone" },
+      { kind: "idle", tried: "with the switch", all: rowsThat("nothing").map(({ text }) => `"${text}"`) },
+      { kind: "harmless", all: harmless.map(({ name, noun = name }) => noun) },
     ],
     tries: [
       { what: "nobody acts", outcome: own },
@@ -266,7 +266,8 @@ function effectOf(
   before: TrialOutcome,
   after: TrialOutcome,
 ): Pick<SwitchEffect, "does" | "saved" | "spoiled"> {
-  const saved = before.goalsThatAre("missed").filter((goal) => after.stateOf(goal) === "kept");
+  const unmet = new Set([...before.goalsThatAre("missed"), ...before.missedInRun]);
+  const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
   const spoiled = brokenGoals(before, after);
   const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
   const harms = more.includes("unanswered") || spoiled.length > saved.length;

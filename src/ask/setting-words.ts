@@ -15,6 +15,7 @@ export function tunedText(range: Range): string {
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [
   [/^services\.([^.]+)\.queue$/, (amount, name) => `a queue of ${amount} before each server of ${name}`],
+  [/^services\.([^.]+)\.threads$/, (amount, name) => `${amount} threads of each server of ${name}`],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.timeout$/,
     (amount, name, to) => `a time-out of ${amount} for calls from ${name} to ${to}`,

@@ -1,6 +1,6 @@
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { AnswerDetails, Experiment } from "./answer-details.ts";
+import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts";
 import { cure, remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
 import { settings } from "./setting-ranges.ts";
@@ -30,21 +30,20 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       .filter(({ isGood }) => isGood)
       .map((range): AnswerFinding => {
         const { path, text } = range.dial;
-        const holds = `with ${path} of ${amountText(range)} (now ${text})`;
+        const holds = `if ${path} is ${amountText(range)} (now ${text})`;
+        const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
         return missed.length === 0
-          ? { kind: "limit", holds, isOfOthers: close.length > 0 }
+          ? { kind: "limit", holds: heldAt(holds, [own, ...ends], [...close, ...screen.unjudged]) }
           : { kind: "noWorse", holds };
       }),
     {
-      ...{
-        kind: missed.length > 0 ? "noFix" : close.length > 0 ? "idleForOthers" : "idle",
-        tried: " at an eighth to 8 times the current value",
-      },
+      kind: missed.length > 0 ? "noFix" : "idle",
+      tried: "at an eighth to 8 times the current value of",
       // Without a goal that could be judged, nothing is known of any effect.
       all: screen.goals.length === 0 ? [] : free.map(({ path }) => path),
     },
     { kind: "unjudged", all: screen.unjudged },
-    { kind: "leftOut", all: close },
+    { kind: "close", all: close },
   ];
   return {
     tone: missed.length === 0 ? "good" : cures.length > 0 ? "warn" : "bad",

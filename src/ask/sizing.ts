@@ -49,9 +49,12 @@ export function conditionOf({ services = {} }: Scenario, { key, name = "" }: Siz
     : undefined;
 }
 
+/** A size in a group. It may need less than the factor of the group. */
+type Lever = SizeParameter & { readonly factorMax?: number };
+
 /** Sizes that would have met some goals if enlarged by a factor, at a coarse scale. */
 export interface ResizeFix {
-  readonly levers: readonly SizeParameter[];
+  readonly levers: readonly Lever[];
   readonly goals: readonly string[];
   readonly factor: number;
 }
@@ -62,11 +65,14 @@ interface Closeness {
   readonly around: readonly number[];
   /** Final precision, as a factor. */
   readonly close: number;
+  /** Number of seeds with which a size must be enough, if runs are short. */
+  readonly seeds: number;
 }
 /** Precision of the estimate at a coarse scale, and the number of runs that confirm it at the scenario's own scale. */
 const [GUESSED, CONFIRMED] = [1.1, 2];
 
 interface Least {
+  readonly levers: readonly Lever[];
   readonly factor: number;
   /** The largest factor that was tried and not enough. */
   readonly tooFew: number;
@@ -175,18 +181,15 @@ export class Sizing {
   }
 
   /** Finds the smallest sufficient factor at the scenario's own scale with all seeds. Undefined if none is enough. */
-  async least(way: ResizeFix, k: number, { around, close }: Closeness): Promise<Least | undefined> {
+  async least(way: ResizeFix, k: number, { around, close, seeds }: Closeness): Promise<Least | undefined> {
     const { k: asked } = this.own.trial;
     const outcomes = new Map<number, TrialOutcome>();
     let [tooFew, enough] = [1, Number.POSITIVE_INFINITY];
     const isEnough = async (x: number): Promise<boolean> => {
-      for (const seeds of [1, SEEDS]) {
-        const outcome = await this.with(way, x, { k: asked, seeds });
-        outcomes.set(x, outcome);
-        if (this.keeps(outcome, way.goals)) continue;
-        tooFew = Math.max(tooFew, x);
-        return false;
-      }
+      const outcome = await this.confirmed(way, x, seeds);
+      if (outcome === undefined) tooFew = Math.max(tooFew, x);
+      if (outcome === undefined) return false;
+      outcomes.set(x, outcome);
       enough = Math.min(enough, x);
       return true;
     };
@@ -210,7 +213,32 @@ export class Sizing {
     await untilTooMany(async () => {
       if (safe > enough && (await isEnough(safe))) enough = safe;
     });
-    return { factor: enough, tooFew, outcome: outcomes.get(enough) as TrialOutcome };
+    return { levers: way.levers, factor: enough, tooFew, outcome: outcomes.get(enough) as TrialOutcome };
+  }
+
+  /** Of sizes that help only together, one decides the factor. Halves the increase of each as long as it stays enough. */
+  async trimmed(goals: readonly string[], least: Least, seeds: number): Promise<Least> {
+    let best = least;
+    await untilTooMany(async () => {
+      for (const place of least.levers.length < 2 ? [] : least.levers.keys())
+        for (let factorMax = least.factor / 2; factorMax > SPARE; factorMax /= 2) {
+          const levers = best.levers.map((lever, i) => (i === place ? { ...lever, factorMax } : lever));
+          const outcome = await this.confirmed({ levers, goals, factor: least.factor }, least.factor, seeds);
+          if (outcome === undefined) break;
+          best = { ...least, levers, outcome };
+        }
+    });
+    return best;
+  }
+
+  /** The outcome with enlarged sizes, if it meets the goals with all seeds. A size that was fitted to three seeds may be too small for others. */
+  private async confirmed(way: ResizeFix, factor: number, most: number): Promise<TrialOutcome | undefined> {
+    const isKeptBy = async (seeds: number) => {
+      const outcome = await this.with(way, factor, { k: this.own.trial.k, seeds });
+      return this.keeps(outcome, way.goals) ? outcome : undefined;
+    };
+    const outcome = (await isKeptBy(1)) && (await isKeptBy(SEEDS));
+    return outcome && this.own.isShort ? (await isKeptBy(most)) && outcome : outcome;
   }
 }
 
@@ -259,11 +287,17 @@ export function amountOf(
 }
 
 /** The enlarged size that advice recommends. Sizes with a price grow by a factor of `BOUGHT_MAX` at most. */
-export const advisedAmount = (lever: SizeParameter, factor: number): number =>
-  amountOf(lever, lever.size.price === undefined ? factor : Math.min(BOUGHT_MAX, factor));
+export const advisedAmount = (lever: Lever, factor: number): number =>
+  amountOf(
+    lever,
+    Math.min(factor, lever.factorMax ?? factor, lever.size.price === undefined ? factor : BOUGHT_MAX),
+  );
 
 /** The enlarged size as a result records it. */
-export const sizeOf = (lever: SizeParameter, factor: number, tooFew = 1): Cure["more"][number] => ({
+export const sizeOf = (lever: Lever, factor: number, tooFew = 1): Cure["more"][number] => ({
   ...{ what: lever.what, isCounted: lever.isCounted, from: lever.count },
-  ...{ to: advisedAmount(lever, factor), tooFew: tooFew === 1 ? lever.count : advisedAmount(lever, tooFew) },
+  ...{
+    to: advisedAmount(lever, factor),
+    tooFew: tooFew === 1 || lever.factorMax !== undefined ? lever.count : advisedAmount(lever, tooFew),
+  },
 });

@@ -84,7 +84,7 @@ faults: [{kind: grayPartner, partner: bank, failures: 5%, at: 0s}]
 budgets: [{id: close, figure: availability, min: 94.5%}, {id: half, figure: availability, min: 50%}]`),
     "settings",
   );
-  expect(all).toContainEqual(matching(/^The other goals are met with /));
+  expect(all).toContainEqual(matching(/^The goal “half” is met if /));
   expect(all).toContainEqual(matching(/^Left out, .*: close\.$/));
   expect(all.join()).not.toMatch(/All goals|any goal/);
 });

@@ -51,7 +51,7 @@ test("Headroom is negative if a goal is missed at the current load, and goals mi
     tone: "bad",
     headline: "Even at an eighth of the current load, the goal “packets” is missed.",
     told: [
-      "The other goals are met at up to about 91 % of the current load. Above that, the goal “core” is missed.",
+      "The goal “core” is met at up to about 91 % of the current load. Above that, the goal “core” is missed.",
     ],
   });
 });

@@ -4,7 +4,7 @@ import { isClearlyMore } from "../../result/significance.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
-import { SEEDS } from "../base-run.ts";
+import { SEEDS, SEEDS_OF_SIZES } from "../base-run.ts";
 import { undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
@@ -28,8 +28,8 @@ import type { CureSearch } from "./cure-list.ts";
 import { NEARLY_PAID } from "./rank.ts";
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
-const QUICK = { around: [1.1, 1.5, 2.5], close: 1.2 };
-const THOROUGH = { around: [1.05, 1.3, 2, 4, 8, MOST], close: 1.06 };
+const QUICK = { around: [1.1, 1.5, 2.5], close: 1.2, seeds: SEEDS };
+const THOROUGH = { around: [1.05, 1.3, 2, 4, 8, MOST], close: 1.06, seeds: SEEDS_OF_SIZES };
 
 /** Networks, access servers and databases that are less busy at their peak are not enlarged. */
 const USED = 0.2;
@@ -127,16 +127,19 @@ async function addCheapest(
     list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
   const unsettled = threadLeakText(scenario);
-  for (const way of ranked) {
-    const least = await size.least(way, k, isQuick ? QUICK : THOROUGH);
+  for (const [place, untrimmed] of ranked.entries()) {
+    const least = await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH);
     if (least === undefined) continue;
-    const { factor, tooFew, outcome } = least;
+    const { levers, factor, tooFew, outcome } = isQuick
+      ? least
+      : await size.trimmed(untrimmed.goals, least, THOROUGH.seeds);
+    const way = { ...untrimmed, levers };
     if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
     const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));
     const cost = size.costOf({ ...way, factor });
     const others = isQuick
       ? []
-      : await equivalentSizes(search, size, { ...way, factor }, ranked.slice(ranked.indexOf(way) + 1), k);
+      : await equivalentSizes(search, size, { ...way, factor }, ranked.slice(place + 1), k);
     const [condition] = way.levers.flatMap((lever) => conditionOf(scenario, lever) ?? []);
     const how = {
       more,

@@ -2,24 +2,33 @@ import type { AskResult } from "../../result/ask/asked.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
 import { listText } from "../../result/listed.ts";
-import { countText, percentText } from "../../result/number-text.ts";
+import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { billOf } from "../../scenario/bill.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
+import { SEEDS } from "../base-run.ts";
 import { type Edge, findEdge } from "../limit/edge.ts";
+import { type LastingLimit, lastingFindings, lastingLimit } from "../limit/lasting.ts";
+import { brokenGoals, type TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { segmentOf } from "../suspects.ts";
 import type { Trials } from "../trials.ts";
-import { type GoalLimit, goalLimit } from "./goal-limit.ts";
-import { type CheckedLimit, checkLimit, lengthsOf, ownLengthOf, recoveryLimit } from "./recovery-limit.ts";
+import {
+  type CheckedLimit,
+  checkLimit,
+  lengthsOf,
+  ownLengthOf,
+  recoveryLimit,
+  SHORTEST_MS,
+} from "./recovery-limit.ts";
 import { type Remedy, remediesFor } from "./remedies.ts";
 import { type Disturbance, disturbanceOf, ownRateOf } from "./trouble.ts";
 import { TroubleRuns } from "./trouble-runs.ts";
 import { weakestPart } from "./weakest-part.ts";
-import { lastingLimit, type TroubleWords, troubleWords } from "./words.ts";
+import { type TroubleWords, troubleWords } from "./words.ts";
 
-/** Maximum number of runs of the search. Four runs that check its result come on top. */
-const RUNS = 26;
+/** Maximum number of long runs of the search. Runs that check its results come on top. */
+const RUNS = 18;
 /** Factors on the current load. The search for a load ends between two of them. */
 const LOADS = { up: [1.5, 2.25], down: [1 / 1.5, 1 / 2.25, 1 / 4], close: Number.POSITIVE_INFINITY };
 /** Number of remedies in the answer: free ones, and others. */
@@ -45,11 +54,12 @@ interface EdgeFound {
   readonly limit?: Edge & CheckedLimit;
   /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
   readonly safe: Edge;
-  readonly goal?: GoalLimit;
+  /** How long the trouble may last in the scenario's own run, and that run without it. */
+  readonly goal?: LastingLimit & { readonly without: TrialOutcome; readonly runMs: number };
   /** Changes with which the system recovers from a trouble that it does not recover from today [ms]. */
   readonly remedies: readonly (Remedy & { readonly recoversMs: number })[];
-  /** Changes that were tried in vain, in words. */
-  readonly unhelpful?: readonly string[];
+  /** All changes that were tried, in words. */
+  readonly changes?: readonly string[];
   /** Other parts from whose failure the system recovers after the longest duration tried; empty if the scenario has a fault. */
   readonly harmless: readonly string[];
 }
@@ -84,8 +94,7 @@ async function edgeOfScenario(trials: Trials, scenario: Scenario): Promise<EdgeF
 }
 
 async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<EdgeFound> {
-  const { disturbance, sets, trials } = runs;
-  const ownK = trials.setup.window.k;
+  const { disturbance, sets } = runs;
   const lengths = lengthsOf(disturbance);
   const isWell = await runs.isWell();
   const common = { disturbance, sets, lengths, harmless, ownRps: ownRateOf(runs.changed(), disturbance) };
@@ -97,41 +106,64 @@ async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<E
   const goal = await goalLimit(runs);
   const isSafe = async (load: number) =>
     (await runs.recovers(load, lengths.longest)) && runs.recovers(load, ownLengthOf(disturbance));
-  const safe = await findEdge(limit.fails === null, isSafe, LOADS);
-  const { remedies = [], unhelpful = [] } =
+  const checked = await checkLimit(runs, limit);
+  const load = await findEdge(limit.fails === null && checked.isBelowSure, isSafe, LOADS);
+  const isRefuted =
+    load.holds !== null &&
+    load.holds !== 1 &&
+    (await runs.checked(load.holds, lengths.longest)).how !== "back";
+  const safe = isRefuted ? { holds: null, fails: load.holds } : load;
+  const { remedies = [], changes = [] } =
     limit.fails === null ? {} : await helpfulRemedies(runs, limit.fails);
-  const checked = await checkLimit(runs, limit, ownK);
   return {
-    ...{ ...common, k: runs.k, goal: cappedByRecovery(goal, checked), safe, remedies, unhelpful },
+    ...{ ...common, k: runs.k, goal, safe, remedies, changes },
     well: { holds: 1, fails: null },
     limit: { ...limit, ...checked },
   };
 }
 
-/** A run that met its goals after a trouble from which other seeds do not recover was lucky. */
-function cappedByRecovery(goal: GoalLimit, { below, above, isAboveSure }: CheckedLimit): GoalLimit {
-  const isLucky = isAboveSure && above !== null && goal.missedMs !== null && (goal.keptMs ?? 0) >= above;
-  return isLucky ? { ...goal, keptMs: below, isSure: false } : goal;
+/** Varies the duration of the trouble within the scenario's own run. */
+async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFound["goal"]>> {
+  const { disturbance, trials } = runs;
+  const { fromMs, toMs } = trials.setup.window;
+  const without = await runs.ownRun(0, SEEDS);
+  const limit = await lastingLimit({
+    ...{ ownMs: disturbance.lastsMs, shortestMs: SHORTEST_MS, longestMs: toMs - disturbance.atMs },
+    close: without.goalsThatAre("edge"),
+    run: (lastsMs, seeds) => runs.ownRun(lastsMs, seeds),
+  });
+  return { ...limit, without, runMs: toMs - fromMs };
 }
 
-/** Remedies with which the system recovers from twice the trouble that is too much today. */
+/** Remedies with which the system recovers from the longest trouble, or at least from twice the trouble that is too much today. */
 async function helpfulRemedies(
   runs: TroubleRuns,
   tooMuchMs: number,
-): Promise<Pick<EdgeFound, "remedies" | "unhelpful">> {
+): Promise<Pick<EdgeFound, "remedies" | "changes">> {
   const { trials, sets, disturbance } = runs;
-  const recoversMs = Math.min(lengthsOf(disturbance).longest, 2 * tooMuchMs);
+  const { longest } = lengthsOf(disturbance);
+  const recoversMs = Math.min(longest, Number((2 * tooMuchMs).toPrecision(2)));
   const down = await runs.resultAfter(recoversMs);
   const all = remediesFor(runs.changed(), down)
     .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
     .slice(0, Math.max(TRIED_MIN, runs.runs.left));
   const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
-  const helping = all.filter((_, i) => isHelpful[i]).map((remedy) => ({ ...remedy, recoversMs }));
-  const remedies = [
-    ...helping.filter(({ isFree }) => isFree).slice(0, FREE),
-    ...helping.filter(({ isFree }) => !isFree).slice(0, PAID),
-  ];
-  return { remedies, unhelpful: all.flatMap(({ what }, i) => (isHelpful[i] ? [] : [what])) };
+  const remedies: EdgeFound["remedies"][number][] = [];
+  for (const remedy of all.filter((_, i) => isHelpful[i])) {
+    const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
+    if (alike.length >= (remedy.isFree ? FREE : PAID) || (await breaksGoal(trials, remedy))) continue;
+    const lastsMs = (await runs.recovers(1, longest, remedy.sets)) ? longest : recoversMs;
+    if ((await runs.checked(1, lastsMs, remedy.sets)).how === "back")
+      remedies.push({ ...remedy, recoversMs: lastsMs });
+  }
+  return { remedies, changes: all.map(({ what }) => what) };
+}
+
+/** Whether a remedy misses a goal that the scenario meets. */
+async function breaksGoal(trials: Trials, { sets }: Remedy): Promise<boolean> {
+  const { k } = trials.setup.window;
+  const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
+  return before !== undefined && after !== undefined && brokenGoals(before, after).length > 0;
 }
 
 /** Whether the system recovers from the scenario's own trouble; null if that is not sure. */
@@ -146,11 +178,13 @@ function toneOf(found: EdgeFound): AnswerDetails["tone"] {
   const { limit, goal } = found;
   if (isOwnBack(found) === false) return "bad";
   const isSafe = limit?.above === null && limit.isBelowSure;
-  return isSafe && goal?.missedMs === null ? "good" : "warn";
+  return isSafe && goal?.kept !== undefined && !goal.missed && !goal.shorter && goal.close.length === 0
+    ? "good"
+    : "warn";
 }
 
 function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: Scenario): AnswerFinding[] {
-  const { limit, goal, well, safe, lengths, harmless, remedies, unhelpful = [] } = found;
+  const { limit, goal, well, safe, lengths, harmless, remedies, changes = [] } = found;
   const isAssumed = found.sets.length > 0;
   const without = isAssumed ? "any fault" : trouble;
   if (limit === undefined || goal === undefined)
@@ -166,23 +200,23 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   ];
   const isSlow = backAfterMs !== null && backAfterMs >= AT_ONCE_MS;
   const unit = billOf(scenario)?.unit ?? "";
+  const ofRecovery = { kind: "recovery", trouble, tried, ...(isSlow && { afterMs: backAfterMs }) } as const;
+  // A run may end before its goals show that the system stays down.
+  const isHidden = above !== null && (goal.kept?.ms ?? 0) > (isBelowSure ? (below ?? 0) : 0);
   return [
-    goal.anyway === undefined
-      ? {
-          ...lastingLimit(trouble, goal.keptMs, goal.missedMs, goal.failed),
-          isConfirmed: goal.isSure,
-          isClose: goal.close.length > 0,
-        }
-      : {
-          kind: "limit",
-          fails: testedAt(`even without ${without}`, goal.anyway),
-        },
+    ...(isHidden ? [ofRecovery] : []),
+    ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
+      ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
+      : lastingFindings(
+          trouble,
+          goal,
+          isHidden ? `within the run of ${durationText(goal.runMs)}` : undefined,
+        )),
     ...(found.disturbance.starts > 1
       ? [{ kind: "stretched", trouble, lastsMs: found.disturbance.lastsMs } as const]
       : []),
-    { kind: "close", all: goal.anyway === undefined ? goal.close : [] },
     ...(isAssumed ? [{ kind: "assumedFault", trouble } as const] : []),
-    { kind: "recovery", trouble, tried, ...(isSlow && { afterMs: backAfterMs }) },
+    ...(isHidden ? [] : [ofRecovery]),
     ...(safe.holds === null || safe.holds === 1
       ? []
       : [
@@ -193,17 +227,21 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
                 undefined,
                 `${trouble} at ${percentText(safe.holds, 2)} of its height`,
               )
-            : recovery(lengths.longest, `${percentText(safe.holds, 2)} of today’s load`),
+            : recovery(
+                lengths.longest,
+                `${safe.holds < 1 ? `${percentText(safe.holds, 2)} of` : `${safe.holds} times`} the current load`,
+              ),
         ]),
-    ...remedies.map(({ what, cost, recoversMs }) =>
-      recovery(recoversMs, !cost ? what : `${what}, for ${countText(cost)} ${unit} more`),
-    ),
-    ...(remedies.length > 0 || unhelpful.length === 0
+    ...remedies.map(({ what, cost, recoversMs, sets }) => ({
+      ...recovery(recoversMs, !cost ? what : `${what}, for ${countText(cost)} ${unit} more`),
+      set: sets,
+    })),
+    ...(remedies.length > 0 || changes.length === 0
       ? []
-      : [{ kind: "helpless", tried: "change" } as const, { kind: "tried", all: unhelpful } as const]),
+      : [{ kind: "helpless", tried: "change" } as const, { kind: "tried", all: changes } as const]),
     ...(harmless.length === 0
       ? []
-      : [recovery(lengths.longest, undefined, `a silent ${listText(harmless, 4, "or")}`)]),
+      : [recovery(lengths.longest, undefined, `no answer from ${listText(harmless, 4, "or")}`)]),
   ];
 }
 
@@ -249,8 +287,9 @@ function dataOf(found: EdgeFound, words: TroubleWords, check: string | null): No
           ],
     ...(goal && {
       goal: {
-        ...{ keptMs: goal.keptMs, missedMs: goal.missedMs, isSure: goal.isSure, runMs: goal.runMs },
-        missed: goal.failed?.goalsThatAre("missed") ?? [],
+        ...{ keptMs: goal.kept?.ms ?? null, missedMs: goal.missed?.ms ?? null, runMs: goal.runMs },
+        isSure: goal.missed?.outcome.goalsThatAre("missed").length !== 0,
+        missed: goal.missed?.outcome.goalsThatAre("missed") ?? [],
       },
     }),
     remedies: remedies.map(({ what, sets, isFree, cost, recoversMs }) => ({

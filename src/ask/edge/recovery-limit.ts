@@ -1,10 +1,9 @@
-import { steadyMs } from "../../run/recovery/recovered.ts";
 import { type Edge, halve } from "../limit/edge.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
 const SECOND_MS = 1000;
 /** The shortest and the longest trouble that are tried, unless the scenario's own is longer. */
-const SHORTEST_MS = SECOND_MS;
+export const SHORTEST_MS = SECOND_MS;
 const LONGEST_MS = 300 * SECOND_MS;
 /** The search ends when two durations differ by at most this factor. */
 const CLOSE = 1.12;
@@ -52,20 +51,12 @@ export interface CheckedLimit {
 }
 
 /** Checks a limit with two seeds on each side. */
-export async function checkLimit(
-  runs: TroubleRuns,
-  { holds, fails }: Edge,
-  k: number,
-): Promise<CheckedLimit> {
+export async function checkLimit(runs: TroubleRuns, { holds, fails }: Edge): Promise<CheckedLimit> {
   const { shortest, longest } = lengthsOf(runs.disturbance);
   const below = holds === null ? null : fails === null ? holds : rounded(Math.max(shortest, holds / BESIDE));
   const above = fails === null ? null : holds === null ? fails : rounded(Math.min(longest, fails * BESIDE));
   const outcomesAt = (lastsMs: number | null) =>
-    Promise.all(
-      (lastsMs === null ? [] : CHECK_SEEDS).map((seed) =>
-        runs.recovery(1, lastsMs ?? 0, { seed, k, steadyMs: steadyMs(runs.changed()) }),
-      ),
-    );
+    Promise.all((lastsMs === null ? [] : CHECK_SEEDS).map((seed) => runs.checked(1, lastsMs ?? 0, [], seed)));
   const [ofBelow, ofAbove] = [await outcomesAt(below), await outcomesAt(above)];
   const isBelowSure = ofBelow.every(({ how }) => how === "back");
   return {

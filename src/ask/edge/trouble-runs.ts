@@ -2,11 +2,13 @@ import type { Task } from "../../execute/task.ts";
 import type { Recovery, Replication } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { steadyMs } from "../../run/recovery/recovered.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
-import { type Disturbance, runOf } from "./trouble.ts";
+import { type Disturbance, disturbanceOf, ownRunWith, runOf } from "./trouble.ts";
 import { troubleWords } from "./words.ts";
 
 /** Target number of events of a run. Larger runs use a coarser scale, if it still allows a verdict. */
@@ -54,9 +56,15 @@ export class TroubleRuns {
     return recovery?.how === "back";
   }
 
-  async recovery(load: number, lastsMs: number, changes: Changes = {}): Promise<Recovery> {
+  private async recovery(load: number, lastsMs: number, changes: Changes = {}): Promise<Recovery> {
     const [{ recovery }] = (await this.trials.runAll([this.task(load, lastsMs, changes)])) as [Replication];
     return recovery ?? { how: "neither", afterMs: null };
+  }
+
+  /** Repeats a run of the search with another seed, at the scenario's own scale, and watches it for the whole time. */
+  checked(load: number, lastsMs: number, sets: Overrides = [], seed = 1): Promise<Recovery> {
+    const { k } = this.trials.setup.window;
+    return this.recovery(load, lastsMs, { sets, seed, k, steadyMs: steadyMs(this.changed(sets)) });
   }
 
   /** Whether the system recovers in a run of the search. */
@@ -76,6 +84,19 @@ export class TroubleRuns {
     ];
     const { one } = troubleWords(this.disturbance);
     this.trials.options.onFinding?.(`the system ${texts.join(", and ")} of ${one}`);
+  }
+
+  /** The scenario's own run, with a trouble of another duration. */
+  async ownRun(lastsMs: number, seeds: number): Promise<TrialOutcome> {
+    const { window, seeds: all } = this.trials.setup;
+    const own = this.changed();
+    // The faults to replace are those of this scenario.
+    const disturbance = disturbanceOf(own, window.fromMs, window.toMs) ?? this.disturbance;
+    const scenario = ownRunWith(own, disturbance, lastsMs);
+    const replications = await this.trials.runAll(
+      all.slice(0, seeds).map((seed) => ({ scenario, seed, ...window })),
+    );
+    return new TrialOutcome({ sets: [], k: window.k, seeds }, scenario, replications);
   }
 
   resultAfter(lastsMs: number): Promise<Result> {

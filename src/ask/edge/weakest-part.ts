@@ -9,7 +9,7 @@ import { TroubleRuns } from "./trouble-runs.ts";
 /** Maximum number of parts that fail in turn: those with most calls. */
 const PARTS_MAX = 8;
 /** Number of runs to leave for the limit of the weakest part. */
-const LEFT_OVER = 18;
+const LEFT_OVER = 10;
 /** The comparison ends when the durations that parts are compared by differ by less than this factor. */
 const CLOSE = 1.5;
 

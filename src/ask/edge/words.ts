@@ -1,10 +1,7 @@
-import type { AnswerFinding } from "../../result/findings/answer-text.ts";
 import { article, faultWords, GRAY, serverWords } from "../../result/first/fault-words.ts";
-import { durationText } from "../../result/number-text.ts";
+import { listText } from "../../result/listed.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault } from "../../scenario/scenario.ts";
-import { testedAt } from "../answer-details.ts";
-import type { TrialOutcome } from "../outcome.ts";
 import type { Disturbance } from "./trouble.ts";
 
 /** Words for a disturbance. */
@@ -26,7 +23,16 @@ export function troubleWords({ kind, faults, starts }: Disturbance): TroubleWord
     return starts === 1 ? { one: "this rush", happens: "the rush lasts" } : together(starts, "rushes");
   const [first] = faults;
   const isOne = first !== undefined && faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
-  return isOne && starts === 1 ? faultNoun(first) : together(faults.length, "faults");
+  return isOne && starts === 1 ? namedFault(first, faults) : together(faults.length, "faults");
+}
+
+/** Words for a fault, or for several alike, with the parts that they hit: "a loss of servers (stock)". */
+export function namedFault(first: Fault, all: readonly Fault[] = [first]): TroubleWords {
+  const words = faultNoun(first);
+  const parts = [...new Set(all.map((fault) => faultTarget(fault).part))].filter(
+    (part) => !words.one.includes(part),
+  );
+  return parts.length === 0 ? words : { ...words, one: `${words.one} (${listText(parts)})` };
 }
 
 export function faultNoun(fault: Fault): TroubleWords {
@@ -46,24 +52,4 @@ export function faultNoun(fault: Fault): TroubleWords {
       : { one: `the ${many} of ${part}`, happens: `a part of ${part} ${does}` };
   }
   return { one: article(words.one), happens: words.happens.replace("*", () => part) };
-}
-
-/**
- * How long a trouble may last until goals are missed.
- *
- * @param holdsMs the longest duration at which all goals are met, if any
- * @param failsMs the shortest at which one is missed, and its outcome
- */
-export function lastingLimit(
-  trouble: string,
-  holdsMs: number | null,
-  failsMs: number | null,
-  failed: TrialOutcome | undefined,
-): Extract<AnswerFinding, { kind: "limit" }> {
-  const lasting = (ms: number) => `${durationText(ms, 2)} of ${trouble}`;
-  const holds = `with up to ${lasting(holdsMs ?? 0)}`;
-  if (failsMs === null || failed === undefined)
-    return { kind: "limit", holds: `${holds}, the longest that fits into the run` };
-  if (holdsMs === null) return { kind: "limit", fails: testedAt(`even with ${lasting(failsMs)}`, failed) };
-  return { kind: "limit", holds, fails: testedAt(`with ${durationText(failsMs, 2)}`, failed) };
 }

@@ -81,7 +81,7 @@ const edge = z.strictObject({
       keptMs: z.number().nullable(),
       missedMs: z.number().nullable(),
       missed: z.array(z.string()),
-      /** Whether another seed agrees. */
+      /** Whether three seeds agree. */
       isSure: z.boolean(),
       runMs: z.number(),
     })
@@ -114,6 +114,10 @@ export const askedSchema = z.strictObject({
   tone: z.enum(["good", "warn", "bad", "plain"]),
   headline: z.string(),
   told: z.array(z.string()),
+  /** The same sentences by kind; a cause or remedy has the change whose run proves it. Older answers lack them. */
+  findings: z
+    .array(z.strictObject({ kind: z.string(), text: z.string(), set: z.array(z.string()).optional() }))
+    .optional(),
   /** For `why`: what each missed goal depends on, as indexes in `suspects`. */
   causes: z
     .strictObject({
@@ -210,6 +214,8 @@ export const askedSchema = z.strictObject({
       idle: z.number(),
       /** Number of values that were not tried for lack of time. */
       untried: z.number().optional(),
+      /** Keys of values that may decide a goal, but seeds disagree. */
+      unsure: z.array(z.string()).optional(),
       /** Values that can decide a goal, smallest change first: the current value, and the first that changes the outcome. */
       turning: z.array(
         z.strictObject({

@@ -1,9 +1,10 @@
+import type { AskResult } from "../ask/asked.ts";
 import { listText } from "../listed.ts";
 import { capitalised, plainText } from "../message.ts";
 import { countText, durationText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
-import type { Finding, Question } from "./finding.ts";
+import { comparisonOf, type Finding, type Question } from "./finding.ts";
 import { findingText, triedText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 import { goalsText } from "./verdict-text.ts";
@@ -21,6 +22,15 @@ export interface Tested {
   readonly why?: string;
 }
 
+/** The goals that runs have met at the ends of a range of values. */
+export interface Held {
+  /** The range, as text that ends a sentence: "with up to 9 s of the slow partner provider". */
+  readonly at: string;
+  readonly met: readonly string[];
+  /** All other goals: missed, undecided, or not judged. */
+  readonly others: readonly string[];
+}
+
 /**
  * What the experiments of a question have shown: findings of its run, and those of searches, which try many values. Only `answerText` makes
  * sentences of them, so that all questions use the same words for the same evidence.
@@ -32,12 +42,6 @@ export type AnswerFinding =
       readonly kind: "limit";
       /** A condition of all these runs: "without the faults". */
       readonly given?: string;
-      /** Whether some goals are missed at any value, so that the limit is that of the others. */
-      readonly isOfOthers?: boolean;
-      /** Whether some goals are close to their limits at any value. */
-      readonly isClose?: boolean;
-      /** Whether other seeds have the same limit. */
-      readonly isConfirmed?: boolean;
     })
   | {
       /** Durations of a fault or rush, and whether the system recovered from them; null if runs disagree. */
@@ -46,6 +50,7 @@ export type AnswerFinding =
       readonly tried: readonly { readonly lastsMs: number; readonly isBack: boolean | null }[];
       /** A change of the system, in words. */
       readonly change?: string;
+      readonly set?: readonly string[];
       /** Whether only a short trouble was tried with it. */
       readonly isShort?: boolean;
       /** Longest time until the system had recovered. */
@@ -61,7 +66,7 @@ export type AnswerFinding =
   | { readonly kind: "noneMissed" }
   /** Values that miss no further goal, and lose not many more requests. */
   | { readonly kind: "noWorse"; readonly holds: string }
-  /** No change of this kind helps: "switch". */
+  /** No change of this kind helps without other harm: "switch". */
   | { readonly kind: "helpless"; readonly tried: string }
   /** The scenario has nothing that the question could vary. */
   | { readonly kind: "lacking"; readonly what: string; readonly example?: string }
@@ -85,40 +90,41 @@ interface Listed {
 
 const LISTED = {
   /** Goals on which seeds disagree. */
-  undecided: (all) => `Undecided, as seeds disagree: ${names(all)}.`,
-  /** Goals that no duration of a fault decides. */
-  close: (all) => `Close to the limit, however short the trouble is: ${goalsText(all, NAMES_MAX)}.`,
+  undecided: (all) => `Chance decides ${goals(all)}: other random numbers give another verdict.`,
+  /** Goals so close to their limits that any change may decide them. */
+  close: (all) => `Left out as too close to call: ${goals(all)}.`,
   /** Switches that get in each other's way. */
   notTogether: (all) => `Do not combine ${names(all)}: together they help less than the first alone.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
-  byChance: (all) =>
-    `Only a few requests decide ${goalsText(all, NAMES_MAX)}, so finding a limit takes a longer run.`,
+  byChance: (all) => `Only a few requests decide ${goals(all)}, so finding a limit takes a longer run.`,
   /** Goals on a rate of answers, in a search for a lower load. */
-  needingLoad: (all) => `Left out, because less load cannot meet a rate of answers: ${names(all)}.`,
+  needingLoad: (all) =>
+    `Left out, because a lower load cannot meet a goal for a rate of answers: ${goals(all)}.`,
+  /** Goals that only warn, and so limit nothing. */
+  warning: (all) => `Left out as only a warning: ${goals(all)}.`,
   /** Goals that need a finer scale than the search could afford. */
-  unjudged: (all) => `Not judged, for lack of a finer scale: ${names(all)}.`,
+  unjudged: (all) => `The scale was too coarse to judge ${goals(all)}.`,
   /** Goals that no change meets, unless it does other harm. */
   unmet: (all, tried) =>
-    `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goalsText(all, NAMES_MAX)}.`,
+    `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goals(all)}.`,
   /** Goals that depend on none of the suspects. */
-  unexplained: (all) => `No cause was found for missing ${goalsText(all, NAMES_MAX)}.`,
+  unexplained: (all) => `No cause was found for missing ${goals(all)}.`,
   /** Goals that are missed without the causes that were found, too. */
-  anyway: (all) => `Even without the cause, ${goalsText(all, NAMES_MAX)} would have been missed.`,
+  anyway: (all) => `Even without the cause, ${goals(all)} would have been missed.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
-  idle: (all, tried = "") => `No effect on any goal${tried}: ${names(all)}.`,
-  /** Values that decide none of the goals that were judged. */
-  idleForOthers: (all, tried = "") => `No effect on the other goals${tried}: ${names(all)}.`,
-  /** Goals so close to their limits that any change may decide them. */
-  leftOut: (all) =>
-    `Left out, because any change may decide a goal that is so close to its limit: ${names(all)}.`,
+  idle: (all, tried = "with") => `No verdict changes ${tried} ${names(all, "or")}.`,
+  /** Faults that miss no goal without the others. */
+  harmless: (all) => `Without the other faults, no goal is missed with ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still do harm. */
-  noFix: (all, tried = "") => `Alone, none of these meets a missed goal${tried}: ${names(all)}.`,
+  noFix: (all, tried = "") => `No missed goal is met ${tried} ${names(all, "or")}.`,
   /** Goals with too few requests for a figure. */
-  unseen: (all, tried = "") => `Not judged${tried}, for lack of requests: ${names(all)}.`,
+  unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */
   decisive: (all) => `Halved or doubled, these decide a goal, too: ${names(all)}.`,
+  /** Values that decide a goal with some seeds only. */
+  unsure: (all) => `Halved or doubled, ${names(all)} may decide a goal: that depends on chance.`,
   /** Changes that do as much as the one before. */
   alike: (all) => `${capitalised(names(all, "or"))} would do the same.`,
   /** What was skipped to save time. */
@@ -128,21 +134,35 @@ const LISTED = {
 
 /** The largest value at which all goals were met, and one at which some were missed. */
 type Limit =
-  | { readonly holds: string; readonly fails?: Tested }
+  | { readonly holds: Held; readonly fails?: Tested }
   | { readonly holds?: undefined; readonly fails: Tested };
 
-export const NONE_MISSED = "No goal is clearly missed.";
-
 const NAMES_MAX = 8;
+/** Up to this number, met goals are named. */
+const NAMED_GOALS = 3;
 const TRIED_MAX = 16;
 const names = (all: readonly string[], word?: "or") => listText(all, NAMES_MAX, word);
+const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
+const isAre = (all: readonly string[]) => (all.length === 1 ? "is" : "are");
 
 /** The findings of a run on a question. */
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
   findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
 
+/** A finding as the document of an answer holds it. */
+export function answerRecords(finding: AnswerFinding): NonNullable<AskResult["findings"]> {
+  const { kind } = finding.kind === "ofRun" ? finding.finding : finding;
+  const set =
+    finding.kind === "ofRun"
+      ? comparisonOf(finding.finding)?.set
+      : finding.kind === "recovery"
+        ? finding.set
+        : undefined;
+  return [answerText(finding)].flat().map((text) => ({ kind, text, ...(set && { set: [...set] }) }));
+}
+
 /** A finding of an answer in words: usually a sentence, several for alerts, and none for an empty list. */
-export function answerText(finding: AnswerFinding): string | string[] {
+function answerText(finding: AnswerFinding): string | string[] {
   switch (finding.kind) {
     case "alerts":
       return alertsTexts(finding);
@@ -157,10 +177,10 @@ export function answerText(finding: AnswerFinding): string | string[] {
         finding.wellAt === null
           ? ""
           : ` In the long run, it copes with ${percentText(finding.wellAt, 2)} of that load.`;
-      return `If today’s load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
+      return `If the current load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
     }
     case "noneMissed":
-      return NONE_MISSED;
+      return "No goal is clearly missed.";
     case "noWorse":
       return `Nothing gets much worse ${finding.holds}.`;
     case "helpless":
@@ -181,31 +201,34 @@ export function answerText(finding: AnswerFinding): string | string[] {
 }
 
 /** "All goals are met with about 17 % more load. Above that, the goal “core” is missed." */
-function limitText(finding: Extract<AnswerFinding, { kind: "limit" }>): string {
-  const { given, holds, fails, isOfOthers = false, isClose = false, isConfirmed = true } = finding;
-  const met =
-    holds === undefined
-      ? []
-      : [
-          `${isClose ? "no goal is clearly missed" : `${isOfOthers ? "the other" : "all"} goals are met`} ${holds}`,
-        ];
-  const missed = fails === undefined ? [] : [testedText(fails)];
-  const [first = "", ...others] = [...met, ...missed];
+function limitText({ given, holds, fails }: Extract<AnswerFinding, { kind: "limit" }>): string {
+  const [first = "", ...others] = [
+    ...(holds ? [heldText(holds)] : []),
+    ...(fails ? [testedText(fails)] : []),
+  ];
   const sentences = [given === undefined ? first : `${given}, ${first}`, ...others].map(capitalised);
-  return `${sentences.join(". ")}.${isConfirmed ? "" : " With other random numbers, the limit differs."}`;
+  return `${sentences.join(". ")}.`;
+}
+
+/** Names the goals that are met, or the others if they are fewer. */
+function heldText({ at, met, others }: Held): string {
+  if (met.length === 0) return `no goal is clearly missed ${at}`;
+  if (others.length === 0) return `all goals are met ${at}`;
+  return met.length <= Math.max(NAMED_GOALS, others.length)
+    ? `${goals(met)} ${isAre(met)} met ${at}`
+    : `all goals except ${names(others.map((id) => `“${id}”`))} are met ${at}`;
 }
 
 /** "with 9 s of the slow partner provider, the goal “browsing” is missed" */
 function testedText({ at, missed, met = [], undecided = [], why }: Tested): string {
-  const clause = (goals: readonly string[], state: string) =>
-    goals.length === 0 ? [] : [`${goalsText(goals, NAMES_MAX)} ${state}`];
-  const isAre = (goals: readonly string[]) => (goals.length === 1 ? "is" : "are");
+  const clause = (all: readonly string[], state: string) =>
+    all.length === 0 ? [] : [`${goals(all)} ${state}`];
   const states = [
     ...clause(missed, `${isAre(missed)} missed`),
     ...clause(met, `${isAre(met)} met`),
     ...clause(undecided, "may be missed"),
   ];
-  return `${at}, ${why ?? (listText(states) || "a goal is missed")}`;
+  return `${at}, ${why ?? (states.join(", and ") || "the runs have no verdict")}`;
 }
 
 /** "The system recovers from 8 s of the slow service db, but not from 12 s." */
@@ -218,7 +241,7 @@ function recoveryText(finding: Extract<AnswerFinding, { kind: "recovery" }>): st
       "or",
     );
   const [back, down, unsure] = [those(true), those(false), those(null)];
-  const recovers = change === undefined ? "The system recovers" : `With ${change}, the system recovered`;
+  const recovers = change === undefined ? "The system recovers" : `With ${change}, the system recovers`;
   const even = down + unsure === "" && !isShort ? "even " : "";
   const sentences = [
     back === ""

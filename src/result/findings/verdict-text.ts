@@ -57,7 +57,7 @@ export function verdictText(
   )
     .filter(([, ids]) => ids.length > 0)
     .map(([verb, ids], i) => verb.replace("*", () => (i === 0 ? goalsText(ids) : quoted(ids))));
-  const isContrast = met.length > 0 && missed.length + undecided.length > 0;
-  const last = clauses.length > 1 ? `, ${isContrast ? "but" : "and"} ${clauses.pop()}` : "";
-  return `${clauses.join(", ")}${last}`;
+  const good = [clear, close, unconfirmed].filter(({ length }) => length > 0).length;
+  const wordBefore = (i: number) => (i === good ? "but " : i === clauses.length - 1 ? "and " : "");
+  return clauses.map((clause, i) => (i === 0 ? clause : `${wordBefore(i)}${clause}`)).join(", ");
 }

@@ -23,16 +23,17 @@ import type { WindowedCounts } from "../../stats/time-series.ts";
 
 export type Steps = Extract<Budget, { figure: "availability" }>["steps"];
 
-export type Counts = Record<"offered" | "attempts" | "answered" | "ended", number>;
+export type Counts = Record<"offered" | "attempts" | "answered" | "degraded" | "ended", number>;
 
 /** Simulated counts of steps in a time span. Each event counts at its own time. */
 export function countIn(all: readonly RequestCounts[], steps: readonly number[], span: Span): Counts {
-  const counts: Counts = { offered: 0, attempts: 0, answered: 0, ended: 0 };
+  const counts: Counts = { offered: 0, attempts: 0, answered: 0, degraded: 0, ended: 0 };
   for (const { at } of cellsIn(all, steps, span)) {
     const answered = at(FULL) + at(DEGRADED);
     counts.offered += at(OFFERED);
     counts.attempts += at(ATTEMPTS);
     counts.answered += answered;
+    counts.degraded += at(DEGRADED);
     counts.ended += answered + at(REFUSED) + at(FAILED);
   }
   return counts;

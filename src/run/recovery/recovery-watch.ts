@@ -34,7 +34,7 @@ const CLEARLY = 1.25;
 /** Measurements of a stretch: requests that arrived and ended, and at its end the requests in flight and other waiting work. */
 interface StretchCounts {
   readonly requests: { offered: number; answered: number; ended: number; underWay: number };
-  /** Each kind of request by itself, because the loss of a rare kind does not show in the sum. */
+  /** Each kind of request by itself, because the loss of a rare kind does not show in the sum; then its full answers among all answers. */
   readonly kinds: readonly Outcomes[];
   /** Messages that were published. */
   readonly messages: Outcomes;
@@ -152,9 +152,12 @@ function lookAt(world: World): Omit<StretchCounts, "messages"> {
   const all = since(0);
   const requests = { ...since(Math.max(0, world.nowMs - STRETCH_MS)), underWay: all.offered - all.ended };
   const stretch = { fromMs: Math.max(0, world.nowMs - STRETCH_MS), toMs: world.nowMs };
-  const kinds = steps.map((step) => {
-    const { answered, ended } = countIn(counts, [step], stretch);
-    return { answered, ended };
+  const kinds = steps.flatMap((step) => {
+    const { answered, degraded, ended } = countIn(counts, [step], stretch);
+    return [
+      { answered, ended },
+      { answered: answered - degraded, ended: answered },
+    ];
   });
   return { requests, kinds, waiting: world.waiting };
 }

@@ -27,7 +27,7 @@ export async function comparedWithDirectRuns(
   if (disturbance === undefined) throw new Error("the scenario has no trouble");
   const runs = new TroubleRuns(trials, disturbance, [], { left: 30 });
   if (!(await runs.isWell())) return undefined;
-  const limit = await checkLimit(runs, await recoveryLimit(runs), window.k);
+  const limit = await checkLimit(runs, await recoveryLimit(runs));
   const how = { seed: "direct", k: window.k, afterMs: 2_400_000 + 1.5 * (limit.backAfterMs ?? 0) };
   const direct = async (lastsMs: number | null, isSure: boolean) =>
     lastsMs === null || !isSure ? undefined : recoversDirectly(scenario, disturbance, lastsMs, how);

@@ -46,7 +46,7 @@ async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.P
         const recovery = isBack
           ? { how: "back" as const, afterMs: 60_000 }
           : { how: "down" as const, afterMs: null };
-        const answered = ratio((fault?.for ?? 0) <= keptMs ? 1000 : 500, 1000);
+        const answered = ratio(fault?.off || (fault?.for ?? 0) <= keptMs ? 1000 : 500, 1000);
         const replication = { ...runOf({ answered }), seed, ...(trouble && { recovery }) };
         const result = withResult === true ? { result: encodeResult(sampleResult()) } : {};
         await options.onOutcome?.({ kind: "done", replication, ...result }, i);
@@ -66,7 +66,7 @@ async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.P
   return { ...(await asked("edge", { trials, scenario })), runs, soFar };
 }
 
-test("The answer says from which length on a goal is missed, and from which the system recovers, in 30 runs.", async () => {
+test("The answer says from which length on a goal is missed, and from which the system recovers, in 40 runs.", async () => {
   const { headline, told, tone, edge, runs, soFar } = await answer(SHOP + SLOW, {
     recoversMs: () => 20_000,
     keptMs: 4000,
@@ -90,7 +90,7 @@ test("The answer says from which length on a goal is missed, and from which the 
   );
   expect(edge?.check).toMatch(/--set faults\.grayPartner\.for=1\ds --set 'budgets=\[.*figure: recovery/);
   expect(tone).toBe("warn");
-  expect(runs).toBeLessThanOrEqual(30);
+  expect(runs).toBeLessThanOrEqual(40);
   expect(soFar).toMatch(
     /^the system recovers from (19|20) s, and does not recover from 2[0-2] s of the slow partner bank$/,
   );
@@ -105,11 +105,13 @@ test("The answer is a warning if the system recovers from a fault of any duratio
 });
 
 test("If other seeds disagree with the search, the answer is not sure, and has both figures.", async () => {
-  const { told, edge } = await answer(SHOP + SLOW, {
+  const { headline, told, edge } = await answer(SHOP + SLOW, {
     recoversMs: (seed) => [20_000, 10_000, 40_000][seed] ?? 0,
   });
   expect(edge?.points[0]).toMatchObject({ always: null, never: null });
-  expect(told[0]).toMatch(/not sure .* 1\d s or 2\d s of the slow partner bank\.$/);
+  expect(headline).toMatch(/not sure .* 1\d s or 2\d s of the slow partner bank\.$/);
+  // Met goals do not come first if the system may stay down.
+  expect(told[0]).toMatch(/^Within the run of 10 min, all goals are met with up to 8 min /);
 });
 
 test("Without a fault or rush in the scenario, each part is silent in a run of its own, and the weakest is named.", async () => {
@@ -118,10 +120,18 @@ test("Without a fault or rush in the scenario, each part is silent in a run of i
   });
   expect(headline).toContain("the silent partner bank");
   expect(edge?.points[0]?.always).toBeLessThanOrEqual(4000);
-  expect(runs).toBeLessThanOrEqual(34);
+  expect(runs).toBeLessThanOrEqual(46);
 });
 
 test("A recovery from the longest trouble does not hide that the scenario's own one is too long.", async () => {
   const { edge, tone } = await answer(SHOP + SLOW, { recoversMs: () => 5000, luckyMs: 300_000 });
   expect([edge?.trouble.isBack, edge?.safe.holds, tone]).toEqual([false, null, "bad"]);
+});
+
+test("A higher load is called safe only if another seed recovers from it, too.", async () => {
+  const recoversMs = (seed: number, { traffic }: Scenario) =>
+    seed > 0 && (traffic.load ?? 1) > 1 ? 1000 : Number.POSITIVE_INFINITY;
+  const { told, edge } = await answer(SHOP + SLOW, { recoversMs });
+  expect(told.join(" ")).not.toContain("times the current load");
+  expect(edge?.safe).toEqual({ holds: null, fails: 2.25 });
 });

@@ -8,7 +8,7 @@ import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
-import type { Json } from "./reader/figures.ts";
+import type { Json, Simulate } from "./reader/figures.ts";
 import { falseClaims } from "./reader/read-claims.ts";
 
 /** Reads a system with changes, as `--set` takes them. */
@@ -34,13 +34,18 @@ export async function explained(read: Read, isWhole: boolean) {
 
 /** Sentences of a `result.json` that its figures or the runs behind them refute. */
 export function refuted(own: Json, read: Read): Promise<string[]> {
+  return falseClaims(own, simulator(read));
+}
+
+/** Runs a system for the reader of sentences, each variant once. */
+export function simulator(read: Read): Simulate {
   const runs = new Map<string, Json>();
-  return falseClaims(own, async (set, other) => {
+  return async (set, other) => {
     const key = JSON.stringify([set, other]);
     const json = runs.get(key) ?? JSON.parse(encodeResult(await run(read(set), other ?? {})));
     runs.set(key, json);
     return json;
-  });
+  };
 }
 
 /** The `result.json` of a small system, as `hongbao run` writes it. None of its sentences may be refuted. */

@@ -258,7 +258,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `(?:But|And|Then) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
+    `(?:But|And|Then|With it,) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
     ({ own, changed, text }, who, verb, now, was) => {
       const all = countOf(own, who, verb);
       const isOfArrived = verb === "been late" && / lost messages | been lost /.test(text);
@@ -278,6 +278,11 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     String.raw`(?:With|Without|(?:Hardly a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
+  [
+    "This misses (.+)",
+    (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => !isMet(goal)),
+  ],
+  ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["This ((?:would|meets|only just|still|may still) .+)", areVerdicts],
   [
     `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow )?answers?|(?:late|lost) messages?))`,
@@ -334,7 +339,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|Only if .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|Do not use .+|Only if .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

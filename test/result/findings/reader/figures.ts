@@ -59,10 +59,27 @@ export interface Json {
   readonly scenario: {
     readonly resolved: {
       readonly faults?: readonly Entry[];
+      readonly traffic: Readonly<Record<string, Curve>>;
+      readonly actions?: readonly { readonly at: number }[];
+      readonly switches?: readonly Entry[];
+      readonly services?: Entry;
+      readonly partners?: Entry;
       readonly words?: Entry;
       readonly items?: Readonly<Record<string, { readonly count: number; readonly stock?: number }>>;
     };
   };
+}
+
+export type Fault = Entry & { readonly at: number; readonly for?: number };
+
+export interface Round {
+  readonly at: number;
+  readonly frames: readonly { readonly after: number; readonly rate: number }[];
+}
+
+interface Curve {
+  readonly background: readonly { readonly from: number; readonly to: number; readonly rate: number }[];
+  readonly rounds: readonly Round[];
 }
 
 type Outcome = "offered" | "attempts" | "full" | "degraded" | "refused" | "failed" | "inFlight";
@@ -227,6 +244,7 @@ export function between(run: Json, fromMs: number, toMs: number, kinds = Object.
     lost,
     waiting,
     answered,
+    degraded: count("degraded"),
     share: lost / (lost + answered),
     offered: count("offered"),
     attempts: count("attempts"),

@@ -9,9 +9,13 @@ import { MOMENTS } from "./moments.ts";
 import { hasNoSideEffect } from "./side-effects.ts";
 
 /** What is wrong with the sentences of a run; empty if all are true. */
-export async function falseClaims(own: Json, simulate: Simulate): Promise<string[]> {
+export async function falseClaims(
+  own: Json,
+  simulate: Simulate,
+  claims = own.findings ?? [],
+): Promise<string[]> {
   const wrong: string[] = [];
-  for (const claim of own.findings ?? []) {
+  for (const claim of claims) {
     const why = [isInNumber(claim.text), ...(await verdictsOn(own, claim, simulate))].find(
       (verdict) => verdict !== true,
     );
@@ -37,7 +41,7 @@ async function verdictsOn(
       text,
     ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
-  if (!/^(?:(?:Cause|Minor cause|Hardly a cause|What would help):|Even without) /.test(text))
+  if (!/^(?:(?:Cause|Minor cause|Hardly a cause|What would help):|Even without|Do not use) /.test(text))
     return [areTimesWhole(own, text), ...(await eachSentence(COUNTS, own, text))];
   if (set.length === 0) return ["no run proves it"];
   const compared = { own, changed: await simulate(set), set, text, simulate };

@@ -1,0 +1,213 @@
+import { budgetFigures } from "../check/figures-of-runs.ts";
+import type { Limit } from "../check/limit.ts";
+import { unsettledIn } from "../result/figures/unsettled.ts";
+import { budgetIdOf } from "../result/first/goal-words.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { limitsOf } from "../scenario/budgets/limits-of.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { SEEDS } from "./base-run.ts";
+import type { GoalState } from "./goals.ts";
+import { type Bracket, bracketOf } from "./limit/bracket.ts";
+import { findEdge } from "./limit/edge.ts";
+import { searchNear } from "./limit/search.ts";
+import { SearchAxis } from "./limit/span.ts";
+import { SearchRuns } from "./limit/tested.ts";
+import { lossesOf, lossesOfOne } from "./losses.ts";
+import type { TrialOutcome } from "./outcome.ts";
+import type { Overrides } from "./overrides.ts";
+import type { Trials } from "./trials.ts";
+
+/** The limit is first estimated at a scale this many times as coarse, to this precision. */
+const COARSER = 4;
+const GUESSED = 1.1;
+/** Loads to try first: up to 8 times the current load, and down to an eighth. */
+export const MOST = 8;
+const LOADS = { up: [1.2, 1.6, 2.5, 4, MOST], down: [1 / 1.2, 1 / 1.6, 1 / 2.5, 1 / 4, 1 / MOST] };
+/** The limit is interpolated between two loads that are this close. */
+const CLOSE = 0.03;
+/** If several goals are missed above the limit, the two loads are brought closer this many times at most, to find those that are missed first. */
+const HALVINGS = 2;
+
+/** Factors between an end of the limit's interval and the loads at which three seeds must agree. If they do not, the end moves there. */
+const BESIDE = [1.1, 1.3, 1.7];
+
+/** The headroom of the load, as a multiple of the current one. */
+export interface Room {
+  /** Between the largest load at which all goals are met and the smallest at which one is missed. */
+  readonly limit: Bracket | undefined;
+  /** The goals that are missed at the lowest load that misses any. */
+  readonly first?: readonly string[];
+  /** Those of them on which seeds disagree well above the limit, too. */
+  readonly unclear?: readonly string[];
+  /** Goals that chance decides far below the limit, too. */
+  readonly close: readonly string[];
+  /** A load below the limit that misses goals nevertheless, as with a scaling rule that stops too many servers. */
+  readonly gap?: { readonly load: number; readonly missed: readonly string[] };
+  /** The outcome at the lowest load, if it was run. */
+  readonly least: TrialOutcome | undefined;
+  /** Why there is no verdict beyond the limit, if that is the reason. */
+  readonly why?: string | undefined;
+  /** Without a limit: whether all goals are met at the largest load tried, or not even at the smallest. */
+  readonly beyond: "most" | "least" | undefined;
+  /** Goals that are missed at any load. */
+  readonly never: readonly string[];
+  /** Goals in `never` that demand a rate of answers. */
+  readonly ofRate: readonly string[];
+  /** Goals on a rate of answers that are met now, and would limit a search for a lower load. */
+  readonly needingLoad: readonly string[];
+  /** Goals that a few requests decide, so that any load meets or misses them by chance. */
+  readonly byChance: readonly string[];
+  /** The goals that decide the limit. */
+  readonly judged: readonly string[];
+  /** The outcome at the current load. */
+  readonly own: TrialOutcome;
+}
+
+/** Finds the headroom of a variant of the scenario, without the goals in `close`. */
+export async function roomOf(
+  trials: Trials,
+  scenario: Scenario,
+  also: Overrides,
+  close: readonly string[] = [],
+): Promise<Room> {
+  const { load: ownLoad = 1 } = scenario.traffic;
+  const { k: asked } = trials.setup.window;
+  const trialAt = (x: number, k: number, seeds: number) => {
+    const sets = x === 1 ? also : [...also, `traffic.load=${textOf(x * ownLoad)}`];
+    return { sets, k, seeds };
+  };
+  const first = (await trials.run([trialAt(1, asked, 1)])) as [TrialOutcome];
+  const isGood = first[0].goalsThatAre("missed").length === 0;
+  const until = lossesOfOne(first[0].goalsThatAre("missed"), scenario, first[0]);
+  const [own] = isGood
+    ? first
+    : ((await trials.run([{ ...trialAt(1, asked, SEEDS), until }])) as [TrialOutcome]);
+  const missed = own.goalsThatAre("missed");
+  const [least] = missed.length === 0 ? [] : await trials.run([trialAt(1 / MOST, asked, SEEDS)]);
+  const never = missed.filter((goal) => least?.stateOf(goal) === "missed");
+  // Less load is no easier for a goal on the rate of answers.
+  const ofRate = never.filter((goal) => figureOf(goal, scenario) === "goodput");
+  const byChance = [...own.readings.keys()].filter(
+    (goal) => !never.includes(goal) && isDecidedByFew(goal, scenario, own),
+  );
+  const needingLoad = (least?.goalsThatAre("missed") ?? []).filter(
+    (goal) => !missed.includes(goal) && figureOf(goal, scenario) === "goodput",
+  );
+  const leftOut = [...never, ...needingLoad, ...byChance, ...close, ...own.goalsThatAre("unseen")].map((id) =>
+    budgetIdOf({ id }),
+  );
+  const limits = limitsOf(scenario).filter(({ id }) => !leftOut.includes(id));
+  const judged = [...own.readings.keys()].filter((id) =>
+    limits.some((limit) => limit.id === budgetIdOf({ id }) && limit.severity === "error"),
+  );
+  const known = { never, ofRate, needingLoad, byChance, close, judged, own, least };
+  if (judged.length === 0) return { ...known, limit: undefined, beyond: undefined };
+
+  const runsAt = (k: number, limits: readonly Limit[], isComplete = false) =>
+    new SearchRuns(spanOf(1 / MOST, MOST), limits, Number.POSITIVE_INFINITY, async (wanted) => {
+      const outcomes = await trials.run(
+        wanted.map(({ x, seeds }) => {
+          const losses = lossesOf(scenario, own, x).filter(({ goal }) =>
+            limits.some(({ id }) => id === goal),
+          );
+          return { ...trialAt(x, k, seeds), until: isComplete ? [] : losses };
+        }),
+      );
+      return outcomes.map(({ replications }) => [...replications]);
+    });
+  const k = own.isQuick ? asked : COARSER * asked;
+  const [coarse] = (await trials.run([trialAt(1, k, 1)])) as [TrialOutcome];
+  const seenAlike = limits.filter(({ id }) => coarse.stateOf(id) === own.stateOf(id));
+  const guess = await guessed(runsAt(k, seenAlike));
+  const tested = runsAt(asked, limits);
+  const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
+  if (typeof found === "string") {
+    const first = tested.broken(1 / MOST).map(({ id }) => id);
+    if (found === "all hold") return { ...known, limit: undefined, beyond: "most" };
+    const [least] = await trials.run([trialAt(1 / MOST, asked, SEEDS)]);
+    return { ...known, first, least, limit: undefined, beyond: "least" };
+  }
+  const bracket = bracketOf(tested, found.good, found.bad);
+  // A run that ends early shows only one missed goal.
+  const complete = runsAt(asked, limits, true);
+  const bad = await lowestMiss(complete, found);
+  const broken = complete.breaks(bad) ? complete.broken(bad) : tested.broken(found.bad);
+  const brokenFirst = broken.map(({ id }) => id);
+  const open = unsettledIn(budgetFigures(complete.replications(bad), brokenFirst[0] ?? ""));
+  // There is no figure to interpolate to if a queue grows without limit.
+  const sure = Math.floor(100 * bracket.good) / 100;
+  const near = open === undefined ? bracket : { ...bracket, at: sure, low: Math.min(bracket.low, sure) };
+  const outcomeAt = async (x: number, seeds = SEEDS) =>
+    (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
+  const notIn = async (state: GoalState, goals: readonly string[], x: number) => {
+    const outcome = await outcomeAt(x);
+    return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
+  };
+  const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
+  const low = await clearEnd(Math.max(1 / MOST, near.low), -1, (x) => notIn("kept", easier, x));
+  if (low.unclear.length > 0) return roomOf(trials, scenario, also, [...close, ...low.unclear]);
+  const high = await clearEnd(near.high, 1, (x) => notIn("missed", brokenFirst, x));
+  const limit = { ...near, low: low.end, high: high.end };
+  // The search has tried the loads from the current one upwards, but not those far below.
+  const half = Number((Math.min(1, limit.low) / 2).toPrecision(2));
+  const missedBy = async (seeds: number) =>
+    (await outcomeAt(half, seeds)).goalsThatAre("missed").filter((goal) => easier.includes(goal));
+  const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];
+  return {
+    ...{ ...known, limit, first: brokenFirst, unclear: high.unclear, why: open?.why, beyond: undefined },
+    ...(missedBelow.length > 0 && { gap: { load: half, missed: missedBelow } }),
+  };
+}
+
+/** Moves an end of an interval outwards until seeds agree on all goals just beyond it. If they never do, it stays, and these goals are unclear. */
+async function clearEnd(end: number, way: 1 | -1, unclearAt: (x: number) => Promise<string[]>) {
+  let [last, unclear] = [end, [] as string[]];
+  for (const factor of BESIDE) {
+    unclear = await unclearAt(end * factor ** way);
+    if (unclear.length === 0) return { end: last, unclear };
+    last = end * factor ** way;
+  }
+  return { end, unclear };
+}
+
+const figureOf = (goal: string, { budgets }: Scenario) =>
+  budgets.find(({ id }) => id === budgetIdOf({ id: goal }))?.figure;
+
+const isDecidedByFew = (goal: string, scenario: Scenario, own: TrialOutcome): boolean =>
+  figureOf(goal, scenario) === "availability" &&
+  (own.stateOf(goal) !== "kept" || own.isClose(goal)) &&
+  own.people("unanswered") > 0 &&
+  own.people("unanswered") < REPORTED_MIN * own.trial.k;
+
+/** A load that misses a single goal, if there is one between these two, or else the lowest tested one that misses any. */
+async function lowestMiss(
+  tested: SearchRuns,
+  { good, bad }: { readonly good: number; readonly bad: number },
+): Promise<number> {
+  let [met, missed] = [good, bad];
+  await tested.test([bad], SEEDS);
+  for (let i = 0; i < HALVINGS && tested.broken(missed).length > 1; i++) {
+    const middle = tested.span.middle(met, missed);
+    await tested.test([middle], SEEDS);
+    if (tested.breaks(middle)) missed = middle;
+    else met = middle;
+  }
+  return missed;
+}
+
+/** Estimates the limit: upwards if all goals are met at the current load, else downwards. */
+async function guessed(tested: SearchRuns): Promise<number> {
+  const isHeld = async (x: number) => {
+    await tested.test([x], 1);
+    return tested.holds(x);
+  };
+  const { holds, fails } = await findEdge(await isHeld(1), isHeld, { ...LOADS, close: GUESSED });
+  return Math.sqrt((holds ?? 1 / MOST) * (fails ?? MOST));
+}
+
+const textOf = (load: number): string => String(Number(load.toPrecision(4)));
+
+function spanOf(low: number, high: number): SearchAxis {
+  return new SearchAxis({ low, high, step: undefined, whole: false, text: textOf });
+}
+

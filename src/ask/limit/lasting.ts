@@ -1,0 +1,116 @@
+import type { AnswerFinding } from "../../result/findings/answer-text.ts";
+import { durationText } from "../../result/number-text.ts";
+import { heldAt, testedAt } from "../answer-details.ts";
+import { SEEDS } from "../base-run.ts";
+import type { TrialOutcome } from "../outcome.ts";
+import { findEdge } from "./edge.ts";
+
+/** The search ends when the two durations at the limit differ by at most this factor. */
+const CLOSE = 1.1;
+/** Shares of a limit that are tried, too: a goal for the time of a fault may be harder to meet in a short one. */
+const SHORTER = [1 / 2, 1 / 4, 1 / 8];
+
+/** A fault or rush whose duration is varied within the scenario's own run. */
+interface Varied {
+  /** The durations to begin with and to stay between [ms]. */
+  readonly ownMs: number;
+  readonly shortestMs: number;
+  readonly longestMs: number;
+  /** Goals that chance decides even without the trouble. They limit its duration only if they are clearly missed. */
+  readonly close: readonly string[];
+  readonly isValid?: (lastsMs: number) => boolean;
+  readonly run: (lastsMs: number, seeds: number) => Promise<TrialOutcome>;
+}
+
+/** A duration that was run [ms]. */
+interface Lasting {
+  readonly ms: number;
+  readonly outcome: TrialOutcome;
+}
+
+/** How long a trouble may last until a goal is missed. Each duration was run with several seeds, exactly as it is printed. */
+export interface LastingLimit extends Pick<Varied, "close" | "longestMs"> {
+  /** The longest duration that meets the goals, and the next one, which does not. */
+  readonly kept: Lasting | undefined;
+  readonly missed: Lasting | undefined;
+  /** A duration below `kept` that misses a goal nevertheless. */
+  readonly shorter: Lasting | undefined;
+  /** All durations that were run, the shortest first. */
+  readonly tries: readonly Lasting[];
+}
+
+/** Goals that are missed, or that have become undecided. */
+export const unmetIn = (outcome: TrialOutcome, close: readonly string[]): string[] => [
+  ...outcome.goalsThatAre("missed"),
+  ...outcome.goalsThatAre("edge").filter((goal) => !close.includes(goal)),
+];
+
+/** Doubles or halves the duration until the outcome changes, then bisects. */
+export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
+  const { ownMs, shortestMs, longestMs, close, isValid = () => true, run } = varied;
+  const firstMs = Math.max(shortestMs, Math.min(ownMs, longestMs));
+  const msOf = (factor: number) => rounded(Math.max(shortestMs, Math.min(longestMs, factor * firstMs)));
+  const tries = new Map<number, Lasting>();
+  const tried = async (ms: number, seeds: number): Promise<Lasting> => {
+    const found = { ms, outcome: await run(ms, seeds) };
+    tries.set(ms, found);
+    return found;
+  };
+  const isKept = async (factor: number) => {
+    // One seed is enough to find a goal that is clearly missed.
+    const { outcome: first } = await tried(msOf(factor), 1);
+    if (first.goalsThatAre("missed").some((goal) => !close.includes(goal))) return false;
+    const { outcome } = await tried(msOf(factor), SEEDS);
+    return (
+      unmetIn(outcome, close).length === 0 && outcome.goalsThatAre("unseen").length < outcome.readings.size
+    );
+  };
+  const allowed = (factors: number[]) => factors.filter((factor) => isValid(msOf(factor)));
+  const { holds, fails } = await findEdge(await isKept(1), isKept, {
+    up: allowed(powers(longestMs / firstMs)),
+    down: allowed(powers(firstMs / shortestMs).map((factor) => 1 / factor)),
+    close: CLOSE,
+  });
+  const confirmed = (factor: number | null) => (factor === null ? undefined : tried(msOf(factor), SEEDS));
+  let shorter: Lasting | undefined;
+  for (const factor of holds === null ? [] : allowed(SHORTER.map((share) => share * holds))) {
+    const found = (await isKept(factor)) ? undefined : await confirmed(factor);
+    if (found?.outcome.goalsThatAre("missed").length) shorter ??= found;
+  }
+  return {
+    ...{ close, longestMs, kept: await confirmed(holds), missed: await confirmed(fails), shorter },
+    tries: [...tries.values()].sort((a, b) => a.ms - b.ms),
+  };
+}
+
+/** 2, 4, 8, and so on, up to this factor. */
+const powers = (most: number): number[] =>
+  Array.from({ length: Math.ceil(Math.log2(most)) }, (_, i) => Math.min(most, 2 ** (i + 1)));
+
+/** Two digits: the limit is not known more exactly. */
+const rounded = (ms: number): number => Number(ms.toPrecision(2));
+
+/**
+ * The limit in words, then the goals that it says nothing about.
+ *
+ * @param trouble text that fits after "8 s of"
+ */
+export function lastingFindings(trouble: string, limit: LastingLimit, given?: string): AnswerFinding[] {
+  const { kept, missed, shorter, close, longestMs } = limit;
+  const time = ({ ms }: Lasting) => durationText(ms, 2);
+  const common = { kind: "limit", ...(given && { given }) } as const;
+  const failing = (at: string, { outcome }: Lasting) => testedAt(at, outcome, unmetIn(outcome, close));
+  if (kept === undefined)
+    return missed ? [{ ...common, fails: failing(`even with ${time(missed)} of ${trouble}`, missed) }] : [];
+  const end = kept.ms < rounded(longestMs) ? "that was tried" : "that fits into the run";
+  const at = `with ${shorter ? "" : "up to "}${time(kept)} of ${trouble}${missed ? "" : `, the longest ${end}`}`;
+  return [
+    {
+      ...{ ...common, holds: heldAt(at, [kept.outcome], close) },
+      ...(missed && { fails: failing(`with ${time(missed)}`, missed) }),
+    },
+    ...(shorter ? [{ ...common, fails: failing(`with only ${time(shorter)} of ${trouble}`, shorter) }] : []),
+    { kind: "unseen", all: kept.outcome.goalsThatAre("unseen") },
+    { kind: "close", all: close },
+  ];
+}

@@ -1,0 +1,97 @@
+import { expect, test } from "vitest";
+import { ASKED, questioned, systemWithReferences } from "./every-question.ts";
+
+/** A busy machine may give the tests a tenth of a processor. */
+const PATIENCE_MS = 600_000;
+
+/** `test/study/every-question.study.ts` tries more systems, and all questions on each. */
+test.each(["claims/0", "claims/1", "claims/2", "claims/3", "claims/4", "claims/5"])(
+  "No sentence about limits, causes or switches of the random system %s is refuted.",
+  async (seed) => {
+    const { ask, refuted } = questioned(systemWithReferences(seed));
+    for (const question of ["why", "room", "duration", "plan"] as const)
+      expect(await refuted(await ask(question))).toEqual([]);
+  },
+  PATIENCE_MS,
+);
+
+/** A silent provider blocks threads for good, because calls have no time-out. */
+const SHOP = `
+version: 1
+name: a provider that falls silent
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 40s, drain: 5s, scale: 1/1}
+client: {retries: 0}
+traffic: {buy: {background: [{from: 0s, to: 40s, rate: 10/s}]}}
+requests: {buy: {does: [call: shop]}}
+services: {shop: {servers: 1, threads: 60, queue: 0, does: [call: provider]}}
+partners: {provider: {serviceTime: 1s}}
+faults: [{kind: grayPartner, partner: provider, silent: 100%, at: 10s, for: 2s}]
+switches: [{name: fewer buyers, set: requests.buy.admit, to: 50%}]
+budgets:
+  - {id: buying, figure: availability, min: 85%}
+  - {id: quick, figure: latency, step: buy, quantile: 50%, max: 1.7s}
+`;
+
+const shop = questioned(SHOP);
+
+test.each(ASKED)(
+  "No sentence of the answer to %s about a shop is refuted.",
+  async (question) => expect(await shop.refuted(await shop.ask(question))).toEqual([]),
+  PATIENCE_MS,
+);
+
+test.each([
+  [
+    "a fault that lasts too long",
+    "duration",
+    /up to [\d.]+ s/,
+    "up to 9 s",
+    /\(buying is missed with faults/,
+  ],
+  [
+    "a swapped goal",
+    "duration",
+    /“buying” (is|may be) missed/,
+    "“quick” is missed",
+    /\(quick is met with faults/,
+  ],
+  [
+    "too much headroom",
+    "room",
+    /are met .+?load\./,
+    "are met at up to about 6 times the current load.",
+    /\(buying is missed with traffic/,
+  ],
+  [
+    "a recovery that does not happen",
+    "edge",
+    /^The system recovers .+/,
+    "The system recovers from 20 s of the silent partner provider.",
+    /at the end, and /,
+  ],
+  [
+    "a range that is too wide",
+    "settings",
+    /threads is \d+/,
+    "threads is 5",
+    /\(buying is missed with services/,
+  ],
+  [
+    "a harmful switch that is called idle",
+    "plan",
+    /^Do not use .+/,
+    'No verdict changes with the switch "fewer buyers".',
+    /\(buying is missed with switches/,
+  ],
+] as const)(
+  "The reader finds %s.",
+  async (_, question, right, wrong, why) => {
+    const answer = await shop.ask(question);
+    const findings = (answer.findings ?? []).flatMap(({ kind, text }) =>
+      right.test(text) ? [{ kind, text: text.replace(right, wrong) }] : [],
+    );
+    expect(await shop.refuted({ ...answer, findings })).toEqual([expect.stringMatching(why)]);
+  },
+  PATIENCE_MS,
+);

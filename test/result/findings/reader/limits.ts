@@ -1,0 +1,170 @@
+import {
+  type Asked,
+  allOf,
+  type Changes,
+  clearGoals,
+  goalsIn,
+  goalsOf,
+  haveVerdict,
+  isAlways,
+  verdictOn,
+  withoutFaults,
+} from "./answer-runs.ts";
+import { checked, DURATION, type Form, lostOf, msIn, type Verdict } from "./figures.ts";
+import { namesPart, troubleIn } from "./troubles.ts";
+
+/** "About" may be off by this factor. */
+const ABOUT = 1.1;
+/** Shares of a limit that "up to" promises, too. No search tries them. */
+const BELOW = [0.7, 0.35];
+const NUMBER = String.raw`([\d.]+)`;
+
+/** Ranges of the load in words, and their ends as factors. */
+const LOADS: readonly (readonly [string, (...numbers: number[]) => readonly number[]])[] = [
+  [`with about ${NUMBER} % more load`, (more = 0) => [1 + more / 100]],
+  [`with ${NUMBER} to ${NUMBER} % more load`, (...ends) => ends.map((more) => 1 + more / 100)],
+  [`at up to about ${NUMBER} % of the current load`, (share = 0) => [share / 100]],
+  [`at up to about ${NUMBER} times the current load`, (...ends) => ends],
+  [`up to a limit between ${NUMBER} and ${NUMBER} times the current load`, (...ends) => ends],
+  [`even at ${NUMBER} times the current load`, (...ends) => ends],
+  [`just below ${NUMBER} % of the current load`, (share = 0) => [share / 100]],
+  ["up to about the current load", () => [1]],
+];
+
+function loadsIn(text: string): readonly number[] | undefined {
+  for (const [pattern, ends] of LOADS) {
+    const found = new RegExp(`^${pattern}$`).exec(text);
+    if (found !== null) return ends(...found.slice(1).map(Number));
+  }
+  return undefined;
+}
+
+const atLoad = (load: number): Changes => (load === 1 ? [] : [`traffic.load=${Number(load.toPrecision(4))}`]);
+
+/** A value as `--set` takes it, times a factor. Counts stay whole. */
+export function times(value: string, factor: number): string {
+  const [, number = "", unit = ""] = /^([\d.]+)(.*)$/.exec(value) ?? [];
+  const product = Number(number) * factor;
+  return `${unit === "" ? Math.round(product) : Number(product.toPrecision(3))}${unit}`;
+}
+
+/** "if KEY is 2s to 5s (now 3s)": both ends, and values between them. A range without an end is tried ten times as far. */
+function settingsIn(text: string): Changes[] | undefined {
+  const [, key, range = "", now = ""] = /^if (\S+) is (.+) \(now (\S+)\)$/.exec(text) ?? [];
+  if (key === undefined) return undefined;
+  const [first = "", word, last = first] = range.split(" ");
+  const values =
+    first === "at" ? [last, times(now, 0.1)] : word === "or" ? [first, times(now, 10)] : [first, last];
+  return values.map((value) => [`${key}=${value}`]);
+}
+
+/** The variants of the scenario for which a sentence promises met goals. */
+function heldVariants(asked: Asked, at: string): Changes[] | string {
+  const [, upTo, time, words = ""] =
+    new RegExp(`^with (up to )?${DURATION} of (.+?)(?:, the longest that .+)?$`).exec(at) ?? [];
+  if (time !== undefined) {
+    const trouble = troubleIn(asked, words);
+    const shorter =
+      upTo === undefined ? [] : BELOW.map((share) => share * msIn(time)).filter((ms) => ms >= 1000);
+    return namesPart(trouble, words)
+      ? [msIn(time), ...shorter].map((ms) => trouble.lasting(ms))
+      : "it names no part";
+  }
+  const [low] = loadsIn(at) ?? [];
+  if (low === undefined) return settingsIn(at) ?? `no form of limit: ${at}`;
+  return [
+    low / ABOUT,
+    ...(at.startsWith("just") ? [] : BELOW.map((share) => share * low)),
+    ...(low > ABOUT ? [1] : []),
+  ].map(atLoad);
+}
+
+/** The variant of the scenario that the beginning of a sentence names. */
+function failedVariant(asked: Asked, at: string, held: string): Changes | undefined {
+  const [, time, words = / of (.+)/.exec(held)?.[1] ?? ""] =
+    new RegExp(`^(?:even with|with only|with) ${DURATION}(?: of (.+))?$`).exec(at) ?? [];
+  if (time !== undefined) return troubleIn(asked, words).lasting(msIn(time));
+  if (at.startsWith("even without ")) return troubleIn(asked, at).lasting(0);
+  if (at === "above that") return atLoad(ABOUT * (loadsIn(held)?.at(-1) ?? Number.NaN));
+  if (/^(even )?at an eighth of the current load/.test(at)) return atLoad(1 / 8);
+  if (at === "at the current load") return [];
+  const [, share] = new RegExp(`^at ${NUMBER} % of the current load$`).exec(at) ?? [];
+  if (share !== undefined) return atLoad(Number(share) / 100);
+  const [, key, value] = /^(?:measure|if) (\S+) (?:first: if it )?is (\S+) instead of \S+$/.exec(at) ?? [];
+  return key === undefined ? undefined : [`${key}=${value}`];
+}
+
+interface Variant extends Asked {
+  readonly set: Changes;
+}
+
+const STATES: readonly Form<Variant>[] = [
+  ["(.+) (?:is|are) missed", (asked, goals) => haveVerdict(asked, [asked.set], goalsIn(goals), false)],
+  ["(.+) (?:is|are) met", (asked, goals) => haveVerdict(asked, [asked.set], goalsIn(goals), true)],
+  // Seeds disagree, so no few seeds refute it.
+  [".+ may be missed", () => true],
+];
+
+function areStates(variant: Variant, text: string): Promise<Verdict> | Verdict {
+  if (!text.startsWith("the goal")) return isUnsettled(variant);
+  const clauses = text.split(/(?<=missed|met), and (?=the goal)/);
+  return allOf(...clauses.map((clause) => () => checked(STATES, variant, clause)));
+}
+
+/** A limit is told by a queue that grows. */
+async function isUnsettled(asked: Variant): Promise<Verdict> {
+  const isAllMet = await isAlways(asked, asked.set, (run) =>
+    goalsOf(run).every((goal) => verdictOn(run, goal)),
+  );
+  return !isAllMet || `all goals are met with ${asked.set.join(" ")}`;
+}
+
+const HELD =
+  /^(?:all goals(?: except (.+?))? are met|(the goals? .+?) (?:is|are) met|no goal is clearly missed) (.+)$/;
+
+/** "Without the faults, all goals are met with about 17 % more load. Above that, the goal “core” is missed." */
+export function isLimit(asked: Asked, text: string): Promise<Verdict> {
+  const [, given, rest = ""] =
+    /^(?:Without the (other )?faults, |Within the run of [^,]+, )?(.+)\.$/.exec(text) ?? [];
+  const [kept] = given === undefined ? [] : troubleIn(asked, "").faults;
+  const also = text.startsWith("Without the ") ? withoutFaults(asked, kept) : [];
+  const sentences = rest
+    .split(/\. (?=[A-Z])/)
+    .map((one) => one.replace(/^./, (letter) => letter.toLowerCase()));
+  const [, except = "", named, held = ""] = HELD.exec(sentences[0] ?? "") ?? [];
+  const met =
+    named === undefined
+      ? goalsOf(asked.own).filter((goal) => !goalsIn(except).includes(goal))
+      : goalsIn(named);
+  const failing = sentences[held === "" ? 0 : 1];
+  return allOf(
+    () => {
+      const variants = held === "" ? [] : heldVariants(asked, held);
+      return typeof variants === "string"
+        ? variants
+        : haveVerdict(
+            asked,
+            variants.map((set) => [...also, ...set]),
+            met,
+            true,
+          );
+    },
+    () => {
+      if (failing === undefined) return true;
+      const [, at = "", states = ""] = /^(.+?), (?!though )(.+)$/.exec(failing) ?? [];
+      const set = failedVariant(asked, at, held);
+      if (set === undefined) return `no form of limit: ${at}`;
+      return !asked.isValid([...also, ...set]) || areStates({ ...asked, set: [...also, ...set] }, states);
+    },
+  );
+}
+
+/** "Nothing gets much worse": no met goal is missed, and fewer than twice as many requests are lost. */
+export async function isNoWorse(asked: Asked, range: string): Promise<Verdict> {
+  const variants = (settingsIn(range) ?? []).filter(asked.isValid);
+  for (const set of variants) {
+    const lost = lostOf(await asked.simulate(set));
+    if (lost > 2 * lostOf(asked.own) + 20) return `${lost} requests are lost with ${set}`;
+  }
+  return haveVerdict(asked, variants, await clearGoals(asked, true), true);
+}

@@ -1,0 +1,177 @@
+/**
+ * Reads the sentences of an answer of `hongbao ask` back, as a user would: it sets the values that the words name, and runs the scenario with its own
+ * seed and with new ones.
+ */
+import {
+  type Asked,
+  allOf,
+  type Changes,
+  clearGoals,
+  faultsOf,
+  goalsIn,
+  goalsOf,
+  haveVerdict,
+  isAlways,
+  verdictOn,
+  withoutFaults,
+} from "./answer-runs.ts";
+import { checked, type Entry, type Form, idsIn, lostOf, TIME, type Verdict } from "./figures.ts";
+import { isLimit, isNoWorse, times } from "./limits.ts";
+import { falseClaims } from "./read-claims.ts";
+import { isOverloaded, isRecovery } from "./recoveries.ts";
+
+/** What is wrong with the sentences of an answer; empty if all are true. */
+export async function falseAnswers(asked: Asked): Promise<string[]> {
+  const wrong: string[] = [];
+  for (const { kind, text, set } of asked.answer.findings ?? []) {
+    const verdict = await verdictOnFinding(asked, kind, text, set);
+    if (verdict !== true) wrong.push(`${text} (${verdict})`);
+  }
+  return wrong;
+}
+
+function verdictOnFinding(asked: Asked, kind: string, text: string, set?: Changes): Promise<Verdict> {
+  if (kind === "limit") return isLimit(asked, text);
+  if (kind === "recovery") return isRecovery(asked, text, set);
+  if (set === undefined && kind !== "standby") return checked(FORMS, asked, text.replace(/\.$/, ""));
+  return allOf(
+    () => isClaimOfRun(asked, text, set ?? []),
+    () => isInTime(asked, text, set ?? []),
+  );
+}
+
+/** Causes and remedies have the words of `hongbao run`. */
+async function isClaimOfRun({ own, answer, simulate }: Asked, text: string, set: Changes): Promise<Verdict> {
+  const reruns = answer.tries.map(({ set, k, seeds }) => ({
+    ...{ set, k, unanswered: 0 },
+    others: seeds.slice(1).map((seed) => ({ seed })),
+  }));
+  const findings = (answer.findings ?? []).map((one) => ({ text: one.text, set: one.set ?? [] }));
+  const [wrong] = await falseClaims({ ...own, reruns, findings }, simulate, [{ text, set }]);
+  return wrong?.slice(text.length + 2, -1) ?? true;
+}
+
+/** A switch that is thrown at the last time still meets its goals. */
+function isInTime(asked: Asked, text: string, set: Changes): Promise<Verdict> | Verdict {
+  const [, last] = new RegExp(`it is set (?:no earlier, and )?by ${TIME}`).exec(text) ?? [];
+  const [, goals = ""] = /This meets (the goals? [^.]+?)(?:, (?:and|but) |\.)/.exec(text) ?? [];
+  const late = set.map((change) => change.replace(/=.*/, `=${last}`));
+  return last === undefined || haveVerdict(asked, [late], goalsIn(goals), true);
+}
+
+/** No variant turns a clear verdict, with the scenario's own seed and all new ones. */
+async function turnsNothing(
+  asked: Asked,
+  variants: readonly Changes[],
+  verdicts = [true, false],
+): Promise<Verdict> {
+  const leftOut = asked.answer.findings?.find(({ kind }) => kind === "close")?.text ?? "";
+  for (const isMet of verdicts)
+    for (const goal of await clearGoals(asked, isMet))
+      for (const set of leftOut.includes(`“${goal}”`) ? [] : variants.filter(asked.isValid)) {
+        const isTurned = (run: Asked["own"]) => verdictOn(run, goal) === !isMet;
+        if (isTurned(await asked.simulate(set)) && (await isAlways(asked, set, isTurned)))
+          return `${goal} is ${isMet ? "missed" : "met"} with ${set.join(" ")}`;
+      }
+  return true;
+}
+
+const valueAt = ({ own }: Asked, key: string): unknown =>
+  key
+    .split(".")
+    .reduce((value, name) => (value as Entry | undefined)?.[name], own.scenario.resolved as unknown);
+
+/** Each of these settings, alone, times each factor. */
+const scaled = (asked: Asked, keys: readonly string[], factors: readonly number[]): Changes[] =>
+  keys.flatMap((key) => {
+    const value = valueAt(asked, key);
+    const number = typeof value === "number" ? value : (value as Entry | undefined)?.value;
+    const unit = /(timeout|Time|Pause)$/.test(key) ? "ms" : "";
+    return typeof number === "number"
+      ? factors.map((factor) => [`${key}=${times(`${number}${unit}`, factor)}`])
+      : [];
+  });
+
+/** Assumed values that every system has, unless the answer names them. */
+function guessesOf({ own, answer }: Asked): string[] {
+  const { turning = [], unsure = [] } = answer.guesses ?? {};
+  const named = [...turning.map(({ key }) => key), ...unsure];
+  const { services = {}, partners = {} } = own.scenario.resolved;
+  return [
+    ...Object.keys(services).flatMap((name) => [`services.${name}.servers`, `services.${name}.threads`]),
+    ...Object.keys(partners).map((name) => `partners.${name}.serviceTime`),
+  ].filter((key) => !named.includes(key));
+}
+
+const thrown = ({ own, answer }: Asked, names?: readonly string[]): Changes[] =>
+  (own.scenario.resolved.switches ?? []).flatMap(({ name }, i) =>
+    names?.includes(`"${name}"`) === false ? [] : [[`switches.${i}.at=${answer.plan?.at}`]],
+  );
+
+const anyOf = (list: string): string[] => idsIn(list.replace(/ or (?=\S+( more)?$|")/, " and ")).ids;
+const areMissed = (asked: Asked, goals: string) => haveVerdict(asked, [[]], goalsIn(goals), false);
+const FAR = [1 / 8, 1 / 3, 3, 8];
+
+const FORMS: readonly Form<Asked>[] = [
+  ["No goal is clearly missed", async (asked) => (await clearGoals(asked, false)).join() || true],
+  ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
+  ["No cause was found for missing (.+)", areMissed],
+  [
+    "Even without the cause, (.+) would have been missed",
+    (asked, goals) => haveVerdict(asked, [asked.answer.findings?.[0]?.set ?? []], goalsIn(goals), false),
+  ],
+  [
+    "No switch that was tried helps",
+    async (asked) => {
+      for (const set of thrown(asked)) {
+        const run = await asked.simulate(set);
+        const isSafe = goalsOf(run).every((goal) => verdictOn(run, goal) || !verdictOn(asked.own, goal));
+        if (isSafe && 2 * lostOf(run) + 20 < lostOf(asked.own))
+          return `${set} leaves ${lostOf(run)} unanswered`;
+      }
+      return true;
+    },
+  ],
+  [
+    "No verdict changes with the switch (.+)",
+    (asked, names) => turnsNothing(asked, thrown(asked, anyOf(names))),
+  ],
+  [
+    "No verdict changes at an eighth to 8 times the current value of (.+)",
+    (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR)),
+  ],
+  [
+    "No missed goal is met at an eighth to 8 times the current value of (.+)",
+    (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR), [false]),
+  ],
+  [
+    "No verdict changes with half or twice .+",
+    (asked) => turnsNothing(asked, scaled(asked, guessesOf(asked), [1 / 2, 2])),
+  ],
+  ["Nothing gets much worse (.+)", isNoWorse],
+  [
+    "Without the other faults, no goal is missed with (.+)",
+    (asked, names) => {
+      const isNamed = ({ partner, service, queue }: Entry) =>
+        names.includes(String(partner ?? service ?? queue));
+      const named = faultsOf(asked).filter(isNamed);
+      // Words may fit several faults of a part.
+      const sure = named.length === anyOf(names).length ? named : [];
+      return haveVerdict(
+        asked,
+        sure.map((fault) => withoutFaults(asked, fault)),
+        goalsOf(asked.own),
+        true,
+      );
+    },
+  ],
+  [
+    "If the current load of .+ went on, it would be too much for the system, even without (.+?)(?:\\. In the long run, it copes with (\\d+) % of that load)?",
+    isOverloaded,
+  ],
+  // These sentences say what was tried or left out, and promise nothing.
+  [
+    "Tried: .+|Left out.+|Chance decides .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|In the file, .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
+    () => true,
+  ],
+];

@@ -1,0 +1,145 @@
+import { type Asked, allOf, type Changes, msText } from "./answer-runs.ts";
+import {
+  between,
+  COUNT,
+  checked,
+  DURATION,
+  type Form,
+  type Json,
+  msIn,
+  type Round,
+  sum,
+  type Verdict,
+} from "./figures.ts";
+import { curvesOf, troubleIn } from "./troubles.ts";
+
+const MINUTE_MS = 60_000;
+/** The trouble begins here, and the system is watched for this long after it. */
+const [AT_MS, WATCHED_MS] = [2 * MINUTE_MS, 6 * MINUTE_MS];
+
+function rateIn({ at, frames }: Round, ms: number): number {
+  const next = frames.findIndex(({ after }) => at + after >= ms);
+  const [from, to] = [frames[next - 1], frames[next]];
+  if (to === undefined || from === undefined) return ms === at ? (to?.rate ?? 0) : 0;
+  return from.rate + ((to.rate - from.rate) * (ms - at - from.after)) / (to.after - from.after);
+}
+
+/** Makes the run longer, with traffic and actions as they were when the trouble began. */
+function goingOn(asked: Asked, sinceMs: number, toMs: number, isRush: boolean): Changes {
+  const traffic = curvesOf(asked).flatMap(([name, { background, rounds }]) => {
+    const steady = background.filter(({ from, to }) => from <= sinceMs && sinceMs < to);
+    const rate = sum([
+      ...steady.map((part) => part.rate),
+      ...(isRush ? [] : rounds.map((round) => rateIn(round, sinceMs))),
+    ]);
+    return [
+      ...(rate > 0 ? [`traffic.${name}.background=[{from: 0s, to: ${msText(toMs)}, rate: ${rate}/s}]`] : []),
+      ...(isRush || rounds.length === 0 ? [] : [`traffic.${name}.rounds=[]`]),
+    ];
+  });
+  const { actions = [] } = asked.own.scenario.resolved;
+  const later = actions.flatMap(({ at }, i) =>
+    at > sinceMs ? [`actions.${i}.at=${msText(toMs - 1000)}`] : [],
+  );
+  return [`run.to=${msText(toMs)}`, "budgets=[]", ...traffic, ...later];
+}
+
+/** How a minute was: the share of requests without a full answer, and the requests and messages that wait at its end. */
+function minuteUntil(run: Json, toMs: number) {
+  const { series } = run;
+  const { lost, answered, degraded } = between(run, toMs - MINUTE_MS, toMs);
+  const last = (values: readonly (number | null)[] = [], windowMs = series.stepWindowMs) =>
+    values[Math.floor((toMs - series.fromMs) / windowMs) - 1] ?? 0;
+  const requests = Object.values(series.steps).map(({ inFlight }) => last(inFlight));
+  const messages = Object.values(series.parts.queues ?? {}).map(({ depth }) =>
+    last(depth, series.partWindowMs),
+  );
+  return { share: (lost + degraded) / (lost + answered), waiting: sum([...requests, ...messages]) };
+}
+
+/** Runs a trouble with a new seed: a minute before it, and two after it. */
+async function minutesAround(asked: Asked, words: string, lastsMs: number, also: Changes, afterMs = 0) {
+  const { atMs, lasting } = troubleIn(asked, words);
+  const toMs = 10_000 * Math.ceil((AT_MS + lastsMs + afterMs + WATCHED_MS) / 10_000);
+  const set = [...goingOn(asked, atMs, toMs, words.includes(" rush")), ...lasting(lastsMs, AT_MS), ...also];
+  const run = await asked.simulate(set, { seed: "new/1", k: asked.own.scale.k });
+  const [before, earlier, end] = [AT_MS, toMs - 3 * MINUTE_MS, toMs - 10_000].map((ms) =>
+    minuteUntil(run, ms),
+  );
+  return { before, earlier, end } as Record<"before" | "earlier" | "end", ReturnType<typeof minuteUntil>>;
+}
+
+async function recovers(
+  asked: Asked,
+  words: string,
+  time: string,
+  also: Changes,
+  afterMs: number,
+): Promise<Verdict> {
+  const { before, end } = await minutesAround(asked, words, msIn(time), also, afterMs);
+  const isShrinking = also.length > 0 && end.share <= before.share + 0.02;
+  const isBack =
+    end.share <= 2 * before.share + 0.02 && (end.waiting <= 3 * before.waiting + 50 || isShrinking);
+  return isBack || `${JSON.stringify(end)} at the end, and ${JSON.stringify(before)} before`;
+}
+
+async function staysDown(asked: Asked, words: string, time: string): Promise<Verdict> {
+  const { before, earlier, end } = await minutesAround(asked, words, msIn(time), []);
+  const isDown = [earlier, end].some(
+    ({ share, waiting }) => share > before.share + 0.005 || waiting > 2 * before.waiting + 3,
+  );
+  return isDown || `it recovers from ${time}`;
+}
+
+interface Recovered extends Asked {
+  /** The time that recovery is said to take. */
+  readonly afterMs: number;
+}
+
+const RECOVERIES: readonly Form<Recovered>[] = [
+  [
+    `The system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from ${DURATION})?`,
+    (asked, back, words, down) =>
+      allOf(
+        () => recovers(asked, words, back, [], asked.afterMs),
+        () => down === "" || staysDown(asked, words, down),
+      ),
+  ],
+  [
+    `The system does not recover from ${DURATION} of (.+)`,
+    (asked, time, words) => staysDown(asked, words, time),
+  ],
+  [
+    `With ${COUNT} (%|times) (?:of )?the current load, the system recovers (?:even )?from ${DURATION} of (.+)`,
+    (asked, load, unit, time, words) =>
+      recovers(asked, words, time, [`traffic.load=${Number(load) / (unit === "%" ? 100 : 1)}`], 0),
+  ],
+  [
+    "It is not sure whether .+|Longer durations were not tried|In these runs, recovery took up to .+",
+    () => true,
+  ],
+];
+
+/** @param set the change that the sentence is about, unless it is a load */
+export function isRecovery(asked: Asked, text: string, set: Changes = []): Promise<Verdict> {
+  const afterMs = msIn(/recovery took up to (.+)/.exec(text)?.[1] ?? "");
+  const [, time, words = ""] =
+    new RegExp(`, the system recovers (?:even )?from ${DURATION} of ([^.]+)`).exec(text) ?? [];
+  if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, 0);
+  const sentences = text.replace(/\.$/, "").split(/\. (?=[A-Z])/);
+  return allOf(...sentences.map((sentence) => () => checked(RECOVERIES, { ...asked, afterMs }, sentence)));
+}
+
+/** Without any trouble, the system fails at today's load, and perhaps copes with a share of it. */
+export function isOverloaded(asked: Asked, words: string, share: string): Promise<Verdict> {
+  const isWellAt = async (load: number, lostMax: number) => {
+    const { before, end } = await minutesAround(asked, words, 0, [`traffic.load=${load}`]);
+    return end.share <= lostMax && end.waiting <= 1.5 * before.waiting + 20;
+  };
+  const losesMessages = Object.values(asked.own.books ?? {}).some(({ missing }) => missing > 0);
+  return allOf(
+    async () => losesMessages || !(await isWellAt(1, 0.005)) || "it copes with today’s load",
+    async () =>
+      share === "" || (await isWellAt(Number(share) / 100, 0.02)) || `it does not cope with ${share} %`,
+  );
+}
