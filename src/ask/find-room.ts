@@ -210,4 +210,3 @@ const textOf = (load: number): string => String(Number(load.toPrecision(4)));
 function spanOf(low: number, high: number): SearchAxis {
   return new SearchAxis({ low, high, step: undefined, whole: false, text: textOf });
 }
-

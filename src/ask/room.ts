@@ -56,7 +56,9 @@ function findingsOf(room: Room, given?: string): AnswerFinding[] {
   const held = (at: string) => ({ ...common, holds: { at, met: judged, others } });
   const share = (load: number) => `${percentText(load, 2)} of the current load`;
   const missed = first.filter((goal) => !unclear.includes(goal));
-  const above = first.length > 0 && { fails: { at: "above that", missed, undecided: unclear, ...(why && { why }) } };
+  const above = first.length > 0 && {
+    fails: { at: "above that", missed, undecided: unclear, ...(why && { why }) },
+  };
   return [
     ...missedAnyway(room).map((fails) => ({ ...common, fails })),
     { kind: "byChance", all: room.byChance },
