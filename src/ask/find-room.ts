@@ -28,7 +28,7 @@ const CLOSE = 0.03;
 /** If several goals are missed above the limit, the two loads are brought closer this many times at most, to find those that are missed first. */
 const HALVINGS = 2;
 
-/** Factors between an end of the limit's interval and the loads at which three seeds must agree. If they do not, the end moves there. */
+/** Factors between an end of the limit's interval and the loads at which three seeds must agree. Beyond the first factor, the end moves there. */
 const BESIDE = [1.1, 1.3, 1.7];
 
 /** The headroom of the load, as a multiple of the current one. */
@@ -161,11 +161,10 @@ export async function roomOf(
 
 /** Moves an end of an interval outwards until seeds agree on all goals just beyond it. If they never do, it stays, and these goals are unclear. */
 async function clearEnd(end: number, way: 1 | -1, unclearAt: (x: number) => Promise<string[]>) {
-  let [last, unclear] = [end, [] as string[]];
+  let unclear: string[] = [];
   for (const factor of BESIDE) {
     unclear = await unclearAt(end * factor ** way);
-    if (unclear.length === 0) return { end: last, unclear };
-    last = end * factor ** way;
+    if (unclear.length === 0) return { end: factor === BESIDE[0] ? end : end * factor ** way, unclear };
   }
   return { end, unclear };
 }

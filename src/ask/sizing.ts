@@ -1,5 +1,7 @@
 import type { Cure } from "../result/cures.ts";
+import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
+import { sizesText } from "../result/sizes-text.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -13,6 +15,7 @@ import { lossesOf } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { mergeOverrides, type Overrides } from "./overrides.ts";
 import { safeFactor } from "./safe-size.ts";
+import { missingTimeouts } from "./setting-changes/blocking-calls.ts";
 import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "./setting-changes/trouble.ts";
 import type { IsKept } from "./spared.ts";
 import { RunLimitError, type Trials } from "./trials.ts";
@@ -85,12 +88,21 @@ export class Sizing {
   private readonly scenario: Scenario;
   readonly own: TrialOutcome;
   private readonly isKept: IsKept;
+  /** Time-outs that come with every size. Without them, a larger size only delays the moment when all threads are blocked. */
+  readonly timeouts: ReturnType<typeof missingTimeouts>;
 
   constructor(trials: Trials, scenario: Scenario, own: TrialOutcome, isKept: IsKept) {
     this.trials = trials;
     this.scenario = scenario;
     this.own = own;
     this.isKept = isKept;
+    this.timeouts = missingTimeouts(scenario);
+  }
+
+  /** Enlarged sizes as a cure records them. */
+  inWords(more: Cure["more"]): Pick<Cure, "more" | "what"> {
+    const all = [...this.timeouts.map(({ what }) => what), plainText(sizesText(more))];
+    return all.length === 1 ? { more } : { more, what: all.join(", and ") };
   }
 
   keeps(outcome: TrialOutcome, goals: readonly string[]): boolean {
@@ -102,13 +114,13 @@ export class Sizing {
     return levers.reduce<Overrides>(
       (sets, lever) =>
         mergeOverrides(sets, resizeOverrides(this.scenario, lever, advisedAmount(lever, factor))),
-      [],
+      this.timeouts.flatMap(({ sets }) => sets),
     );
   }
 
   /** Whether a size can be changed: faults may name sets that a new number of sets renames, and a scenario may not use the size. */
   isPossible(lever: SizeParameter, factor: number): boolean {
-    const sets = this.setsOf([lever], factor);
+    const sets = resizeOverrides(this.scenario, lever, advisedAmount(lever, factor));
     return sets.length > 0 && this.trials.isValid(sets);
   }
 

@@ -114,3 +114,16 @@ test("If all settings of a kind together do not improve a goal, they are not tri
   const settings = numberParametersOf(scenario).filter(({ path }) => /timeout|retr/i.test(path));
   expect(scales.length).toBeLessThan(settings.length);
 });
+
+test("Of two sizes that help only together, the one that lacks less grows less.", async () => {
+  const { found } = await cured({
+    result: fullOf(["clusters", "utilisation"], ["carriers", "upUtilisation"]),
+    answered: (scenario) => ({
+      core: answeredBy(serversIn(scenario) >= 700, scenario.carriers.uplink.bandwidth >= 45e9),
+      packets: 1,
+    }),
+  });
+  const servers = found.cures[0]?.cure.more.find(({ what }) => what === "access servers");
+  expect(servers?.to).toBeGreaterThanOrEqual(700);
+  expect(servers?.to).toBeLessThan(1400);
+});

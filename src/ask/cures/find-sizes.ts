@@ -3,12 +3,10 @@ import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { SEEDS, SEEDS_OF_SIZES } from "../base-run.ts";
 import { undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
-import { callsTo, partsLosingCalls } from "../setting-changes/blocking-calls.ts";
 import { ALIKE, isRegression, OTHER_HARM } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
@@ -126,7 +124,6 @@ async function addCheapest(
     list.missed.length === 0 ||
     list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
-  const unsettled = threadLeakText(scenario);
   for (const [place, untrimmed] of ranked.entries()) {
     const least = await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH);
     if (least === undefined) continue;
@@ -137,13 +134,13 @@ async function addCheapest(
     if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
     const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));
     const cost = size.costOf({ ...way, factor });
-    const others = isQuick
-      ? []
-      : await equivalentSizes(search, size, { ...way, factor }, ranked.slice(place + 1), k);
+    const others =
+      isQuick || size.timeouts.length > 0
+        ? []
+        : await equivalentSizes(search, size, { ...way, factor }, ranked.slice(place + 1), k);
     const [condition] = way.levers.flatMap((lever) => conditionOf(scenario, lever) ?? []);
     const how = {
-      more,
-      ...(unsettled && { unsettled }),
+      ...size.inWords(more),
       ...(condition && { condition }),
       ...(cost === undefined ? {} : { cost }),
     };
@@ -152,20 +149,6 @@ async function addCheapest(
     if (isRegression(list.own, outcome))
       for (const { what } of way.levers) list.noteOnTried(`more ${what}`, OTHER_HARM);
   }
-}
-
-/** A warning if a fault loses calls that have no time-out. A larger size only delays the moment when all threads are blocked. */
-function threadLeakText(scenario: Scenario): string | undefined {
-  const [call] = [...partsLosingCalls(scenario)]
-    .flatMap((part) => callsTo(scenario, part))
-    .filter(
-      ({ to, terms }) =>
-        terms?.timeout === undefined && (scenario.partners?.[to]?.timeout ?? NO_LIMIT) === NO_LIMIT,
-    );
-  return (
-    call &&
-    `calls from ${call.from} to ${call.to} have no time-out, so each such fault blocks more threads for good`
-  );
 }
 
 /** The sizes that do as much as the advised one at scale 1/k, and no other harm. */
@@ -221,5 +204,5 @@ async function addFewerServers(
   const way = { levers, goals, factor: fewest.factor };
   const cost = size.costOf(way);
   const more = [sizeOf(lever, fewest.factor)];
-  list.add(fewest.outcome, { more, ...(cost === undefined ? {} : { cost }) }, { way });
+  list.add(fewest.outcome, { ...size.inWords(more), ...(cost === undefined ? {} : { cost }) }, { way });
 }

@@ -8,7 +8,7 @@ import { faultTarget } from "../../scenario/parts/faults.ts";
 import { usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsForRequests, type ServiceSpec } from "../../scenario/services/work.ts";
-import { duration } from "../../scenario/units/unit.ts";
+import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { partsToSpare } from "./trouble.ts";
 
@@ -108,6 +108,16 @@ export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): Readonly
       return (lost ?? 0) === 0 ? [] : "to" in fault ? [fault.to] : faultTarget(fault).names;
     }),
   );
+
+/** Time-outs for calls that a fault loses, and that would block their threads for good. */
+export const missingTimeouts = (scenario: Scenario) =>
+  [...partsLosingCalls(scenario)]
+    .flatMap((part) => callsTo(scenario, part))
+    .filter(({ to, terms }) => (terms?.timeout ?? scenario.partners?.[to]?.timeout ?? NO_LIMIT) === NO_LIMIT)
+    .map((calls) => {
+      const { text, sets } = timeoutFor(scenario, calls);
+      return { what: `a time-out of ${text} for calls from ${calls.from} to ${calls.to}`, sets };
+    });
 
 /** Two digits are enough for a timeout. */
 const rounded = (ms: number): number => Number(ms.toPrecision(2));

@@ -332,7 +332,6 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       isNear(amount, (changed.costs?.total ?? 0) - (own.costs?.total ?? 0)) ||
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
-  ["It may not last: calls from .+ have no time-out, so .+", () => true],
   [
     "It may not last: (.+)",
     ({ changed }, why) => changed.goals?.some((goal) => goal.unsettled === why) !== false || "no wait grows",

@@ -1,0 +1,96 @@
+import { expect, test } from "vitest";
+import type { Scenario } from "../../src/scenario/scenario.ts";
+import { asked } from "./asked.ts";
+import { answerAbout } from "./every-question.ts";
+import { type MadeUp, madeUpTrials } from "./made-up.ts";
+
+const SHOP = `
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic: {buy: {background: [{from: 0s, to: 60s, rate: 20/s}]}}
+requests: {buy: {does: [call: shop]}}
+partners: {bank: {serviceTime: 100ms}}
+budgets: [{id: core, figure: availability, min: 99%}]
+`;
+const SLOW = `${SHOP}
+services: {shop: {threads: 10, does: [call: bank]}}
+faults: [{kind: grayPartner, partner: bank, delay: 5s, at: 10s, for: 10s}]`;
+
+async function madeUp(question: Parameters<typeof asked>[0], answered: MadeUp["answered"]) {
+  const answer = await asked(question, madeUpTrials({ text: SLOW, answered }));
+  return { ...answer, all: [answer.headline, ...answer.told] };
+}
+
+const lastsMs = ({ faults: [fault] }: Scenario) => (fault?.off ? 0 : (fault?.for ?? 0));
+const loadOf = ({ traffic }: Scenario) => traffic.load ?? 1;
+const share = (isMet: boolean) => ({ core: isMet ? 1 : 0.9 });
+
+test("A duration is not promised with “up to” if a shorter fault misses a goal.", async () => {
+  const { all, tone } = await madeUp("duration", (one) => share(lastsMs(one) === 0 || lastsMs(one) > 8000));
+  expect(all.slice(0, 2)).toEqual([
+    "All goals are met with 50 s of the slow partner bank, the longest that fits into the run.",
+    "With only 6.3 s of the slow partner bank, the goal “core” is missed.",
+  ]);
+  expect(tone).toBe("warn");
+});
+
+test("A load is not promised with “up to” if half of it misses a goal.", async () => {
+  const { all } = await madeUp("room", (one) =>
+    share(loadOf(one) < 0.2 || Math.abs(loadOf(one) - 0.7) < 0.15),
+  );
+  expect(all[0]).toMatch(/^All goals are met just below 8\d % of the current load\./);
+  expect(all[1]).toMatch(/^At 4\d % of the current load, the goal “core” is missed\.$/);
+});
+
+test("Headroom is a range if seeds reach their limits at different loads.", async () => {
+  const { room } = await madeUp("room", (one, seed) => ({
+    core: loadOf(one) < ([2, 1.7, 2.6][seed] ?? 0) ? 1 : 0.98,
+  }));
+  expect(room?.as.low).toBeLessThan(1.1 * 1.7);
+  expect(room?.as.high).toBeGreaterThan(2.6 / 1.1);
+});
+
+test("A guess that decides a goal with the file's seed alone is not called idle.", async () => {
+  const { guesses, all } = await madeUp("guesses", ({ services }, seed) =>
+    share(seed > 0 || Number(services?.shop?.threads) >= 10),
+  );
+  expect(guesses?.unsure).toEqual(["services.shop.threads"]);
+  expect(all[0]).toMatch(/^Halved or doubled, services\.shop\.threads may decide a goal/);
+});
+
+test("More threads come with a time-out if a fault would block them for good.", async () => {
+  const [first] = await answerAbout(
+    `version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic:
+  look: {background: [{from: 0s, to: 60s, rate: 30/s}]}
+  buy: {background: [{from: 0s, to: 60s, rate: 1/s}]}
+requests: {look: {does: [call: shop/look]}, buy: {does: [call: shop/buy]}}
+services: {shop: {servers: 1, threads: 3, does: {look: [wait: 15ms], buy: [call: bank]}}}
+partners: {bank: {serviceTime: {lognormal: {median: 800ms, p99: 4s}}}}
+faults: [{kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 20s}]
+budgets:
+  - {id: up, figure: availability, min: 98%}
+  - {id: quick, figure: latency, step: look, quantile: 95%, max: 300ms}`,
+    "cure",
+  );
+  expect(first).toMatch(
+    /^What would help: a time-out of [\d.]+ s for calls from shop to bank, and \d+ threads /,
+  );
+});
+
+test("A system has not recovered while its answers stay degraded.", async () => {
+  const all = await answerAbout(
+    `version: 1\nname: small\n${SHOP}
+services:
+  shop: {threads: 50, does: [call: ads], calls: {ads: {timeout: 300ms, whenFailed: goOn}}}
+  ads: {servers: 1, threads: 10, queue: 0, does: [call: bank]}
+faults: [{kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 10s}]`,
+    "edge",
+  );
+  expect(all[0]).toMatch(/^The system does not recover from 1 s of the silent partner bank\./);
+}, 300_000);
