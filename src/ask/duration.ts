@@ -57,7 +57,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   });
   const [longestMs, missedMs] = [limit.kept?.ms ?? null, limit.missed?.ms ?? null];
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
-  const isAllMet = anyway.length + limit.close.length === 0 && limit.shorter === undefined;
+  const isAllMet =
+    (fault.for ?? 0) < (missedMs ?? Number.POSITIVE_INFINITY) &&
+    anyway.length + limit.close.length === 0 &&
+    limit.shorter === undefined;
   return {
     tone: longestMs === null ? "bad" : isAllMet ? "good" : "warn",
     findings: [

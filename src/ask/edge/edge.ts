@@ -191,8 +191,11 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
     return [{ kind: "overload", trouble: without, rps: found.ownRps, wellAt: well.holds }];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
   const recovery = (lastsMs: number, change?: string, of = trouble): AnswerFinding => ({
-    ...{ kind: "recovery", trouble: of, tried: [{ lastsMs, isBack: true }], ...(change && { change }) },
-    isShort: lastsMs < lengths.longest,
+    ...{ kind: "recovery", trouble: of, ...(change && { change }) },
+    tried: [
+      { lastsMs, isBack: true },
+      ...(lastsMs < lengths.longest ? [{ lastsMs: lengths.longest, isBack: false }] : []),
+    ],
   });
   const tried = [
     ...(below === null ? [] : [{ lastsMs: below, isBack: isBelowSure ? true : null }]),

@@ -1,3 +1,4 @@
+import type { Recovery } from "../../result/figures/figure.ts";
 import { type Edge, halve } from "../limit/edge.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
@@ -7,8 +8,8 @@ export const SHORTEST_MS = SECOND_MS;
 const LONGEST_MS = 300 * SECOND_MS;
 /** The search ends when two durations differ by at most this factor. */
 const CLOSE = 1.12;
-/** Factor between the limit that was found and the durations that are checked on both sides, because chance moves the limit. */
-const BESIDE = 1.1;
+/** Factors between the limit that was found and the durations that are checked on both sides, because chance moves the limit. */
+const BESIDE = [1.1, 2.2];
 /** Indexes of the seeds of the checks. The search uses the first seed. */
 const CHECK_SEEDS = [1, 2];
 
@@ -52,19 +53,33 @@ export interface CheckedLimit {
 
 /** Checks a limit with two seeds on each side. */
 export async function checkLimit(runs: TroubleRuns, { holds, fails }: Edge): Promise<CheckedLimit> {
-  const { shortest, longest } = lengthsOf(runs.disturbance);
-  const below = holds === null ? null : fails === null ? holds : rounded(Math.max(shortest, holds / BESIDE));
-  const above = fails === null ? null : holds === null ? fails : rounded(Math.min(longest, fails * BESIDE));
-  const outcomesAt = (lastsMs: number | null) =>
-    Promise.all((lastsMs === null ? [] : CHECK_SEEDS).map((seed) => runs.checked(1, lastsMs ?? 0, [], seed)));
-  const [ofBelow, ofAbove] = [await outcomesAt(below), await outcomesAt(above)];
-  const isBelowSure = ofBelow.every(({ how }) => how === "back");
+  const below = await checkedSide(runs, holds, fails === null ? [1] : BESIDE.map((by) => 1 / by), "back");
+  const above = await checkedSide(runs, fails, holds === null ? [1] : BESIDE, "down");
   return {
-    ...{ below, above, isBelowSure },
-    isAboveSure: ofAbove.every(({ how }) => how === "down"),
+    ...{ below: below.lastsMs, isBelowSure: below.isSure, above: above.lastsMs, isAboveSure: above.isSure },
     backAfterMs:
-      below === null || !isBelowSure ? null : Math.max(...ofBelow.map(({ afterMs }) => afterMs ?? 0)),
+      below.lastsMs === null || !below.isSure
+        ? null
+        : Math.max(...below.outcomes.map(({ afterMs }) => afterMs ?? 0)),
   };
+}
+
+/** Moves away from one end of a limit until all seeds have the expected outcome. */
+async function checkedSide(
+  runs: TroubleRuns,
+  endMs: number | null,
+  factors: readonly number[],
+  how: Recovery["how"],
+) {
+  const { shortest, longest } = lengthsOf(runs.disturbance);
+  let found = { lastsMs: endMs, isSure: true, outcomes: [] as Recovery[] };
+  for (const factor of endMs === null ? [] : factors) {
+    const lastsMs = rounded(Math.min(longest, Math.max(shortest, factor * (endMs ?? 0))));
+    const outcomes = await Promise.all(CHECK_SEEDS.map((seed) => runs.checked(1, lastsMs, [], seed)));
+    found = { lastsMs, outcomes, isSure: outcomes.every((outcome) => outcome.how === how) };
+    if (found.isSure) break;
+  }
+  return found;
 }
 
 /** Two digits: the limit is not known more exactly. */

@@ -1,4 +1,5 @@
 import type { AskResult } from "../../result/ask/asked.ts";
+import { commandText } from "../../result/command-text.ts";
 import { numberWord } from "../../result/first/people-text.ts";
 import { capitalised } from "../../result/message.ts";
 import { html } from "../markup.ts";
@@ -27,6 +28,7 @@ export function renderAskResult(answer: AskResult): string {
     edge,
     alerts,
   } = escaped;
+  const [first = headline, ...rest] = headline.split(/(?<=\.) (?=[A-Z])/);
   return staticPage({
     kind: "ask",
     ...scenario,
@@ -34,7 +36,7 @@ export function renderAskResult(answer: AskResult): string {
     // The plan itself follows, so its sentences are left out.
     answer:
       plan === undefined
-        ? { tone, headline, details }
+        ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
         : { tone, headline: planTitle(plan, tone), details: [] },
     sections: [
       ...(plan === undefined
@@ -50,13 +52,22 @@ export function renderAskResult(answer: AskResult): string {
           ]),
       ...(edge === undefined || edge.points.length === 0
         ? []
-        : [{ id: "edge", title: "How much it gets over", body: edgePicture(edge, headline) }]),
+        : [{ id: "edge", title: "What the system recovers from", body: edgePicture(edge, headline) }]),
       ...(alerts === undefined
         ? []
         : [{ id: "alerts", title: "When the alerts fire", body: alertsPicture(alerts) }]),
       ...(tries.length === 0 || alerts !== undefined
         ? []
         : [{ id: "tries", title: "What was tried", body: triesTable(tries) }]),
+      ...(edge === undefined || edge.remedies.length === 0
+        ? []
+        : [
+            {
+              id: "changes",
+              title: "To try the changes",
+              body: html`<pre>${edge.remedies.map(({ what, set }) => `# ${what}\n${commandText(set.flatMap((one) => ["--set", one]))}`).join("\n")}</pre>`,
+            },
+          ]),
       ...repeatCommands(escaped),
     ],
   });
@@ -68,7 +79,7 @@ function repeatCommands({ tries, edge }: AskResult) {
   const commands = edge === undefined ? tries.map(({ command }) => command) : check;
   const lead =
     edge !== undefined
-      ? "In CI, this fails once it no longer gets over that."
+      ? "In CI, this command fails once the system no longer recovers from that duration."
       : tries.length === 1
         ? "This command repeats the run."
         : "Each command repeats the run with one of the changes.";

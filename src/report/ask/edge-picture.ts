@@ -1,5 +1,5 @@
 import type { AskResult } from "../../result/ask/asked.ts";
-import { countText, durationText } from "../../result/number-text.ts";
+import { durationText } from "../../result/number-text.ts";
 import { html, type Markup, raw } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
@@ -19,25 +19,17 @@ const SECONDS = [1, 2, 5, 10, 20, 60, 120, 300, 600, 1200, 3600, 7200, 18_000, 4
 
 /** A bar of durations at today's load: from which the system recovers, and from which it does not. */
 export function edgePicture(edge: Edge, headline: string): Markup {
-  const { remedies, trouble, goal, points } = edge;
+  const { trouble, goal, points } = edge;
   const [own] = points;
   const rows = [
     ["recovers from", own?.always ?? null],
     ["stays down after", own?.never ?? null],
-    ["misses a goal from", goal?.missedMs ?? null],
+    [`${goal?.isSure === false ? "may miss" : "misses"} a goal from`, goal?.missedMs ?? null],
   ] as const;
   return html`<figure class="full edge"><div class="plots">${FRAMES.map((frame) => raw(drawPicture(edge, frame, headline)))}</div>
-${
-  remedies.length === 0
-    ? null
-    : html`<ul>${remedies.map(({ what, isFree, cost, points: [moved] }) => {
-        const price = isFree ? "free" : cost === null ? "more hardware" : `costs ${countText(cost)} more`;
-        return html`<li>With <b>${what}</b>, the system recovered from ${durationText(moved?.holds ?? 0, 2)}: ${price}.</li>`;
-      })}</ul>`
-}
 <p class="note">Tried up to ${durationText(edge.longestMs, 2)}.</p>
 <details><summary>Table: the limits</summary>${tableMarkup({
-    caption: `How long ${trouble.happens}, at today’s load`,
+    caption: `How long ${trouble.happens}, at the current load`,
     columns: ["the system", "duration"],
     rows: rows.map(([what, ms]) => [what, ms === null ? "not known" : durationText(ms, 2)]),
   })}</details></figure>`;
@@ -72,7 +64,7 @@ ${part(LEFT, safe, "var(--l1)")}${part(safe, lost, "var(--box)")}${part(lost, ri
 ${safe - LEFT > 70 ? `<text x="${LEFT + 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" fill="var(--accent)">recovers</text>` : ""}
 ${right - lost > 80 ? `<text x="${right - 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" text-anchor="end" fill="var(--page)">stays down</text>` : ""}
 ${mark(trouble.lastsMs, `yours: ${durationText(trouble.lastsMs, 2)}`, 20)}
-${goal?.missedMs == null ? "" : mark(goal.missedMs, `a goal is missed: ${durationText(goal.missedMs, 2)}`, 44)}
+${goal?.missedMs == null ? "" : mark(goal.missedMs, `a goal ${goal.isSure ? "is" : "may be"} missed: ${durationText(goal.missedMs, 2)}`, 44)}
 ${shown.map((ms) => `<text x="${x(ms)}" y="${BAR_TOP + BAR + 18}" text-anchor="${ms === shortestMs ? "start" : "middle"}" fill="var(--muted)">${durationText(ms)}</text>`).join("")}
 <text x="${right}" y="${HEIGHT - 6}" text-anchor="end" font-weight="700" fill="var(--ink)">${title}</text>
 </svg>`;

@@ -51,8 +51,6 @@ export type AnswerFinding =
       /** A change of the system, in words. */
       readonly change?: string;
       readonly set?: readonly string[];
-      /** Whether only a short trouble was tried with it. */
-      readonly isShort?: boolean;
       /** Longest time until the system had recovered. */
       readonly afterMs?: number;
     }
@@ -233,7 +231,7 @@ function testedText({ at, missed, met = [], undecided = [], why }: Tested): stri
 
 /** "The system recovers from 8 s of the slow service db, but not from 12 s." */
 function recoveryText(finding: Extract<AnswerFinding, { kind: "recovery" }>): string {
-  const { trouble, tried, change, isShort = false, afterMs } = finding;
+  const { trouble, tried, change, afterMs } = finding;
   const those = (state: boolean | null) =>
     listText(
       tried.flatMap(({ lastsMs, isBack }) => (isBack === state ? [durationText(lastsMs, 2)] : [])),
@@ -242,14 +240,15 @@ function recoveryText(finding: Extract<AnswerFinding, { kind: "recovery" }>): st
     );
   const [back, down, unsure] = [those(true), those(false), those(null)];
   const recovers = change === undefined ? "The system recovers" : `With ${change}, the system recovers`;
-  const even = down + unsure === "" && !isShort ? "even " : "";
+  const even = down + unsure === "" ? "even " : "";
   const sentences = [
     back === ""
       ? ""
       : `${recovers} ${even}from ${back} of ${trouble}${down === "" ? "" : `, but not from ${down}`}.`,
     back === "" && down !== "" ? `The system does not recover from ${down} of ${trouble}.` : "",
-    unsure === "" ? "" : `It is not sure whether the system recovers from ${unsure} of ${trouble}.`,
-    isShort ? "Longer durations were not tried." : "",
+    unsure === ""
+      ? ""
+      : `Chance decides whether ${back + down === "" ? `the system recovers from ${unsure} of ${trouble}` : `it recovers from ${unsure}`}.`,
     afterMs === undefined ? "" : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
   ];
   return sentences.filter((sentence) => sentence !== "").join(" ");

@@ -104,12 +104,14 @@ test("The answer is a warning if the system recovers from a fault of any duratio
   expect(good.tone).toBe("good");
 });
 
-test("If other seeds disagree with the search, the answer is not sure, and has both figures.", async () => {
+test("If other seeds disagree with the search, the answer has durations on which they agree.", async () => {
   const { headline, told, edge } = await answer(SHOP + SLOW, {
     recoversMs: (seed) => [20_000, 10_000, 40_000][seed] ?? 0,
   });
-  expect(edge?.points[0]).toMatchObject({ always: null, never: null });
-  expect(headline).toMatch(/not sure .* 1\d s or 2\d s of the slow partner bank\.$/);
+  expect(edge?.trouble.isBack).toBeNull();
+  expect(headline).toMatch(
+    /^The system recovers from \d(\.\d)? s of the slow partner bank, but not from 4\d s\./,
+  );
   // Met goals do not come first if the system may stay down.
   expect(told[0]).toMatch(/^Within the run of 10 min, all goals are met with up to 8 min /);
 });

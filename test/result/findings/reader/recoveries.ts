@@ -114,17 +114,16 @@ const RECOVERIES: readonly Form<Recovered>[] = [
     (asked, load, unit, time, words) =>
       recovers(asked, words, time, [`traffic.load=${Number(load) / (unit === "%" ? 100 : 1)}`], 0),
   ],
-  [
-    "It is not sure whether .+|Longer durations were not tried|In these runs, recovery took up to .+",
-    () => true,
-  ],
+  ["Chance decides whether .+|In these runs, recovery took up to .+", () => true],
 ];
 
 /** @param set the change that the sentence is about, unless it is a load */
 export function isRecovery(asked: Asked, text: string, set: Changes = []): Promise<Verdict> {
   const afterMs = msIn(/recovery took up to (.+)/.exec(text)?.[1] ?? "");
   const [, time, words = ""] =
-    new RegExp(`, the system recovers (?:even )?from ${DURATION} of ([^.]+)`).exec(text) ?? [];
+    new RegExp(`, the system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from .+)?\\.$`).exec(
+      text,
+    ) ?? [];
   if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, 0);
   const sentences = text.replace(/\.$/, "").split(/\. (?=[A-Z])/);
   return allOf(...sentences.map((sentence) => () => checked(RECOVERIES, { ...asked, afterMs }, sentence)));
