@@ -114,3 +114,6 @@ export function timesText(factor: number): string {
 
 /** In the text of a latency goal that counts unanswered requests as slow ones. */
 export const NO_ANSWER_COUNTS = "no answer counting as";
+
+/** In the text of a queue's age, before the age with which lost messages count. */
+export const LOST_COUNTS = "a lost message counting as";

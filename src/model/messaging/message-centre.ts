@@ -199,6 +199,17 @@ export class MessageCentre {
     return missing;
   }
 
+  /** The start of each window with a claim that is still owed, although its message was published before beforeMs [ms]. */
+  windowsOwed(beforeMs: number): number[] {
+    const starts = new Set<number>();
+    for (let claim = this.oldestClaim; claim < this.claims; claim++) {
+      const atMs = this.publishedAtMs(claim);
+      if (this.isOwed(claim) && this.fromMs <= atMs && atMs < beforeMs)
+        starts.add(this.fromMs + this.windowAt(atMs) * this.windowMs);
+    }
+    return [...starts];
+  }
+
   /**
    * When the last overdue or duplicate credit was corrected [ms]; 0 if there was none, null if some remain at nowMs,
    * the end of the run.

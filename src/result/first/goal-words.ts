@@ -1,4 +1,4 @@
-import { figureText, limitText, NO_ANSWER_COUNTS, roughFigureText } from "../figure-text.ts";
+import { figureText, LOST_COUNTS, limitText, NO_ANSWER_COUNTS, roughFigureText } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { windowsOf, windowsWithLosses } from "../loss-windows.ts";
 import { type FormattedNumber, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
@@ -327,9 +327,11 @@ function unansweredText({ goal }: GoalContext): Sentence {
   return counting === undefined ? [] : msg`, ${{ name: counting }}`;
 }
 
-/** Messages that were given up have no age, so a met goal would hide them. */
+/** Messages that were given up have no age. They miss the goal, or another goal limits them. */
 function withLost(context: GoalContext): Sentence | undefined {
   const lost = sumAt(context.result, "books", textMember(context.budget, "queue"), "missing");
+  if (lost.value > 0 && context.goal.isKept === false && context.goal.text.includes(LOST_COUNTS))
+    return msg`${withText(lost, roundedCountText)} ${lost.value === 1 ? "was" : "were"} lost`;
   return lost.value > 0 && context.goal.isKept === true
     ? msg`${figureOf(context)}, apart from ${withText(lost, roundedCountText)} that were lost`
     : undefined;

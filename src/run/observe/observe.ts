@@ -1,6 +1,7 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { countsOf } from "../../result/counts.ts";
+import { LOST_COUNTS } from "../../result/figure-text.ts";
 import type { Figure, Observation } from "../../result/figures/figure.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
 import {
@@ -21,6 +22,7 @@ import { faultInWords, faultSpan, isLeftOut, namesOfParts } from "../../scenario
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { share } from "../../scenario/units/unit.ts";
 import { Histogram } from "../../stats/histogram.ts";
+import { ageOfLost } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
 
@@ -136,11 +138,14 @@ function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whol
   const slices = slicesOf(span, budget.slices?.each);
   const budgetedParts = askedParts(budget, scenario);
   const groups = budget.judge === "each" ? budgetedParts.map((part) => [part]) : [budgetedParts];
+  const lostIn = (group: readonly string[], slice: Span) =>
+    budget.figure === "queueAge" ? ageOfLost(budget, world, group, slice) : undefined;
   const parts = groups.map((group) => ({
     part: budget.judge === "each" ? (group[0] ?? "") : "",
-    slices: slices.map((slice) => highestLevel(result, of, new Set(group), slice)),
+    slices: slices.map((slice) => lostIn(group, slice) ?? highestLevel(result, of, new Set(group), slice)),
   }));
-  return { text, span, parts };
+  const lostMs = lostIn(budgetedParts, span)?.value;
+  return { text: lostMs ? `${text}, ${LOST_COUNTS} ${durationText(lostMs)}` : text, span, parts };
 }
 
 function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {

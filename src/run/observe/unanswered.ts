@@ -14,7 +14,7 @@ type ShareBudget = Extract<Budget, { figure: "availability" | "refused" | "faile
 export type Times = Extract<Observation, { kind: "times" }>;
 
 /** The latency of a request without an answer is at least this many times the limit. So a limit on the mean is missed if half fail. */
-const BEYOND = 2;
+export const BEYOND = 2;
 
 /**
  * Adds requests without an answer to a latency figure, as answered too late, unless another budget counts them in the same part of the run.

@@ -1,0 +1,43 @@
+import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import type { Observation } from "../../result/figures/figure.ts";
+import type { Span } from "../../result/span.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { BEYOND } from "./unanswered.ts";
+
+type AgeBudget = Extract<Budget, { figure: "queueAge" }>;
+
+/**
+ * The age of a queue's oldest message, if messages that were published in a slice were given up or dropped, and never handled. Like requests
+ * without an answer, they count as too old, unless another budget limits them. Otherwise undefined.
+ */
+export function ageOfLost(
+  { queue, max, min }: AgeBudget,
+  { idcs, params }: WorldSnapshot,
+  sets: readonly string[],
+  { fromMs, toMs }: Span,
+): Extract<Observation, { kind: "level" }> | undefined {
+  if (max === undefined || min !== undefined) return undefined;
+  if (params.scenario.budgets.some((other) => limitsLost(other, queue))) return undefined;
+  const [first] = idcs
+    .flatMap(({ cells }) => cells.filter(({ parts }) => sets.includes(parts.name)))
+    .flatMap(({ parts: { name: part }, books }) =>
+      (books.find(({ name }) => name === queue)?.centre.lostFromMs ?? []).map((atMs) => ({ part, atMs })),
+    )
+    .filter(({ atMs }) => fromMs <= atMs && atMs < toMs)
+    .sort((a, b) => a.atMs - b.atMs);
+  return (
+    first && {
+      kind: "level",
+      samples: 1,
+      value: Math.max(params.endMs - params.fromMs, BEYOND * max),
+      ...first,
+    }
+  );
+}
+
+/** Whether a budget limits the missing messages of a queue. */
+function limitsLost(budget: Budget, queue: string): boolean {
+  if (budget.severity === "off" || budget.max === undefined) return false;
+  if (budget.figure === "lateCredits") return budget.book === queue;
+  return (budget.figure === "lateRecords" || budget.figure === "wrongRecords") && budget.of === queue;
+}
