@@ -117,3 +117,6 @@ export const NO_ANSWER_COUNTS = "no answer counting as";
 
 /** In the text of a queue's age, before the age with which lost messages count. */
 export const LOST_COUNTS = "a lost message counting as";
+
+/** In the text of a recovery that leaves out an outage. */
+export const LATER_FAULT_APART = "apart from a later fault";

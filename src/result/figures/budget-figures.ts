@@ -95,7 +95,7 @@ export const BUDGET_FIGURES = {
   recovery: figure(
     "ms",
     "less",
-    "Time from a fault's start, or a round's end, to the last second in which too few requests were answered, for whatever reason; 0 if the fault is off",
+    "Time from a fault's start, or a round's end, to the last second in which too few requests were answered, apart from the outage of a fault that begins after the recovery; 0 if the fault is off",
   ),
 };
 

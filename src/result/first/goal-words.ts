@@ -1,4 +1,11 @@
-import { figureText, LOST_COUNTS, limitText, NO_ANSWER_COUNTS, roughFigureText } from "../figure-text.ts";
+import {
+  figureText,
+  LATER_FAULT_APART,
+  LOST_COUNTS,
+  limitText,
+  NO_ANSWER_COUNTS,
+  roughFigureText,
+} from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { windowsOf, windowsWithLosses } from "../loss-windows.ts";
 import { type FormattedNumber, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
@@ -282,7 +289,9 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   utilisation: (of) => ({ text: msg`${partsOf(of)} ${atMost(of)} ${bound(of)} busy` }),
   recovery: (of) => ({
     text: msg`${goodShare(of)}${requestsOf(of)} answered ${of.budget.answers === "full" ? "in full " : ""}again for good ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
-    value: neverRecovered(of) ?? afterLaterFault(of),
+    value: of.goal.text.includes(LATER_FAULT_APART)
+      ? msg`${figureOf(of)}, ${LATER_FAULT_APART}`
+      : (neverRecovered(of) ?? afterLaterFault(of)),
   }),
 };
 

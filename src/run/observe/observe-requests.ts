@@ -3,7 +3,7 @@ import type { Latencies, LatencyWindows } from "../../model/measure/latencies.ts
 import type { RequestCounts } from "../../model/measure/step-counts.ts";
 import { GRAB } from "../../model/workflow/step.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
-import { NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
+import { LATER_FAULT_APART, NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
 import { BUDGET_FIGURES } from "../../result/figures/budget-figures.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
@@ -25,6 +25,7 @@ import { Histogram } from "../../stats/histogram.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { countsOf, latenciesOf } from "../collect-steps.ts";
 import { isBad } from "../recovery/recovered.ts";
+import { withoutLaterOutages } from "./later-outages.ts";
 import { type BudgetMeasurements, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
 import {
   type Counts,
@@ -233,8 +234,8 @@ type RecoveryBudget = Extract<Budget, { figure: "recovery" }>;
 
 /**
  * Time from the start of the fault, or the end of the round, to the end of the last bad second; 0 without a bad second. A second is bad if
- * a smaller share of its requests than `good` was answered. Seconds after the last arrivals do not count. There is no data if the run
- * begins after the start of the fault.
+ * a smaller share of its requests than `good` was answered. Seconds after the last arrivals do not count, nor does the outage of a
+ * later fault. There is no data if the run begins after the start of the fault.
  */
 export function observeRecovery(
   budget: RecoveryBudget,
@@ -249,7 +250,7 @@ export function observeRecovery(
   const steps = stepNumbers(budget.steps, world);
   const counts = world.edges.flatMap((edge) => edge.counts);
   const span = inStepWindows({ fromMs, toMs });
-  let lastBadMs = fromMs;
+  const bad: Span[] = [];
   let lastMs = fromMs;
   let samples = 0;
   for (const second of slicesOf(span, STEP_WINDOW_MS)) {
@@ -259,15 +260,18 @@ export function observeRecovery(
       lastMs = second.toMs;
     }
     const answered = budget.answers === "full" ? full : full + degraded;
-    if (isBad(answered, offered, budget.good)) lastBadMs = second.toMs;
+    if (isBad(answered, offered, budget.good)) bad.push(second);
   }
+  const own = withoutLaterOutages(bad, fromMs, budget.fault, scenario);
+  const lastBadMs = own.at(-1)?.toMs ?? fromMs;
+  const apart = own.length < bad.length ? `, ${LATER_FAULT_APART}` : "";
   const isOver = budget.fault !== undefined && isLeftOut(scenario, budget.fault);
   // If the last requests failed, the time until then can break a maximum, but not meet it.
   const isUnrecovered = !isOver && lastBadMs === lastMs && lastBadMs - fromMs <= (budget.max ?? -1);
   const value =
     samples === 0 || fromMs < whole.fromMs || isUnrecovered ? null : isOver ? 0 : lastBadMs - fromMs;
   return {
-    text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again`,
+    text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again${apart}`,
     span,
     parts: [
       {

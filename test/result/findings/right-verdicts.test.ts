@@ -63,7 +63,7 @@ requests: {pay: {does: [call: bank, call: card]}}
 partners: {bank: {serviceTime: 20ms}, card: {serviceTime: 20ms}}
 faults:
   - {kind: grayPartner, name: first, partner: bank, failures: 100%, at: 10s, for: 5s}
-  - {kind: grayPartner, name: second, partner: card, failures: 100%, at: 40s, for: 5s}
+  - {kind: grayPartner, name: second, partner: card, failures: 100%, at: 22s, for: 5s}
 budgets: [{id: back, figure: recovery, fault: first, max: 10s}]
 `);
   expect(all.filter((text) => text.includes("met the goal “back”"))).toEqual([

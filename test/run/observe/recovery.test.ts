@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
 import type { Figure } from "../../../src/result/figures/figure.ts";
+import { goalWords } from "../../../src/result/first/goal-words.ts";
+import { plainText } from "../../../src/result/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
 import { smallNight } from "../../laws/small-night.ts";
+import { resultOf } from "../../result/findings/claims-of.ts";
 
 /** The value of a figure that is a single number. */
 function levelOf({ parts }: Figure): number | null {
@@ -41,4 +44,39 @@ test("a recovery lasts from the fault's start, or from the round's end, until th
   const [fault, round] = budgets.map(levelOf);
   expect(fault).toBeGreaterThan(0);
   expect(round).toBe((fault ?? 0) + 5000);
+});
+
+/** The recovery from an outage of a bank from 10 s to 15 s. */
+async function recoveryBefore(fault: string, more = "") {
+  const result = await resultOf(
+    `
+client: {retries: 0}
+traffic: {pay: {background: [{from: 0s, to: 120s, rate: 50/s}]}}
+requests: {pay: {does: [call: bank, call: card]}}
+partners: {bank: {serviceTime: 20ms}, card: {serviceTime: 20ms}}
+faults: [{kind: grayPartner, name: first, partner: bank, failures: 100%, at: 10s, for: 5s}, ${fault}]
+budgets: [{id: back, figure: recovery, fault: first, max: 10s}]
+${more}`,
+    "to: 120s, drain: 10s",
+  );
+  return { ...result.goals[0], words: plainText(goalWords(result, 0).value) };
+}
+/** An outage without a fault. */
+const RELAPSE = "actions: [{set: requests.pay.admit, to: 0%, at: 80s, for: 5s}]";
+const cardFails = (at: string) => `{kind: grayPartner, partner: card, failures: 100%, at: ${at}, for: 5s}`;
+
+test("a recovery leaves out the outage of a fault that begins after the system has recovered", async () => {
+  const { value, isKept, words } = await recoveryBefore(cardFails("60s"));
+  expect(value).toBeLessThan(7000);
+  expect(isKept).toBe(true);
+  expect(words).toMatch(/apart from a later fault/);
+});
+
+test("a recovery includes the outage of a fault that begins before the system has recovered", async () => {
+  expect((await recoveryBefore(cardFails("18s"))).value).toBeGreaterThan(12_000);
+});
+
+test("a harmless later fault does not excuse a relapse", async () => {
+  const { value } = await recoveryBefore("{kind: grayPartner, partner: card, delay: 1ms, at: 50s}", RELAPSE);
+  expect(value).toBeGreaterThan(70_000);
 });
