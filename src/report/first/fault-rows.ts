@@ -2,7 +2,7 @@ import { least } from "d3-array";
 import { lateWords, perSecond } from "../../result/findings/count-text.ts";
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { harmText } from "../../result/findings/finding-text.ts";
+import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
 import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
@@ -166,10 +166,11 @@ function harmMarkup(
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null
       : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly anybody" : "nobody"}</span>`;
+  const what = msg`${harmText(result, harm.harm, harm.count)} at this time${aftermathText(harm)}${othersText(harm)}`;
   // A run without the fault had about as much harm in all, so these requests may have another cause.
   if (finding?.kind === "harmless")
-    return html`<span class="muted">${sentence(msg`${withText(harm.count, roundedCountText)} ${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}</span>`;
-  return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(msg`${harmText(result, harm.harm, harm.count)} at this time`, TEXT_MAX)}`;
+    return html`<span class="muted">${sentence(msg`${withText(harm.count, roundedCountText)} ${what}`, TEXT_MAX)}</span>`;
+  return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}`;
 }
 
 /** A share of a count that chance may explain. */

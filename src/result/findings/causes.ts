@@ -316,9 +316,10 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
 function during(result: Result, group: FaultGroup): Finding[] {
   const found = harmAtTimeOf(result, group);
   if (found === undefined) return [];
-  const { count, harm } = found;
+  const { over: _, ...harm } = found;
+  const { count } = harm;
   // A few requests at the time of a fault may be chance.
   if (count.value < REPORTED_MIN) return [];
   const what = faultName(result, group);
-  return [{ question: "why", kind: "during", weight: count.value, faults: group.places, harm, count, what }];
+  return [{ question: "why", kind: "during", weight: count.value, faults: group.places, what, ...harm }];
 }

@@ -1,8 +1,10 @@
+import { sum } from "d3-array";
 import type { FaultGroup } from "../first/fault-groups.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
-import { plus, type SourcedNumber, sumAt } from "../message.ts";
+import { minus, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { FaultHarm, Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
+import { requests, windowAt } from "./moments/moment.ts";
 
 /** What users suffered while a group of faults lasted, as the run counted it. */
 export interface HarmAtTime {
@@ -10,10 +12,17 @@ export interface HarmAtTime {
   readonly harm: FaultHarm;
   /** The counts over time, of each fault that is part of `count`. */
   readonly over: readonly FaultHarm[];
+  /** Whether a notable part of `count` came after the end of the faults. */
+  readonly hasAftermath: boolean;
+  /** Requests that went unanswered at the same time, of kinds that `count` leaves out; absent if they are few. */
+  readonly others?: SourcedNumber;
 }
 
+/** A share of a count that is worth a word. */
+const NOTABLE = 0.1;
+
 /** Undefined if nobody suffered, and in results of earlier versions. */
-export function harmAtTimeOf(result: Result, { places }: FaultGroup): HarmAtTime | undefined {
+export function harmAtTimeOf(result: Result, { places, untilMs }: FaultGroup): HarmAtTime | undefined {
   const all = places.flatMap((place) => {
     const { harm, part } = result.incidents?.[place] ?? {};
     return harm === undefined || harm.count === 0 ? [] : [{ place, part, harm }];
@@ -31,5 +40,21 @@ export function harmAtTimeOf(result: Result, { places }: FaultGroup): HarmAtTime
   const count = some.map(({ place }) => sumAt(result, "incidents", place, "harm", "count")).reduce(plus);
   // At a coarse scale, a few simulated requests may be chance.
   const isFew = result.scale.k > 1 && count.value < REPORTED_MIN * result.scale.k;
-  return isFew ? undefined : { count, harm: worst.harm, over: some.map(({ harm }) => harm) };
+  if (isFew) return undefined;
+  const over = some.map(({ harm }) => harm);
+  const after = sum(over, ({ fromMs, windowMs, counts }) =>
+    sum(counts.filter((_, w) => untilMs !== null && fromMs + w * windowMs >= untilMs)),
+  );
+  const others =
+    kind === "unanswered" && !hasPackets(result) ? minus(lostDuring(result, worst.harm), count) : undefined;
+  return {
+    ...{ count, harm: worst.harm, over, hasAftermath: after > NOTABLE * count.value },
+    ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
+  };
+}
+
+/** Unanswered requests of all kinds in the windows of a harm. */
+function lostDuring(result: Result, { fromMs, windowMs, counts }: FaultHarm): SourcedNumber {
+  const span = [windowAt(result, fromMs), windowAt(result, fromMs + counts.length * windowMs)] as const;
+  return requests(result, span, "refused", "failed");
 }

@@ -34,6 +34,7 @@ import {
   SHARE_MIN,
   shareText,
 } from "./count-text.ts";
+import type { HarmAtTime } from "./fault-harm.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** Losses during this share of a run have no time of their own. */
@@ -84,7 +85,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "tooSmall":
       return msg`Cause: ${finding.what}. With ${moreText(finding)}, ${outcomeAndGoals(result, finding.enlarged, finding.goals)}`;
     case "during":
-      return msg`At the time of ${finding.what}, ${count(finding.count)} ${harmClause(result, finding.harm)}.`;
+      return msg`At the time of ${finding.what}${aftermathText(finding)}, ${count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
     case "harmless":
       return msg`${finding.missed.length > 0 ? "Even" : "Hardly a cause:"} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
@@ -193,6 +194,14 @@ export const metText = (of: SourcedNumber, noun: "goal" | "expectation") =>
   withText(of, (all) =>
     all === 1 ? `The ${noun} was met` : all === 2 ? `Both ${noun}s were met` : `All ${all} ${noun}s were met`,
   );
+
+/** Follows the time of a fault, if its harm went on. */
+export const aftermathText = ({ hasAftermath }: Pick<HarmAtTime, "hasAftermath">): string =>
+  hasAftermath ? " and after it" : "";
+
+/** Follows the harm of a fault, if requests of other kinds failed, too. */
+export const othersText = ({ others }: Pick<HarmAtTime, "others">): Sentence =>
+  others === undefined ? [] : msg`, besides ${count(others)} other ${inNumber(others, ["requests"])}`;
 
 /** Harm after its count, with a verb: "payments were late", "requests went unanswered" */
 function harmClause(result: Result, harm: Pick<FaultHarm, "kind" | "of">): Sentence {

@@ -163,6 +163,9 @@ export type Finding = {
       readonly faults: readonly number[];
       readonly harm: Pick<FaultHarm, "kind" | "of">;
       readonly count: SourcedNumber;
+      /** As in `HarmAtTime`. */
+      readonly hasAftermath: boolean;
+      readonly others?: SourcedNumber;
     }
   | {
       /** Faults without which as much harm is done. */
