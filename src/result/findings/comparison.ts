@@ -12,6 +12,8 @@ import { unansweredRequests } from "../unanswered.ts";
 const WORTH_SAYING = 0.01;
 /** If the number of requests changes by more than this share of the saved ones, unanswered requests no longer tell what a change is worth. */
 const ALIKE = 0.5;
+/** If a change is told by one kind of requests, other kinds are named that lose this share of its gain. */
+const UNDOING = 0.25;
 
 /** A count in the run as it was, and in a run with one change. */
 export interface Change {
@@ -331,7 +333,10 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
         was !== undefined &&
         is !== undefined &&
         is.value - was.value >= ofStep.after.value - ofStep.before.value;
-      if (ofStep.effect === "worse" && !isMoreAnswered) return [{ step, ...ofStep, how: "unanswered" }];
+      // Among many unanswered requests, a loss may be within chance, and still undo what another kind gains.
+      const isUndoing = "only" in told && ofStep.after.value - ofStep.before.value >= UNDOING * gain;
+      if ((ofStep.effect === "worse" || isUndoing) && !isMoreAnswered)
+        return [{ step, ...ofStep, how: "unanswered" }];
       if (before.waited === undefined || after.waited === undefined) return [];
       // A request that had no answer fares no worse with a late one.
       const spared = Math.max(0, ofStep.before.value - ofStep.after.value);

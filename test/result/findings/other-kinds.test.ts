@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { first } from "../../../src/report/first/first.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import { findingRecords } from "../../../src/result/findings/records.ts";
+import { unansweredRequests } from "../../../src/result/unanswered.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { matching } from "./claims-of.ts";
@@ -34,5 +35,22 @@ test("The harm at the time of a fault says that it includes the aftermath, and t
   const words = first(viewOf(own)).text.replace(/<[^>]*>/g, "");
   expect(words).toMatch(
     /\d+ pay requests unanswered at this time and after it, besides [\d,]+ other requests/,
+  );
+});
+
+test("A fix that is told by one kind of requests names the kind that loses as many.", () => {
+  const askedBy = Object.fromEntries(
+    Object.entries(own.totals).map(([step, { offered }]) => [step, offered]),
+  );
+  // Too few more to be significant among so many, but most of what payments gain.
+  const search = unansweredRequests(own, "search").value + 300;
+  const cure = {
+    ...{ what: "a change", set: ["a=1"], more: [], goals: ["paid"] },
+    ...{ unanswered: search, unansweredBy: { pay: 0, search }, askedBy },
+  };
+  expect(texts({ ...own, cures: [cure] })).toContainEqual(
+    matching(
+      /Then all pay requests would have been answered\. But more search requests would have gone unanswered/,
+    ),
   );
 });
