@@ -1,6 +1,6 @@
 import { PART_KINDS } from "../parts/kinds.ts";
 import { scenarioValue } from "../resolved.ts";
-import type { Result } from "../result.ts";
+import type { Incident, Result } from "../result.ts";
 import type { Span } from "../span.ts";
 import type { Observation } from "./figure.ts";
 
@@ -171,13 +171,23 @@ function isSetSilent(result: Result, set: string, window: number, threshold: num
   const waitMs = Math.max(waitMeanMs[window] ?? 0, readWaitMeanMs[window] ?? 0);
   if (waitMs > Number(scenarioValue(result, "network", "callTimeout"))) return true;
   const startMs = fromMs + window * partWindowMs;
-  return (result.incidents ?? []).some(({ kind, part, atMs, untilMs }) => {
+  return (result.incidents ?? []).some((incident) => {
+    const { kind, part, atMs, untilMs } = incident;
     const lostMs =
       Math.min(untilMs ?? Number.POSITIVE_INFINITY, startMs + partWindowMs) - Math.max(atMs, startMs);
     return (
-      (kind === "loseIdc" || kind === "cutOffCampus") &&
+      (kind === "loseIdc" || (kind === "cutOffCampus" && !isUnnoticed(result, incident))) &&
       lostMs > threshold * partWindowMs &&
       result.topology?.nodes.some((node) => node.id === set && node.in === part) === true
     );
   });
+}
+
+/** Whether no request needed a campus from the regions that were cut off from it. A later fault may end these counts early. */
+function isUnnoticed({ incidents = [] }: Result, { atMs, untilMs, blast, touched }: Incident): boolean {
+  return (
+    blast?.inside.requests === 0 &&
+    touched.requests + touched.membersUnseen === 0 &&
+    !incidents.some((other) => other.atMs > atMs && other.atMs < (untilMs ?? Number.POSITIVE_INFINITY))
+  );
 }

@@ -167,3 +167,18 @@ actions: [{set: services.a.calls.b.pool, to: 2, at: 30s}]
   const [, , before, after] = series.parts.calls["a > b"].poolUtilisation;
   expect([before, after]).toEqual([expect.closeTo(0.1, 1), expect.closeTo(0.5, 0.5)]);
 });
+
+test("A campus that is cut off from a region whose users never call it is outside the blast radius.", async () => {
+  const radius = async (regions: string) => {
+    const { goals } = await resultOf(`
+client: {retries: 0}
+regions: [{id: eu, users: 90%, campuses: [a, b]}, {id: us, users: 10%, campuses: [c, d]}]
+traffic: {view: ${steady(100)}}
+requests: {view: {does: [read: 1]}}
+sets: {count: 4}
+faults: [{kind: cutOffCampus, idc: b, regions: [${regions}], at: 20s, for: 20s}]
+budgets: [{id: radius, figure: blastRadius, max: 10%}]`);
+    return goals[0].value;
+  };
+  expect([await radius("us"), await radius("eu")]).toEqual([0, 0.25]);
+});
