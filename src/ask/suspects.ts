@@ -1,10 +1,14 @@
 import { timeOfDay } from "../result/clock-text.ts";
+import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { bottlenecks } from "../result/parts/bottlenecks.ts";
 import type { Result } from "../result/result.ts";
+import { estimateLoad } from "../scenario/flow/flow.ts";
+import { resized } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
+import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
 import { faultNoun } from "./edge/words.ts";
 import { resizeOverrides, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
@@ -92,9 +96,28 @@ export function partsUnderSuspicion(
   );
   return [...new Set(usual)].flatMap((lever) => {
     const sets = resizeOverrides(scenario, lever, ROOMY * lever.count);
-    return sets.length === 0 ? [] : [{ faults: [], incidents: [], name: lever.what, isMore: true, sets }];
+    if (sets.length === 0) return [];
+    // Larger pools, or more of them, may open more connections than a database takes. That would be another outage.
+    const exceeded = limitsExceeded(resized(scenario, lever, ROOMY * lever.count)).filter(
+      (to) => !limitsExceeded(scenario).includes(to),
+    );
+    const name =
+      exceeded.length === 0
+        ? lever.what
+        : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
+    const limits = exceeded.map((to) => roomyLimit(scenario, to));
+    return [{ faults: [], incidents: [], name, isMore: true, sets: [...sets, ...limits] }];
   });
 }
+
+/** Services whose callers open more connections than their `maxConnections`. */
+const limitsExceeded = (scenario: Scenario): string[] =>
+  connectionDemands(scenario, estimateLoad(scenario))
+    .filter(exceedsLimit)
+    .map(({ to }) => to);
+
+const roomyLimit = ({ services }: Scenario, to: string): string =>
+  `services.${to}.maxConnections=${ROOMY * (services?.[to]?.maxConnections ?? 0)}`;
 
 /** Scaling rules as suspects: those that stopped servers, perhaps needed ones, because waiting threads use no cores, those whose new servers came too late, and those with too low a maximum. */
 export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
@@ -133,8 +156,7 @@ export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): S
   connectionRefusers(scenario, result).map((to) => {
     const { maxConnections = 0 } = scenario.services?.[to] ?? {};
     const name = `the limit of ${wholeText(maxConnections)} connections to ${to}`;
-    const sets = [`services.${to}.maxConnections=${ROOMY * maxConnections}`];
-    return { faults: [], incidents: [], name, sets };
+    return { faults: [], incidents: [], name, sets: [roomyLimit(scenario, to)] };
   });
 
 /** Messages that fail at every attempt, in queues whose messages were late. */

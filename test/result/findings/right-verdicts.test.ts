@@ -182,3 +182,17 @@ budgets: [{id: radius, figure: blastRadius, max: 10%}]`);
   };
   expect([await radius("us"), await radius("eu")]).toEqual([0, 0.25]);
 });
+
+test("A pool is found to be too small, even if ten times its size exceeds the database's limit.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {page: ${steady(150)}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 2, threads: 100, cores: 2, does: [call: db], calls: {db: {pool: 3, whenFull: wait, timeout: 2s}}}
+  db: {threads: none, maxConnections: 20, does: [wait: 45ms]}
+`);
+  expect(all).toContainEqual(
+    matching(/^Cause: too few connections .*web to db.* limit of db to match, all /),
+  );
+});
