@@ -5,7 +5,12 @@ import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/campus-weights.ts";
-import { estimateLoad, type LoadEstimate, type OfferedLoad } from "../../scenario/flow/flow.ts";
+import {
+  estimateLoad,
+  type LoadEstimate,
+  type OfferedLoad,
+  utilisationOf,
+} from "../../scenario/flow/flow.ts";
 import { namedSetting } from "../../scenario/parts/actions.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
@@ -79,15 +84,22 @@ export function overloadMessage(scenario: Scenario, window: Span): string | unde
 
 /** The message if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
 export function queueOverload(queue: string, scenario: Scenario, window: Span): string | undefined {
-  const part = estimateLoad(scenario, window).queues.get(queue);
+  const { queues, partners } = estimateLoad(scenario, window);
+  const part = queues.get(queue);
   const [load] = part?.loads ?? [];
   if (part === undefined || load === undefined) return undefined;
   const { rateRps: leastRps, heldMs } = load;
   const capacityRps = (1000 * part.places) / heldMs;
-  const isBounded = queuesByName(scenario.queues).get(queue)?.depthMax !== undefined;
-  return leastRps <= CERTAINLY_MORE * capacityRps || isBounded || isHelped(queue, scenario)
-    ? undefined
-    : overloadText({ id: queue, leastRps, capacityRps, isTemporary: false });
+  const { depthMax, calls = "" } = queuesByName(scenario.queues).get(queue) ?? {};
+  if (leastRps <= CERTAINLY_MORE * capacityRps || depthMax !== undefined || isHelped(queue, scenario))
+    return undefined;
+  const partner = partners.get(calls);
+  if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
+    return overloadText({ id: queue, leastRps, capacityRps, isTemporary: false });
+  // The partner is full before the consumers are, so more of them would not help.
+  const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
+  const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));
+  return `${calls}, which the consumers of ${queue} call, receives ${asked} and can serve ${can}`;
 }
 
 /** Whether an operator's action may relieve a part: by changing it, by admitting fewer requests, or by reducing their work. */

@@ -196,3 +196,16 @@ services:
     matching(/^Cause: too few connections .*web to db.* limit of db to match, all /),
   );
 });
+
+test("A queue behind a partner's limit is not said to serve more than the partner takes.", async () => {
+  const { goals } = await resultOf(`
+traffic: {mail: ${steady(90)}}
+requests: {mail: {does: [publish: mails]}}
+partners: {post: {serviceTime: 150ms, limit: 50/s, whenFull: refuse}}
+queues: {mails: {consumers: {all: 12}, calls: post, retries: 0}}
+budgets: [{id: soon, figure: lateRecords, of: mails, max: 90%}]
+`);
+  expect(goals[0].unsettled).toBe(
+    "post, which the consumers of mails call, receives 90/s and can serve 50/s",
+  );
+});
