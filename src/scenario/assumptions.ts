@@ -115,6 +115,16 @@ function leaves(scenario: Scenario): Assumption[] {
   return found;
 }
 
+/** Every value of a scenario as text, with its unit: also budgets, and values that are no assumptions. */
+export function settingsOf(scenario: Scenario): Pick<Assumption, "path" | "value">[] {
+  const found: Pick<Assumption, "path" | "value">[] = [];
+  const clock = clockOf(scenario);
+  collect(scenario, schemaOfRead(scenario), "", (path, value, { unit }) => {
+    if (unit !== "text") found.push({ path, value: printValue(value, unit, clock) });
+  });
+  return found;
+}
+
 function clockOf({ run }: Scenario): Clock {
   const originMs = parseDateTime(run.from);
   return { originMs: isQuantity(originMs) ? originMs : 0, lengthMs: run.to };

@@ -2,8 +2,10 @@ import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { incompleteOf, type Side } from "../../check/compare/compare-sides.ts";
 import type { LabResult } from "../../lab/result/lab-result.ts";
+import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { fileProblem, InputError } from "../input-error.ts";
 import { readAnyResult } from "../read-result.ts";
 import { readText } from "../read-text.ts";
@@ -63,7 +65,7 @@ export async function resultSide(path: string): Promise<Side> {
     },
     scenario: {
       resolved: scenario.resolved,
-      assumptions: "assumptions" in scenario ? scenario.assumptions : [],
+      assumptions: await valuesOf(first),
     },
     replications,
     result: first.format === "hongbao-lab-result" ? undefined : first,
@@ -124,4 +126,13 @@ export function pairedBySeed(a: Side, b: Side): { a: Replication[]; b: Replicati
 
 function kindOf({ about }: Side): string {
   return about.k === null ? "a lab" : "an architecture";
+}
+
+/** The values of a result's scenario, with their units. Another version may have other keys, so only its assumptions are known. */
+async function valuesOf(result: AnyResult): Promise<Side["scenario"]["assumptions"]> {
+  if (result.format === "hongbao-lab-result") return [];
+  const { engine, scenario } = result;
+  if (engine.version !== engineVersion()) return scenario.assumptions;
+  const { settingsOf } = await import("../../scenario/assumptions.ts");
+  return settingsOf(scenario.resolved as unknown as Scenario);
 }

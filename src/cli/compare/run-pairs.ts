@@ -97,10 +97,10 @@ async function ownResult(text: string, sha256: string, { resolved }: Side["scena
 }
 
 async function resolvedOf(scenario: Checkable["scenario"]): Promise<Side["scenario"]> {
-  const { assumptionsOf } = await import("../../scenario/assumptions.ts");
+  const { settingsOf } = await import("../../scenario/assumptions.ts");
   const architecture = architectureOf(scenario);
   return {
     resolved: JSON.parse(JSON.stringify(scenario)),
-    assumptions: architecture === undefined ? [] : assumptionsOf(architecture),
+    assumptions: architecture === undefined ? [] : settingsOf(architecture),
   };
 }

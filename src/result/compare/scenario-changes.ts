@@ -32,13 +32,21 @@ function membersByName(list: readonly unknown[]): [string, unknown][] {
   });
 }
 
-function leaves(value: unknown, path: string, into: Map<string, string>): Map<string, string> {
+/** @param isWhole whether a distribution or a list counts as one value */
+function leaves(
+  value: unknown,
+  isWhole: (path: string) => boolean,
+  path = "",
+  into = new Map<string, string>(),
+): Map<string, string> {
   if (value === null || typeof value !== "object") return into.set(path, JSON.stringify(value) ?? "");
+  if ((Array.isArray(value) || "kind" in value) && isWhole(path))
+    return into.set(path, JSON.stringify(value));
   const members = Array.isArray(value) ? membersByName(value) : Object.entries(value);
   if (members.length === 0) return into.set(path, Array.isArray(value) ? EMPTY_LIST : EMPTY_MAP);
   const simple = Array.isArray(value) && value.every((item) => item === null || typeof item !== "object");
   if (simple) return into.set(path, JSON.stringify(value));
-  for (const [name, of] of members) leaves(of, path === "" ? name : `${path}.${name}`, into);
+  for (const [name, of] of members) leaves(of, isWhole, path === "" ? name : `${path}.${name}`, into);
   return into;
 }
 
@@ -50,8 +58,10 @@ export interface ResolvedScenario {
 
 /** All values of the resolved scenarios that differ, in the order of the later scenario. */
 export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenario): ScenarioChange[] {
-  const [a, b] = [leaves(before.resolved, "", new Map()), leaves(after.resolved, "", new Map())];
   const [saidA, saidB] = [valuesByPath(before), valuesByPath(after)];
+  // Equal texts may hide a small difference, which the members show.
+  const isWhole = (path: string) => saidA.get(path) !== saidB.get(path);
+  const [a, b] = [leaves(before.resolved, isWhole), leaves(after.resolved, isWhole)];
   const paths = [...b.keys(), ...[...a.keys()].filter((path) => !b.has(path))];
   // An empty list is not a difference of its own, because the members of the other side are listed.
   const isNothing = (path: string) => {
