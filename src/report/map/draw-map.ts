@@ -144,6 +144,19 @@ interface DrawnLink {
   readonly look: LinkLook;
 }
 
+const LABEL_WIDTH = 48;
+
+/** Where the figures of a line stand: the baselines of three rows, the rate first. */
+function figuresAt({ label, corner }: Line) {
+  if (corner === undefined) {
+    const { x, y } = label;
+    return { x, anchor: "middle", rows: [y - 6, y + TEXT_HEIGHT, y + 2 * TEXT_HEIGHT] } as const;
+  }
+  const { x, y, anchor, isAbove } = corner;
+  const row = (i: number) => (isAbove ? y - 7 - i * TEXT_HEIGHT : y + 2 + (i + 1) * TEXT_HEIGHT);
+  return { x: anchor === "start" ? x + 5 : x - 5, anchor, rows: [row(0), row(1), row(2)] } as const;
+}
+
 /** The links whose figures have room. Links with failures come first, then those with the most calls. */
 function labelled(links: readonly DrawnLink[]): ReadonlySet<MapLink> {
   const taken: Box[] = [];
@@ -152,8 +165,10 @@ function labelled(links: readonly DrawnLink[]): ReadonlySet<MapLink> {
   const rate = ({ state }: DrawnLink) => state?.rate ?? 0;
   for (const { link, line } of [...links].sort((a, b) => failed(b) - failed(a) || rate(b) - rate(a))) {
     if (link.kind === "place") continue;
-    const size = { width: 48, height: 2 * TEXT_HEIGHT + 4 };
-    const box = { x: line.label.x - size.width / 2, y: line.label.y - size.height / 2, ...size };
+    const { x, anchor, rows } = figuresAt(line);
+    const left = x - LABEL_WIDTH * { start: 0, middle: 0.5, end: 1 }[anchor];
+    const top = Math.min(rows[0], rows[1]) - TEXT_HEIGHT + 4;
+    const box = { x: left, y: top, width: LABEL_WIDTH, height: 2 * TEXT_HEIGHT + 4 };
     const isFree = taken.every(
       (other) =>
         box.x + box.width <= other.x ||
@@ -176,7 +191,8 @@ function cacheText({ settings }: MapLink): string {
 }
 
 function linkSvg({ link, line, state, look }: DrawnLink, hasLabel: boolean, options: MapOptions): string {
-  const { d, label } = line;
+  const { d } = line;
+  const { x, anchor, rows } = figuresAt(line);
   const [from, to] = [link.from, link.to].map((id) => id.slice(id.indexOf("/") + 1));
   const classes = [
     link.kind,
@@ -193,17 +209,9 @@ function linkSvg({ link, line, state, look }: DrawnLink, hasLabel: boolean, opti
     `<path class="arrow" d="${d}" stroke-width="${look.width}"/>`,
     ...(hasLabel
       ? [
-          textAt("rate", label.x, label.y - 6, look.text, "middle"),
-          textAt("failed lost", label.x, label.y + TEXT_HEIGHT, look.failedText, "middle"),
-          cache === ""
-            ? ""
-            : textAt(
-                "size",
-                label.x,
-                label.y + (look.failedText === "" ? 1 : 2) * TEXT_HEIGHT,
-                cache,
-                "middle",
-              ),
+          textAt("rate", x, rows[0], look.text, anchor),
+          textAt("failed lost", x, rows[1], look.failedText, anchor),
+          cache === "" ? "" : textAt("size", x, rows[look.failedText === "" ? 1 : 2], cache, anchor),
         ]
       : []),
     "</g>",

@@ -20,6 +20,8 @@ interface Point {
 export interface Line {
   readonly d: string;
   readonly label: Point;
+  /** For a sloping line: the end at which its figures stand instead, on the side that the line bends away from. */
+  readonly corner?: Point & { readonly anchor: "start" | "end"; readonly isAbove: boolean };
 }
 
 /** Where a map draws its parts and links, by their ids. */
@@ -97,6 +99,9 @@ interface CurveOptions {
   readonly labelAt?: LabelAt;
 }
 
+/** A line that rises or falls by at most this much passes between two rows of text [px]. */
+const LEVEL = 8;
+
 /** A smooth line from one part to another. */
 export function curve(
   from: Box,
@@ -121,8 +126,11 @@ export function curve(
   const bend = part * part * (3 - 2 * part);
   const straight = 1.5 * part * (1 - part) + part ** 3;
   const [along, across] = [straight, bend];
+  const [at, other] = labelAt === "begin" ? [begin, points[1] as Point] : [end, points[last - 1] as Point];
+  const corner = { ...at, anchor: labelAt === "begin" ? "start" : "end", isAbove: other.y > at.y } as const;
   return {
     d,
+    ...(!isTall && Math.abs(other.y - at.y) > LEVEL && { corner }),
     label: isTall
       ? { x: a.x + (b.x - a.x) * across, y: a.y + (b.y - a.y) * along }
       : { x: a.x + (b.x - a.x) * along, y: a.y + (b.y - a.y) * across },

@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
 import { Conditions } from "../../../src/report/map/conditions.ts";
+import { mapSvg } from "../../../src/report/map/draw-map.ts";
 import type { MapPart } from "../../../src/report/map/parts.ts";
 import { placementOf } from "../../../src/report/map/placement.ts";
 import { systemOfScenario, withPlaces } from "../../../src/report/map/system.ts";
 import { fixtureResult } from "../fixture.ts";
 
 const [WIDE, PHONE] = [1168, 366];
+/** Height of a digit [px]. */
+const LETTER = 9;
 
 /** Services that each call the next ones, in columns of a length. */
 function columns(count: number, length: number): object {
@@ -73,5 +76,22 @@ test("a system whose services stand in two regions shows its data centres and li
     const { boxes, width } = placementOf(withPlaces(services, own), { room, isTall });
     expect([...boxes.keys()].sort()).toEqual([...parts.keys()].sort());
     expect(width).toBeLessThanOrEqual(room);
+  }
+});
+
+test("the figures of sloping calls stand beside their lines, and inside the map", () => {
+  const system = systemOfScenario(columns(1, 7));
+  const placement = placementOf(system, { room: WIDE });
+  const svg = mapSvg(system, placement);
+  const texts = [...svg.matchAll(/data-link="([^"]+)">.*?"rate" x="\d+" y="(\d+)".*?" y="(-?\d+)"/gs)];
+  expect(texts).toHaveLength(7);
+  for (const [, id = "", ...baselines] of texts) {
+    const { d = "" } = placement.lines.get(id.replace("&gt;", ">")) ?? {};
+    const heights = [...d.matchAll(/,([\d.]+)/g)].map(([, y]) => Number(y));
+    const [top, bottom] = [Math.min(...heights), Math.max(...heights)];
+    for (const y of baselines.map(Number)) {
+      expect(y < top || y - LETTER > bottom, `${id} at ${y}`).toBe(true);
+      expect([y - LETTER >= 0, y <= placement.height]).toEqual([true, true]);
+    }
   }
 });
