@@ -4,6 +4,7 @@ import { parametersOf } from "../scenario/assumptions.ts";
 import { busyCores, busyPlaces, estimateLoad, utilisationOf } from "../scenario/flow/flow.ts";
 import { resized, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
 import type { Overrides } from "./overrides.ts";
 
 /**
@@ -76,4 +77,14 @@ export function answerableShare(scenario: Scenario, names: Iterable<string>): nu
     }),
   );
   return busiest > 1 ? Math.floor((20 * SAFE) / busiest) / 20 : undefined;
+}
+
+/** Services whose `maxConnections` a larger size would exceed: larger pools, or more of them, would cause another outage. */
+export function limitsExceededBy(scenario: Scenario, size: SizeParameter, to: number): string[] {
+  const [before = [], after = []] = [scenario, resized(scenario, size, to)].map((one) =>
+    connectionDemands(one, estimateLoad(one))
+      .filter(exceedsLimit)
+      .map((demand) => demand.to),
+  );
+  return after.filter((name) => !before.includes(name));
 }

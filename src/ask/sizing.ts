@@ -52,8 +52,8 @@ export function conditionOf({ services = {} }: Scenario, { key, name = "" }: Siz
     : undefined;
 }
 
-/** A size in a group. It may need less than the factor of the group. */
-type Lever = SizeParameter & { readonly factorMax?: number };
+/** A size that may grow less than others: it needs less, or a limit allows no more. */
+export type Lever = SizeParameter & { readonly factorMax?: number };
 
 /** Sizes that would have met some goals if enlarged by a factor, at a coarse scale. */
 export interface ResizeFix {
@@ -124,8 +124,13 @@ export class Sizing {
     return sets.length > 0 && this.trials.isValid(sets);
   }
 
-  /** More consumers may use up the tries of more messages on a part that fails. */
+  /** More consumers may use up the tries of more messages on a part that fails, and more servers the connections of a database. */
   mayHarm({ key, name = "" }: SizeParameter): boolean {
+    const { services = {} } = this.scenario;
+    if (key === `services.${name}.servers`)
+      return Object.keys(services[name]?.calls ?? {}).some(
+        (to) => services[to]?.maxConnections !== undefined,
+      );
     return (
       key.endsWith(".consumers") &&
       queuesByName(this.scenario.queues).get(name)?.calls !== undefined &&
@@ -310,6 +315,6 @@ export const sizeOf = (lever: Lever, factor: number, tooFew = 1): Cure["more"][n
   ...{ what: lever.what, isCounted: lever.isCounted, from: lever.count },
   ...{
     to: advisedAmount(lever, factor),
-    tooFew: tooFew === 1 || lever.factorMax !== undefined ? lever.count : advisedAmount(lever, tooFew),
+    tooFew: tooFew === 1 || tooFew >= (lever.factorMax ?? MOST) ? lever.count : advisedAmount(lever, tooFew),
   },
 });

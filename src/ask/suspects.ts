@@ -3,14 +3,11 @@ import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { bottlenecks } from "../result/parts/bottlenecks.ts";
 import type { Result } from "../result/result.ts";
-import { estimateLoad } from "../scenario/flow/flow.ts";
-import { resized } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
-import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
 import { faultNoun } from "./edge/words.ts";
-import { resizeOverrides, undersizedParameters } from "./lacking.ts";
+import { limitsExceededBy, resizeOverrides, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
 import { connectionRefusers } from "./setting-changes/connections.ts";
@@ -97,10 +94,7 @@ export function partsUnderSuspicion(
   return [...new Set(usual)].flatMap((lever) => {
     const sets = resizeOverrides(scenario, lever, ROOMY * lever.count);
     if (sets.length === 0) return [];
-    // Larger pools, or more of them, may open more connections than a database takes. That would be another outage.
-    const exceeded = limitsExceeded(resized(scenario, lever, ROOMY * lever.count)).filter(
-      (to) => !limitsExceeded(scenario).includes(to),
-    );
+    const exceeded = limitsExceededBy(scenario, lever, ROOMY * lever.count);
     const name =
       exceeded.length === 0
         ? lever.what
@@ -109,12 +103,6 @@ export function partsUnderSuspicion(
     return [{ faults: [], incidents: [], name, isMore: true, sets: [...sets, ...limits] }];
   });
 }
-
-/** Services whose callers open more connections than their `maxConnections`. */
-const limitsExceeded = (scenario: Scenario): string[] =>
-  connectionDemands(scenario, estimateLoad(scenario))
-    .filter(exceedsLimit)
-    .map(({ to }) => to);
 
 const roomyLimit = ({ services }: Scenario, to: string): string =>
   `services.${to}.maxConnections=${ROOMY * (services?.[to]?.maxConnections ?? 0)}`;

@@ -4,7 +4,7 @@ import { isClearlyMore } from "../../result/significance.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS, SEEDS_OF_SIZES } from "../base-run.ts";
-import { undersizedParameters } from "../lacking.ts";
+import { limitsExceededBy, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import { ALIKE, isRegression, OTHER_HARM } from "../setting-changes/fixes.ts";
@@ -12,7 +12,9 @@ import { partsHit } from "../setting-changes/trouble.ts";
 import {
   advisableSizes,
   advisedAmount,
+  amountOf,
   conditionOf,
+  type Lever,
   MORE,
   MOST,
   type ResizeFix,
@@ -60,7 +62,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     list.compareWith((await trials.run([{ sets: [], k, seeds: 1 }]))[0] as TrialOutcome);
     const hopeless = k === coarse ? [] : await size.lostWithPlenty(list.open);
     for (const { levers: all, factor } of rounds) {
-      const levers = all.map((lever) => whereNeeded(scenario, lever, rooms));
+      const levers = all.map((lever) => withinLimits(scenario, whereNeeded(scenario, lever, rooms)));
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
       // Servers are no cure for slowness, unless they meet a goal that nothing else meets.
@@ -74,6 +76,16 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       }
     }
   }
+}
+
+/** Factors on a pool, if the connection limit of its database allows no more. */
+const SMALLER = [8, MORE, 3, 2.5, 2, 1.5, 1.25];
+
+/** A pool grows only as far as its database takes connections. */
+function withinLimits(scenario: Scenario, lever: SizeParameter): Lever {
+  const fits = (factor: number) => limitsExceededBy(scenario, lever, amountOf(lever, factor)).length === 0;
+  const factorMax = !lever.key.endsWith(".pool") || fits(MOST) ? undefined : SMALLER.find(fits);
+  return factorMax === undefined ? lever : { ...lever, factorMax };
 }
 
 /** Servers are added only in the region that lacks them, if that is a single one. */

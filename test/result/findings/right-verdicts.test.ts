@@ -195,6 +195,9 @@ services:
   expect(all).toContainEqual(
     matching(/^Cause: too few connections .*web to db.* limit of db to match, all /),
   );
+  expect(all).toContainEqual(
+    matching(/^What would help: ([4-9]|10) connections from each server of web to db /),
+  );
 });
 
 test("A queue behind a partner's limit is not said to serve more than the partner takes.", async () => {
