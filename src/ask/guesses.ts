@@ -45,6 +45,8 @@ interface Guesses {
   readonly idle: number;
   /** Guesses that change a verdict with the first seed, but not with all. */
   readonly unsure: readonly string[];
+  /** Guesses that were tried, and change no verdict. */
+  readonly quiet: readonly string[];
   /** The smallest change first. The first few are confirmed. */
   readonly turning: readonly DecisiveGuess[];
 }
@@ -54,7 +56,7 @@ type Section = keyof Scenario;
 /** Sections with facts of the scenario and decisions of a team, which are no guesses. */
 const KNOWN_SECTIONS: readonly Section[] = ["run", "traffic", "faults", "actions", "costs"];
 const isKnownValue = ({ path, role }: NumberParameter): boolean =>
-  role === "decision" || isIn(path, KNOWN_SECTIONS);
+  role === "decision" || path.endsWith(".shards") || isIn(path, KNOWN_SECTIONS);
 
 /** Guesses about users decide goals most often, then sizes and times of parts. */
 const OF_USERS: readonly Section[] = ["population", "carriers", "regions", "requests"];
@@ -74,11 +76,10 @@ interface Candidate {
 
 /** The guesses to measure first: a small error in them decides a goal. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, screen, all, untried, idle, turning, unsure } = await guesses(trials, scenario);
+  const { own, screen, all, untried, idle, turning, unsure, quiet } = await guesses(trials, scenario);
   const listed = turning.slice(0, LISTED_MAX);
   const others = turning.slice(LISTED_MAX).map(({ dial }) => dial.path);
   const close = own.goalsThatAre("edge");
-  const quiet = all - untried - turning.length - unsure.length;
   return {
     tone: turning.length + unsure.length === 0 ? "good" : "plain",
     findings: [
@@ -94,7 +95,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       {
         kind: "idle",
         tried: "with half or twice",
-        all: quiet === 0 ? [] : [`any one of the ${quiet}${quiet < all ? " other" : ""} assumed values`],
+        all:
+          quiet.length === 0
+            ? []
+            : [`any one of the ${quiet.length}${quiet.length < all ? " other" : ""} assumed values`],
       },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
@@ -109,6 +113,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         all,
         ...(untried === 0 ? {} : { untried }),
         idle,
+        quiet: [...quiet],
         ...(unsure.length > 0 && { unsure: [...unsure] }),
         turning: turning.map(({ dial, text, by, goals, sets }) => ({
           ...{ key: dial.path, meaning: dial.meaning, from: dial.text, to: text, by },
@@ -164,6 +169,9 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   const told = [...turning, ...open].map(({ dial }) => dial);
   return {
     ...{ own, screen },
+    quiet: [...new Set(guessed.map(({ dial }) => dial))].flatMap((dial) =>
+      untried.has(dial) || seen.some((one) => one.dial === dial) ? [] : [dial.path],
+    ),
     unsure: [...new Set(seen.flatMap(({ dial }) => (told.includes(dial) ? [] : [dial.path])))],
     all: new Set(guessed.map(({ dial }) => dial)).size,
     untried: untried.size,

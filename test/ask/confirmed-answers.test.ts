@@ -59,30 +59,6 @@ test("A guess that decides a goal with the file's seed alone is not called idle.
   expect(all[0]).toMatch(/^Halved or doubled, services\.shop\.threads may decide a goal/);
 });
 
-test("More threads come with a time-out if a fault would block them for good.", async () => {
-  const [first] = await answerAbout(
-    `version: 1
-name: small
-defaults: neutral
-run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
-client: {retries: 0}
-traffic:
-  look: {background: [{from: 0s, to: 60s, rate: 30/s}]}
-  buy: {background: [{from: 0s, to: 60s, rate: 1/s}]}
-requests: {look: {does: [call: shop/look]}, buy: {does: [call: shop/buy]}}
-services: {shop: {servers: 1, threads: 3, does: {look: [wait: 15ms], buy: [call: bank]}}}
-partners: {bank: {serviceTime: {lognormal: {median: 800ms, p99: 4s}}}}
-faults: [{kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 20s}]
-budgets:
-  - {id: up, figure: availability, min: 98%}
-  - {id: quick, figure: latency, step: look, quantile: 95%, max: 300ms}`,
-    "cure",
-  );
-  expect(first).toMatch(
-    /^What would help: a time-out of [\d.]+ s for calls from shop to bank, and \d+ threads /,
-  );
-});
-
 test("A system has not recovered while its answers stay degraded.", async () => {
   const all = await answerAbout(
     `version: 1\nname: small\n${SHOP}

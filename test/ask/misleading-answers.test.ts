@@ -85,11 +85,11 @@ budgets: [{id: close, figure: availability, min: 94.5%}, {id: half, figure: avai
     "settings",
   );
   expect(all).toContainEqual(matching(/^The goal “half” is met if /));
-  expect(all).toContainEqual(matching(/^Left out, .*: close\.$/));
+  expect(all).toContainEqual(matching(/^Left out .*: the goal “close”\.$/));
   expect(all.join()).not.toMatch(/All goals|any goal/);
 });
 
-test("More threads against calls without a time-out come with a warning.", async () => {
+test("More threads against calls without a time-out come with a time-out.", async () => {
   const all = await answerAbout(
     system(`
 traffic: {get: ${steady(40)}, upload: ${steady(2)}}
@@ -101,6 +101,6 @@ budgets: [{id: up, figure: availability, steps: [get], min: 99%}]`),
     "cure",
   );
   expect(all).toContainEqual(
-    matching(/threads of each server of web .* It may not last: calls from web to store have no time-out/),
+    matching(/^What would help: a time-out of 12 s for calls from web to store, and \d+ threads of each /),
   );
 });

@@ -37,7 +37,9 @@ test("ask prints an answer with the commands that reproduce it, and writes it as
     ['without "calls fail or take long" (p0)', "missed"],
   ]);
   const page = readFileSync(join(folder, "whole/why.html"), "utf8").replaceAll("\u00a0", " ");
-  expect(page).toContain(answer.headline.replaceAll('"', "&quot;"));
+  expect(page).toMatch(
+    /<h1.*Cause: p1 was slow, and often failed\.<.*This would have met the goal “answered”\./s,
+  );
   expect(page).not.toMatch(/<script/);
 });
 

@@ -214,6 +214,8 @@ export const askedSchema = z.strictObject({
       idle: z.number(),
       /** Number of values that were not tried for lack of time. */
       untried: z.number().optional(),
+      /** Keys of values that change no verdict; absent in older answers. */
+      quiet: z.array(z.string()).optional(),
       /** Keys of values that may decide a goal, but seeds disagree. */
       unsure: z.array(z.string()).optional(),
       /** Values that can decide a goal, smallest change first: the current value, and the first that changes the outcome. */

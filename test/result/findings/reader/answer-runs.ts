@@ -12,12 +12,7 @@ export interface Answer {
     readonly seeds: readonly string[];
   }[];
   readonly plan?: { readonly at: string } | undefined;
-  readonly guesses?:
-    | {
-        readonly turning: readonly { readonly key: string }[];
-        readonly unsure?: readonly string[] | undefined;
-      }
-    | undefined;
+  readonly guesses?: { readonly quiet?: readonly string[] | undefined } | undefined;
 }
 
 /** An answer while its sentences are read, with the unchanged run. */

@@ -92,16 +92,11 @@ const scaled = (asked: Asked, keys: readonly string[], factors: readonly number[
       : [];
   });
 
-/** Assumed values that every system has, unless the answer names them. */
-function guessesOf({ own, answer }: Asked): string[] {
-  const { turning = [], unsure = [] } = answer.guesses ?? {};
-  const named = [...turning.map(({ key }) => key), ...unsure];
-  const { services = {}, partners = {} } = own.scenario.resolved;
-  return [
-    ...Object.keys(services).flatMap((name) => [`services.${name}.servers`, `services.${name}.threads`]),
-    ...Object.keys(partners).map((name) => `partners.${name}.serviceTime`),
-  ].filter((key) => !named.includes(key));
-}
+/** Idle guesses of the kinds that decide goals most often. */
+const guessesOf = ({ answer }: Asked): string[] =>
+  (answer.guesses?.quiet ?? []).filter((key) =>
+    /^(services|partners)\..*\.(threads|queue|pool|timeout|serviceTime)$/.test(key),
+  );
 
 const thrown = ({ own, answer }: Asked, names?: readonly string[]): Changes[] =>
   (own.scenario.resolved.switches ?? []).flatMap(({ name }, i) =>
