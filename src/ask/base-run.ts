@@ -5,8 +5,8 @@ import type { Overrides } from "./overrides.ts";
 
 /** Number of seeds that must agree on an answer. */
 export const SEEDS = 3;
-/** Number of seeds with which `cure` confirms a size, if runs are short. */
-export const SEEDS_OF_SIZES = 8;
+/** Number of seeds that confirm a size or a duration next to its limit, if runs are short. */
+export const SEEDS_AT_LIMIT = 8;
 
 /** The scenario of a question, with its overrides and how it is run. A lab has no window. */
 export interface ExperimentSetup<Of extends Window = Required<Window>> {

@@ -100,6 +100,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
             ? []
             : [`any one of the ${quiet.length}${quiet.length < all ? " other" : ""} assumed values`],
       },
+      { kind: "fixed", all: ["traffic", "faults", "servers", "shards"] },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
       { kind: "close", all: close },

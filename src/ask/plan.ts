@@ -4,6 +4,7 @@ import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import { effectText } from "../result/findings/change-text.ts";
 import type { Finding, FindingOf } from "../result/findings/finding.ts";
 import { harmful, remedies } from "../result/findings/remedies.ts";
+import { messagesText } from "../result/findings/switch-text.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
@@ -22,6 +23,7 @@ import {
   switchesOf,
   switchOverrides,
   switchText,
+  type Thrown,
   thrownText,
   troubleOf,
 } from "./switches.ts";
@@ -33,15 +35,12 @@ const WORTH = 0.2;
 const CLOSE_MS = 4000;
 
 /** The effect of a switch that is set at the first fault. */
-interface SwitchEffect {
-  readonly switch: Switch;
+interface SwitchEffect extends Thrown {
   readonly does: "helps" | "harms" | "nothing";
   /** Missed goals that it meets, and met goals that it breaks. */
   readonly saved: readonly string[];
   readonly spoiled: readonly string[];
   readonly outcome: TrialOutcome;
-  /** When it was set [ms]. */
-  readonly atMs: number;
   /** Whether it did not help when it was set earlier. */
   readonly isOnlyLater: boolean;
   /** The last times at which it still meets these goals, and still has half of its effect [ms]. */
@@ -72,24 +71,32 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const missed = own.goalsThatAre("missed");
   const clock = (atMs: number | undefined) =>
     atMs === undefined ? null : timeOfDay(scenario.run.from, atMs);
+  const ofRun = (finding: Finding | undefined): AnswerFinding[] =>
+    finding === undefined ? [] : [{ kind: "ofRun", result, finding }];
+  const inWords = (finding: AnswerFinding | undefined): string =>
+    finding?.kind === "messages"
+      ? messagesText(finding)
+      : finding?.kind === "ofRun" && (finding.finding.kind === "remedy" || finding.finding.kind === "harmful")
+        ? plainText(effectText(result, finding.finding))
+        : "";
   const rows = switches.map((effect) => {
     const text = switchText(scenario, effect.switch);
     const [keepsUntil, helpsUntil] = [clock(effect.keepsUntilMs), clock(effect.helpsUntilMs)];
-    const latest = keepsUntil ? `by ${keepsUntil}` : helpsUntil && `well before ${helpsUntil}`;
-    const how = {
-      what: thrownText(scenario, effect.switch, effect.atMs),
-      ...(latest && { condition: `it is set ${effect.isOnlyLater ? "no earlier, and " : ""}${latest}` }),
-    };
+    const what = thrownText(scenario, effect);
     const [hint] = notesOnGivenUp(scenario, [effect.switch]);
-    const finding = findingOf(result, own, effect, how, hint);
+    const finding =
+      lostMessages(own, effect, what) ?? ofRun(findingOf(result, own, effect, { what }, hint))[0];
     const does = finding === undefined ? "nothing" : effect.does;
     return { ...effect, text, keepsUntil, helpsUntil, finding, does } as const;
   });
   const rowsThat = (...does: SwitchEffect["does"][]) => rows.filter((row) => does.includes(row.does));
-  const ofRun = (finding: Finding | undefined): AnswerFinding[] =>
-    finding === undefined ? [] : [{ kind: "ofRun", result, finding }];
   const findingsThat = (does: SwitchEffect["does"]) =>
-    rowsThat(does).flatMap(({ finding }) => ofRun(finding));
+    rowsThat(does).flatMap(({ finding, saved, keepsUntil, helpsUntil, isOnlyLater }): AnswerFinding[] => [
+      ...(finding === undefined ? [] : [finding]),
+      ...(does === "helps"
+        ? [{ kind: "inTime", goals: saved, keepsUntil, helpsUntil, isOnlyLater } as const]
+        : []),
+    ]);
   const helpful = findingsThat("helps");
   const unhelped: AnswerFinding =
     missed.length === 0 ? { kind: "noneMissed" } : { kind: "helpless", tried: "switch" };
@@ -98,7 +105,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const isWorseTogether =
     best && together && reducedHarms(together, best.outcome, WORTH).includes("unanswered");
   const all =
-    together && cureRecord(result, own, together, { what: "all of these switches together", goals });
+    together && cureRecord(result, own, together, { what: "all of these switches, each at its time", goals });
   return {
     tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
     findings: [
@@ -121,15 +128,36 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         harmless: harmless.map(({ name }) => name),
         ...(isWorseTogether && { isWorseTogether }),
         switches: rows.map(
-          ({ text, does, finding, saved, spoiled, keepsUntil, helpsUntil, against, atMs }) => ({
-            ...{ text, does, effect: finding === undefined ? "" : plainText(effectText(result, finding)) },
+          ({ text, does, finding, saved, spoiled, keepsUntil, helpsUntil, against, atMs, backMs }) => ({
+            ...{ text, does, effect: inWords(finding) },
             ...{ saved: [...saved], spoiled: [...spoiled], keepsUntil, helpsUntil },
             ...(atMs > beginsMs && { from: timeOfDay(scenario.run.from, atMs) }),
+            ...(backMs !== undefined && { back: timeOfDay(scenario.run.from, backMs) }),
             against: against?.map(({ name }) => name) ?? null,
           }),
         ),
       },
     },
+  };
+}
+
+/** The messages that a switch loses, or else repeats, with the first seed. */
+function lostMessages(
+  own: TrialOutcome,
+  { does, outcome }: SwitchEffect,
+  what: string,
+): AnswerFinding | undefined {
+  if (does !== "harms" || !outcome.losesMoreMessages(own)) return undefined;
+  const [before, after] = [own, outcome].map(({ peopleBySeed }) => peopleBySeed[0]);
+  const more = (harm: "missing" | "twice") => (after?.[harm] ?? 0) - (before?.[harm] ?? 0);
+  const harm = more("missing") >= more("twice") ? "missing" : "twice";
+  return {
+    kind: "messages",
+    what,
+    harm,
+    before: before?.[harm] ?? 0,
+    after: after?.[harm] ?? 0,
+    set: outcome.trial.sets,
   };
 }
 
@@ -156,13 +184,15 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
   const k = await coarseScale(trials, own, missed);
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
   const beginsMs = beginOf(scenario, faults, fromMs);
-  const setsAt = (switches: readonly Switch[], atMs: number) => switchOverrides(scenario, switches, atMs);
-  const available = switchesOf(scenario).filter((candidate) => trials.isValid(setsAt([candidate], beginsMs)));
+  const backs = new Map<Switch, number>();
+  const setsAt = (one: Switch, atMs: number) =>
+    switchOverrides(scenario, { switch: one, atMs, backMs: backs.get(one) });
+  const available = switchesOf(scenario).filter((candidate) => trials.isValid(setsAt(candidate, beginsMs)));
 
   const coarsely = (all: readonly Overrides[], seeds = 1) =>
     trials.run(all.map((sets) => ({ sets, k, seeds })));
   const [as, ...first] = (await coarsely(
-    [[], ...available.map((candidate) => setsAt([candidate], beginsMs))],
+    [[], ...available.map((candidate) => setsAt(candidate, beginsMs))],
     SEEDS,
   )) as [TrialOutcome, ...TrialOutcome[]];
   const moments = available.map(() => beginsMs);
@@ -172,7 +202,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
     troubleMs <= beginsMs
       ? []
       : await coarsely(
-          idle.map((candidate) => setsAt([candidate], troubleMs)),
+          idle.map((candidate) => setsAt(candidate, troubleMs)),
           SEEDS,
         );
   for (const [i, outcome] of later.entries()) {
@@ -181,6 +211,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
     [first[place], moments[place]] = [outcome, troubleMs];
   }
   const onlyLater = available.filter((_, i) => moments[i] !== beginsMs);
+  for (const [i, one] of available.entries()) await throwBackIfHarmful(one, i);
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
@@ -190,7 +221,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
   const close = await trials.run(
     active.map((candidate) => {
       const seeds = seen[available.indexOf(candidate)] === "helps" ? SEEDS : 1;
-      return { sets: setsAt([candidate], moments[available.indexOf(candidate)] as number), k: asked, seeds };
+      return { sets: setsAt(candidate, moments[available.indexOf(candidate)] as number), k: asked, seeds };
     }),
   );
 
@@ -203,14 +234,24 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
     const thrownMs = moments[i] as number;
     const lastUsefulMoment = async (isGood: (outcome: TrialOutcome) => boolean) =>
       lastMoment(thrownMs, toMs, async (atMs) => {
-        const [late] = (await coarsely([setsAt([one], atMs)])) as [TrialOutcome];
-        return isGood(late);
+        const isGoodWith = async (seeds: number) =>
+          (await coarsely([setsAt(one, atMs)], seeds)).every(isGood);
+        return (await isGoodWith(1)) && isGoodWith(SEEDS);
       });
     const keepsSavedGoals = (late: TrialOutcome) =>
-      effect.saved.every((goal) => late.stateOf(goal) === "kept");
+      effect.saved.every(
+        (goal) => late.stateOf(goal) === "kept" && (early.isClose(goal) || !late.isClose(goal)),
+      );
     const [harm] = reducedHarms(as, early, WORTH);
     found.push({
-      ...{ switch: one, outcome, atMs: thrownMs, isOnlyLater: onlyLater.includes(one), ...effect },
+      ...{
+        switch: one,
+        outcome,
+        atMs: thrownMs,
+        backMs: backs.get(one),
+        isOnlyLater: onlyLater.includes(one),
+        ...effect,
+      },
       keepsUntilMs:
         helps && effect.saved.length > 0 && keepsSavedGoals(early)
           ? await lastUsefulMoment(keepsSavedGoals)
@@ -228,19 +269,36 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
   const some = helpers.filter(
     (candidate, i) => helpers.findIndex((other) => other.switch.set === candidate.switch.set) === i,
   );
-  const all = setsAt(
-    some.map((candidate) => candidate.switch),
-    Math.max(beginsMs, ...some.map(({ atMs }) => atMs)),
-  );
+  const all = switchOverrides(scenario, ...some);
   const [together] = some.length < 2 ? [] : await trials.run([{ sets: all, k: asked, seeds: SEEDS }]);
-  const harmless = alone.filter(({ outcome }) => !isTroubled(outcome)).map(({ fault }) => fault);
+  const calm = alone.filter(({ outcome }) => outcome.goalsThatAre("missed").length === 0);
+  const confirmed = await trials.run(calm.map(({ sets }) => ({ sets, k: asked, seeds: SEEDS })));
+  const isAllMet = (outcome?: TrialOutcome) =>
+    outcome?.goalsThatAre("missed").length === 0 && outcome.marginalGoals.length === 0;
+  const harmless = calm.filter((_, i) => isAllMet(confirmed[i])).map(({ fault }) => fault);
   return { own, beginsMs, endsMs: toMs, switches: [...helpers, ...others], together, harmless };
+
+  /** A switch that does harm while it stays on may help if it is thrown back when the faults end. */
+  async function throwBackIfHarmful(one: Switch, place: number): Promise<void> {
+    const ends = faults
+      .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
+      .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));
+    const backMs = 1000 * Math.ceil(Math.max(...ends) / 1000);
+    const sets = switchOverrides(scenario, { switch: one, atMs: beginsMs, backMs });
+    const isHarmful = effectOf(as, first[place] as TrialOutcome).does === "harms";
+    if (!isHarmful || one.for !== undefined || ends.length === 0 || backMs >= toMs || !trials.isValid(sets))
+      return;
+    const [outcome] = (await coarsely([sets], SEEDS)) as [TrialOutcome];
+    if (effectOf(as, outcome).does !== "helps") return;
+    first[place] = outcome;
+    backs.set(one, backMs);
+  }
 
   /** Moves a switch to the first fault that it is against, unless it helps less then. */
   async function waitForItsFault(one: Switch, place: number): Promise<void> {
     const atMs = beginOf(scenario, await suspectsAgainst(one), fromMs);
     if (atMs <= beginsMs) return;
-    const [outcome] = (await coarsely([setsAt([one], atMs)], SEEDS)) as [TrialOutcome];
+    const [outcome] = (await coarsely([setsAt(one, atMs)], SEEDS)) as [TrialOutcome];
     const { does, spoiled } = effectOf(first[place] as TrialOutcome, outcome);
     if (does !== "harms" && spoiled.length === 0) [first[place], moments[place]] = [outcome, atMs];
   }
@@ -250,7 +308,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
     const outcomes = await coarsely(
       troubled.map(({ fault, sets }) => [
         ...sets,
-        ...setsAt([candidate], beginOfFault(scenario, fault, fromMs)),
+        ...setsAt(candidate, beginOfFault(scenario, fault, fromMs)),
       ]),
     );
     return troubled.flatMap(({ fault, outcome }, i) =>
@@ -261,7 +319,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
 
 const NOTHING = { does: "nothing", saved: [], spoiled: [] } as const;
 
-/** The effect of a change on goals and users. Meeting goals by rejecting requests is harm. */
+/** The effect of a change on goals and users. Meeting goals by rejecting requests or losing messages is harm. */
 function effectOf(
   before: TrialOutcome,
   after: TrialOutcome,
@@ -270,7 +328,8 @@ function effectOf(
   const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
   const spoiled = brokenGoals(before, after);
   const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
-  const harms = more.includes("unanswered") || spoiled.length > saved.length;
+  const harms =
+    more.includes("unanswered") || spoiled.length > saved.length || after.losesMoreMessages(before);
   const helps = saved.length > spoiled.length || less.length > 0;
   const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
   return { does, saved, spoiled };

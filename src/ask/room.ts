@@ -1,4 +1,5 @@
-import type { AnswerFinding, Tested } from "../result/findings/answer-text.ts";
+import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import type { Tested } from "../result/findings/limit-text.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { MOST, type Room, roomOf } from "./find-room.ts";
@@ -89,19 +90,26 @@ function missedAnyway({ never, ofRate, byChance, beyond, first = [], own, least 
 const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boolean =>
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
 
-/** "with about 17 % more load", "at up to about 91 % of the current load"; if it is less certain, "with 27 to 46 % more load". */
-function limitWords({ at, low, high }: Bracket): string {
-  const percent = (share: number) => percentText(share, 2);
-  const times = (factor: number) => factorText(Math.max(0, factor), 2);
-  if (isAtOwn({ at, low, high })) return "up to about the current load";
+/** "with about 17 % more load", "at up to about 91 % of the current load"; if it is less certain, "up to a limit between 27 and 46 % more load". */
+function limitWords({ at: estimate, low, high, error }: Bracket): string {
+  const at = error === undefined ? low : estimate;
+  const percent = (share: number) => percentText(roundedDown(share), 2);
+  const times = (factor: number) => factorText(roundedDown(factor), 2);
+  if (isAtOwn({ at: estimate, low, high })) return "up to about the current load";
   if (high - low > ROUGH * at)
     return low > 1 && high < 2
-      ? `with ${percent(low - 1).replace(/ %$/, "")} to ${percent(high - 1)} more load`
+      ? `up to a limit between ${percent(low - 1).replace(/ %$/, "")} and ${percent(high - 1)} more load`
       : `up to a limit between ${times(low)} and ${times(high)} times the current load`;
   if (at < 1) return `at up to about ${percent(at)} of the current load`;
   return at < 2
     ? `with about ${percent(at - 1)} more load`
     : `at up to about ${times(at)} times the current load`;
+}
+
+/** Two digits, because a figure may leap just above the limit. Rounding by less than a thousandth does no harm. */
+function roundedDown(value: number): number {
+  const unit = 10 ** (Math.floor(Math.log10(value)) - 1);
+  return value > 0 ? unit * Math.floor((1.001 * value) / unit) : 0;
 }
 
 const roomData = ({ limit, first = [], never }: Room) => ({

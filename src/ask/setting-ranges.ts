@@ -174,6 +174,12 @@ export async function settings(
     if (first > 1 && mustNotGrow(dial)) return undefined;
     const middle = Math.sqrt(first * last);
     const isIn = first <= 1 && last >= 1;
+    // More answers may miss a goal on latency. A range that excludes such values would be bad advice.
+    const isFarBetter = (factor: number) =>
+      (factor < first || factor > last) &&
+      byFactor.get(factor)?.peopleBySeed.length !== 0 &&
+      reducedHarms(screen.as, byFactor.get(factor) as TrialOutcome, 1 / 2).includes("unanswered");
+    if (isIn && Number.isFinite(lostMax) && factors.some(isFarBetter)) return undefined;
     // Only settings that meet a wanted goal with another value are of interest.
     if (saving?.every((goal) => isIn || !wanted.includes(goal))) return undefined;
     const better = isIn ? undefined : await valueAt(dial, middle);

@@ -8,7 +8,7 @@ import { actionText, settingOfQueue } from "../scenario/parts/actions.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Action, Scenario, Switch } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
-import { type Ms, NO_LIMIT } from "../scenario/units/unit.ts";
+import { duration, NO_LIMIT } from "../scenario/units/unit.ts";
 import type { Overrides } from "./overrides.ts";
 import type { SettingChange } from "./setting-changes/change.ts";
 import { faultsUnderSuspicion, type Suspect } from "./suspects.ts";
@@ -35,14 +35,32 @@ export function switchesOf(scenario: Scenario): readonly Switch[] {
   return scenario.switches ?? (usual as Switch[]);
 }
 
-/** Overrides that set switches at a time: by index, or as actions if the scenario lists none. */
-export function switchOverrides(scenario: Scenario, switches: readonly Switch[], atMs: number): Overrides {
-  if (scenario.switches !== undefined) {
-    const places = switches.map((preparedSwitch) => scenario.switches?.indexOf(preparedSwitch));
-    return places.map((place) => `switches.${place}.at=${timeOfDay(scenario.run.from, atMs)}`);
-  }
-  const more = switches.map((preparedSwitch): Action => ({ ...preparedSwitch, at: atMs as Ms }));
-  return actionOverrides([...scenario.actions, ...more], scenario);
+/** A switch with the time at which it is thrown, and perhaps thrown back [ms]. */
+export interface Thrown {
+  readonly switch: Switch;
+  readonly atMs: number;
+  readonly backMs?: number | undefined;
+}
+
+const lastingOf = ({ atMs, backMs }: Thrown) =>
+  backMs === undefined ? undefined : Math.max(1000, backMs - atMs);
+
+/** Overrides that throw switches: by index, or as actions if the scenario lists none. */
+export function switchOverrides(scenario: Scenario, ...all: readonly Thrown[]): Overrides {
+  const { switches, run, actions } = scenario;
+  if (switches !== undefined)
+    return all.flatMap((thrown) => {
+      const [key, lasts] = [`switches.${switches.indexOf(thrown.switch)}`, lastingOf(thrown)];
+      return [
+        `${key}.at=${timeOfDay(run.from, thrown.atMs)}`,
+        ...(lasts ? [`${key}.for=${duration.print(lasts)}`] : []),
+      ];
+    });
+  const more = all.map((thrown) => {
+    const lasts = lastingOf(thrown);
+    return { ...thrown.switch, at: thrown.atMs, ...(lasts && { for: lasts }) } as Action;
+  });
+  return actionOverrides([...actions, ...more], scenario);
 }
 
 /** The override that gives a scenario these actions. */
@@ -66,15 +84,17 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
   const beginsMs = beginOf(scenario, faultsUnderSuspicion(scenario, fromMs, toMs), fromMs);
   return [...new Set([beginsMs, troubleOf(own) ?? beginsMs])].flatMap((atMs) =>
     switches.map((preparedSwitch) => ({
-      what: thrownText(scenario, preparedSwitch, atMs),
-      sets: switchOverrides(scenario, [preparedSwitch], atMs),
+      what: thrownText(scenario, { switch: preparedSwitch, atMs }),
+      sets: switchOverrides(scenario, { switch: preparedSwitch, atMs }),
     })),
   );
 }
 
 /** 'the switch "longer pause", thrown at 20:10:00' */
-export const thrownText = (scenario: Scenario, preparedSwitch: Switch, atMs: number): string =>
-  `the switch "${switchText(scenario, preparedSwitch)}", thrown at ${timeOfDay(scenario.run.from, atMs)}`;
+export function thrownText(scenario: Scenario, { switch: one, atMs, backMs }: Thrown): string {
+  const [at, back] = [atMs, backMs].map((ms) => ms !== undefined && timeOfDay(scenario.run.from, ms));
+  return `the switch "${switchText(scenario, one)}", thrown at ${at}${back ? ` and back at ${back}` : ""}`;
+}
 
 /** The scenario's name for a switch, or "handsets: pause of 8s between shakes". */
 export function switchText(scenario: Scenario, preparedSwitch: Switch): string {

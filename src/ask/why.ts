@@ -13,7 +13,7 @@ import { SEEDS } from "./base-run.ts";
 import { type Causes, causesOf, groupsOf, oneByOne, sameGroup } from "./causes.ts";
 import { coarseScale, provingScale } from "./coarse-scale.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
-import type { TrialOutcome } from "./outcome.ts";
+import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides } from "./overrides.ts";
 import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL } from "./spared.ts";
 import {
@@ -175,7 +175,9 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       );
     open = causes.filter((cause) => !isBorneOut(cause)).map(({ goal }) => goal);
   }
-  const ofChanges = without
+  // Suspects that no goal depends on may still do harm.
+  const harmful = innocent !== undefined && reducedHarms(own, innocent.outcome).length > 0 ? [innocent] : [];
+  const ofChanges = [...without, ...harmful]
     .map((run) => run.suspects)
     .filter((group) => !group.some((i) => suspects[i]?.isMore));
   without.push(...(await withEachBack(ofChanges, asked)));

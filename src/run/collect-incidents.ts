@@ -46,6 +46,11 @@ export function collectIncidents(world: WorldSnapshot, series: Result["series"])
       const { avoidedAfterMs } = moments;
       const late = lateMessages(world, incident);
       const missed = withoutAccess(world, incident);
+      const update = updateDuration(world, incident);
+      // A rolling update has no end of its own. Its last server may still be slow for a while.
+      const warmMs = scenario.services?.[incident.service ?? ""]?.start.for ?? 0;
+      const endMs =
+        untilMs ?? (update.updatedAfterMs == null ? undefined : atMs + update.updatedAfterMs + warmMs);
       return {
         kind,
         part,
@@ -53,7 +58,7 @@ export function collectIncidents(world: WorldSnapshot, series: Result["series"])
         words: wordsOf(incident),
         atMs,
         untilMs: untilMs ?? null,
-        ...updateDuration(world, incident),
+        ...update,
         ...moments,
         recoveredAfterMs: recovery(windows, Math.max(0, startMs - atMs)),
         touched: {
@@ -65,7 +70,11 @@ export function collectIncidents(world: WorldSnapshot, series: Result["series"])
             ? { creditsLate: k * sumOf(late.find(({ queue }) => queue === part)?.counts) }
             : {}),
         },
-        harm: harmOfFault(world, incident, series, { rows: windows, missed, late }),
+        harm: harmOfFault(world, { ...incident, ...(endMs !== undefined && { untilMs: endMs }) }, series, {
+          rows: windows,
+          missed,
+          late,
+        }),
         blast: incident.counts.length === 0 ? null : blastOf(world, incident, windows),
         survivors: collectSurvivors(
           world,

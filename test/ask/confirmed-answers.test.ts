@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { asked } from "./asked.ts";
-import { answerAbout } from "./every-question.ts";
+import { answerAbout, questioned } from "./every-question.ts";
 import { type MadeUp, madeUpTrials } from "./made-up.ts";
 
 const SHOP = `
@@ -70,3 +70,107 @@ faults: [{kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 10s}]`,
   );
   expect(all[0]).toMatch(/^The system does not recover from 1 s of the silent partner bank\./);
 }, 300_000);
+
+/** The sentences of an answer about a real system, none of which its runs refute. */
+async function readBack(question: Parameters<typeof asked>[0], text: string): Promise<string[]> {
+  const { ask, refuted } = questioned(`version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 90s, drain: 10s, scale: 1/1}
+${text}`);
+  const answer = await ask(question);
+  expect(await refuted(answer)).toEqual([]);
+  return [answer.headline, ...answer.told];
+}
+
+const steady = (rate: number) => `{background: [{from: 0s, to: 90s, rate: ${rate}/s}]}`;
+
+test("A switch that loses messages is not advised, although it empties the queue sooner.", async () => {
+  const all = await readBack(
+    "plan",
+    `
+traffic: {order: ${steady(20)}}
+requests: {order: {does: [publish: ship]}}
+partners: {carrier: {serviceTime: 150ms, limit: 30/s, whenFull: refuse}}
+queues: {ship: {consumers: {all: 4}, calls: carrier, retries: 0}}
+faults: [{kind: stopConsumers, queue: ship, at: 10s, for: 20s}]
+switches: [{name: drain, set: queues.ship.consumers, to: 40}]
+budgets: [{id: fresh, figure: queueAge, queue: ship, max: 10s}]`,
+  );
+  expect(all[1]).toMatch(/^Do not use the switch "drain", .* messages would have been lost instead of \d\.$/);
+});
+
+test("Switches against different faults are combined, each at its own time.", async () => {
+  const all = await readBack(
+    "plan",
+    `
+client: {retries: 0}
+traffic: {feed: ${steady(20)}}
+requests: {feed: {does: [call: web]}}
+services: {web: {threads: 20, does: [logic: 5ms, {part: ads, does: [call: ads]}, {part: tips, does: [call: tips]}]}}
+partners: {ads: {serviceTime: 20ms}, tips: {serviceTime: 20ms}}
+faults:
+  - {kind: grayPartner, partner: ads, failures: 100%, at: 10s, for: 20s}
+  - {kind: grayPartner, partner: tips, failures: 100%, at: 50s, for: 20s}
+switches:
+  - {name: no ads, set: services.web.does.ads.share, to: 0%}
+  - {name: no tips, set: services.web.does.tips.share, to: 0%}
+budgets: [{id: up, figure: availability, min: 99%}]`,
+  );
+  expect(all).toContainEqual(
+    expect.stringMatching(/^What would help: all of these switches, .* meets the goal “up”/),
+  );
+});
+
+test("A switch that helps only while the fault lasts is thrown back.", async () => {
+  const [first] = await readBack(
+    "plan",
+    `
+client: {timeout: {wifi: 2s, cellular: 2s}, retries: 0}
+traffic: {get: ${steady(40)}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 1, threads: 4, queue: 500, does: [wait: 50ms]}}
+faults: [{kind: grayService, service: web, slower: 3, at: 10s, for: 20s}]
+switches: [{name: shed, set: requests.get.admit, to: 50%}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+  );
+  expect(first).toMatch(/^What would help: the switch "shed", thrown at 12:00:10 and back at 12:00:30\./);
+});
+
+/** Users who retry keep a long queue full at 30 requests a second, but not at 8. */
+const RETRIED = `
+client: {timeout: {wifi: 2s, cellular: 2s}, retries: 2}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 1, threads: 2, queue: 300, does: [wait: 50ms]}}
+budgets: [{id: up, figure: availability, min: 99%}]`;
+
+test("Recovery is tried with the traffic that follows the fault, if that is higher.", async () => {
+  const all = await readBack(
+    "edge",
+    `${RETRIED}
+traffic: {get: {background: [{from: 0s, to: 25s, rate: 8/s}, {from: 25s, to: 90s, rate: 30/s}]}}
+faults: [{kind: grayService, service: web, slower: 10, at: 10s, for: 20s}]`,
+  );
+  expect(all.join(" ")).toMatch(/The system recovers from .*, but not from /);
+  expect(all).toContain(
+    "Recovery was tried at a steady 30 requests a second. The scenario has between 8 and 30.",
+  );
+}, 300_000);
+
+test("An outage of the scenario's own run overrules a search that did not find it.", async () => {
+  const all = await readBack(
+    "edge",
+    `${RETRIED}
+traffic: {get: {background: [{from: 0s, to: 90s, rate: 30/s}, {from: 40s, to: 50s, rate: 100/s}]}}
+faults: [{kind: grayService, service: web, delay: 1ms, at: 10s, for: 5s}]`,
+  );
+  expect(all).toEqual([expect.stringMatching(/^The system does not recover in the scenario’s own run\./)]);
+}, 300_000);
+
+test("A duration next to a cliff is confirmed with more than three seeds.", async () => {
+  const { trials, scenario } = madeUpTrials({
+    ...{ text: SLOW, events: 1000 },
+    answered: (one, seed) => share(lastsMs(one) <= (seed < 4 ? 4000 : 3000)),
+  });
+  expect((await asked("duration", { trials, scenario })).duration?.longestMs).toBeLessThanOrEqual(3000);
+});

@@ -22,6 +22,8 @@ export interface MadeUp {
   readonly lostAt?: (scenario: Scenario, seed: number, k: number) => number;
   /** What the night as it was shows in full. */
   readonly result?: Result;
+  /** Events of a run at the scale 1/1. */
+  readonly events?: number;
   readonly runsMax?: number;
   readonly eventsMax?: number;
 }
@@ -32,6 +34,7 @@ export function madeUpTrials({
   answered,
   lostAt = () => 0,
   result = sampleResult(),
+  events = 1e9,
   runsMax = 1000,
   eventsMax = Number.POSITIVE_INFINITY,
 }: MadeUp): {
@@ -65,7 +68,7 @@ export function madeUpTrials({
         const ended = reached === undefined ? {} : { complete: false, lost: reached.goal };
         const replication = {
           ...runOf(Object.fromEntries(observed)),
-          ...{ seed, events: 1e9 / k, people, ...ended },
+          ...{ seed, events: events / k, people, ...ended },
         };
         const goals = (scenario as Scenario).budgets.flatMap(({ id, min = 0 }): Goal[] => {
           const value = shares[id] ?? 1;

@@ -56,8 +56,9 @@ test("A plan says which switch helps against which fault and until when, which h
     helpsUntil: expect.stringMatching(/^20:1(5:5[5-9]|6:00)$/),
   });
   expect(headline).toMatch(
-    /^What would help: the switch "longer pause", thrown at 20:10:00\. Then all requests would have been answered\. This meets the goal “core”\. Only if it is set by 20:1[34]:\d\d\.$/,
+    /^What would help: the switch "longer pause", thrown at 20:10:00\. Then all requests would have been answered\. This meets the goal “core”\.$/,
   );
+  expect(told[0]).toMatch(/^To meet the goal “core”, throw the switch by 20:1[34]:\d\d\.$/);
   expect(told.join(" ")).toMatch(
     /Do not use the switch "access servers: 70% of the shakes admitted".* would have gone unanswered instead of/,
   );

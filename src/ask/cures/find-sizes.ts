@@ -3,7 +3,7 @@ import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { SEEDS, SEEDS_OF_SIZES } from "../base-run.ts";
+import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
 import { limitsExceededBy, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
@@ -29,7 +29,7 @@ import { NEARLY_PAID } from "./rank.ts";
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
 const QUICK = { around: [1.1, 1.5, 2.5], close: 1.2, seeds: SEEDS };
-const THOROUGH = { around: [1.05, 1.3, 2, 4, 8, MOST], close: 1.06, seeds: SEEDS_OF_SIZES };
+const THOROUGH = { around: [1.05, 1.3, 2, 4, 8, MOST], close: 1.06, seeds: SEEDS_AT_LIMIT };
 
 /** Networks, access servers and databases that are less busy at their peak are not enlarged. */
 const USED = 0.2;

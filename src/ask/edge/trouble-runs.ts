@@ -87,12 +87,13 @@ export class TroubleRuns {
   }
 
   /** The scenario's own run, with a trouble of another duration. */
-  async ownRun(lastsMs: number, seeds: number): Promise<TrialOutcome> {
+  async ownRun(lastsMs: number, seeds: number, load = 1): Promise<TrialOutcome> {
     const { window, seeds: all } = this.trials.setup;
     const own = this.changed();
     // The faults to replace are those of this scenario.
     const disturbance = disturbanceOf(own, window.fromMs, window.toMs) ?? this.disturbance;
-    const scenario = ownRunWith(own, disturbance, lastsMs);
+    const traffic = { ...own.traffic, ...(load !== 1 && { load: load * (own.traffic.load ?? 1) }) };
+    const scenario = ownRunWith({ ...own, traffic } as Scenario, disturbance, lastsMs);
     const replications = await this.trials.runAll(
       all.slice(0, seeds).map((seed) => ({ scenario, seed, ...window })),
     );

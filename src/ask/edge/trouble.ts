@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { searchSteadyMs } from "../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
 import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
@@ -80,23 +81,61 @@ const steadyAt = ({ background, measured = [] }: TrafficCurve, ms: number): numb
     0,
   );
 
-/** First attempts a second at load 1: the traffic at the start of the fault, or the peak of the rush. */
-export function ownRateOf({ traffic }: Scenario, { kind, atMs, lastsMs }: Disturbance): number {
-  const rateAt = (ms: number) =>
-    curvesOf(traffic).reduce(
-      (sum, [, curve]) =>
-        sum + steadyAt(curve, ms) + curve.rounds.reduce((all, round) => all + rateIn(round, ms), 0),
-      0,
-    );
-  const frames = curvesOf(traffic).flatMap(([, { rounds }]) =>
-    rounds.flatMap(({ at, frames: all }) => all.map(({ after }) => at + after)),
+/** First attempts a second at a moment, without those of clients that wait for their answers. */
+const rateAt = ({ traffic }: Scenario, ms: number): number =>
+  (traffic.load ?? 1) *
+  sum(
+    curvesOf(traffic),
+    ([, curve]) => steadyAt(curve, ms) + sum(curve.rounds, (round) => rateIn(round, ms)),
   );
-  const moments = kind === "faults" ? [atMs] : frames.filter((ms) => ms >= atMs && ms <= atMs + lastsMs);
-  return (traffic.load ?? 1) * Math.max(...moments.map(rateAt));
+
+/** The highest rate in a period [1/s]. */
+export function peakRateOf(scenario: Scenario, fromMs: number, toMs: number): number {
+  const moments = curvesOf(scenario.traffic).flatMap(([, { background, measured = [], rounds }]) => [
+    ...[...background, ...measured].map(({ from }) => from),
+    ...rounds.flatMap(({ at, frames }) => frames.map(({ after }) => at + after)),
+  ]);
+  return Math.max(
+    ...[fromMs, ...moments.filter((ms) => ms >= fromMs && ms <= toMs)].map((ms) => rateAt(scenario, ms)),
+  );
+}
+
+/** The moment whose traffic goes on: the start of the disturbance, or the end of the run if that is busier after a fault. */
+function heldAtOf(scenario: Scenario, { kind, atMs }: Disturbance): number {
+  const endMs = scenario.run.to - 1;
+  return kind === "faults" && rateAt(scenario, endMs) > rateAt(scenario, atMs) ? endMs : atMs;
+}
+
+/** First attempts a second at load 1: the steady traffic, or the peak of the rush. */
+export function ownRateOf(scenario: Scenario, disturbance: Disturbance): number {
+  const { kind, atMs, lastsMs } = disturbance;
+  return kind === "faults"
+    ? rateAt(scenario, heldAtOf(scenario, disturbance))
+    : peakRateOf(scenario, atMs, atMs + lastsMs);
+}
+
+/** The scenario's own run, made longer with the traffic of its end. */
+export function goingOn(scenario: Scenario, endMs: number, toMs: number): Scenario {
+  const changed = structuredClone(scenario);
+  for (const [, curve] of curvesOf(changed.traffic)) {
+    const rate = steadyAt(curve, endMs - 1) + sum(curve.rounds, (round) => rateIn(round, endMs - 1));
+    const until = <Of extends { from: number; to: number }>(all: readonly Of[]) =>
+      all.filter(({ from }) => from < endMs).map((part) => ({ ...part, to: Math.min(part.to, endMs) }));
+    curve.background = [...until(curve.background), ...(rate > 0 ? [{ from: endMs, to: toMs, rate }] : [])];
+    if (curve.measured !== undefined) curve.measured = until(curve.measured);
+    curve.rounds = curve.rounds.filter(({ at }) => at < endMs).map((round) => cutRound(round, endMs));
+  }
+  return { ...changed, budgets: [] };
+}
+
+function cutRound(round: Round, endMs: number): Round {
+  if (endOfRound(round) <= endMs) return round;
+  const last = { after: endMs - round.at, rate: rateIn(round, endMs), approach: "linear" };
+  return { ...round, frames: [...round.frames.filter(({ after }) => after < last.after), last] } as Round;
 }
 
 /**
- * A run with a disturbance of some duration. Traffic stays as it was at its start.
+ * A run with a disturbance of some duration. Traffic stays as it was at one moment.
  *
  * @param steadyMs how long the system must stay well afterwards
  */
@@ -117,18 +156,18 @@ export function runOf(
   const toMs = overMs + steadyMs + FOLLOWED_MS;
   const changed = structuredClone(scenario);
   const { traffic } = changed;
+  const heldMs = heldAtOf(scenario, disturbance);
   traffic.load = (traffic.load ?? 1) * (kind === "faults" ? load : 1);
   for (const [, curve] of curvesOf(traffic)) {
     const always = { from: 0, to: toMs };
-    const isNow = ({ from, to }: { from: number; to: number }) =>
-      from <= disturbance.atMs && disturbance.atMs < to;
+    const isNow = ({ from, to }: { from: number; to: number }) => from <= heldMs && heldMs < to;
     const faultsInForce = <Of extends { from: number; to: number }>(all: readonly Of[]): Of[] =>
       all.filter(isNow).map((fault) => ({ ...fault, ...always }));
     curve.background = faultsInForce(curve.background);
     if (curve.measured !== undefined) curve.measured = faultsInForce(curve.measured);
     curve.rounds = curve.rounds.flatMap((round): Round[] => {
       if (kind === "faults") {
-        const rate = rateIn(round, disturbance.atMs) as Round["frames"][number]["rate"];
+        const rate = rateIn(round, heldMs) as Round["frames"][number]["rate"];
         const frames = [0, toMs].map((after) => ({ after, rate, approach: "linear" as const }));
         return rate > 0 ? [{ ...round, at: 0, frames }] : [];
       }

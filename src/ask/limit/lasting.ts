@@ -1,12 +1,14 @@
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
-import { SEEDS } from "../base-run.ts";
+import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { findEdge } from "./edge.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
 const CLOSE = 1.1;
+/** How often a limit is lowered if more seeds do not confirm it. */
+const STEPS_MAX = 6;
 /** Shares of a limit that are tried, too: a goal for the time of a fault may be harder to meet in a short one. */
 const SHORTER = [1 / 2, 1 / 4, 1 / 8];
 
@@ -56,29 +58,46 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
     tries.set(ms, found);
     return found;
   };
-  const isKept = async (factor: number) => {
+  const isKept = async (factor: number, seeds = SEEDS) => {
     // One seed is enough to find a goal that is clearly missed.
     const { outcome: first } = await tried(msOf(factor), 1);
     if (first.goalsThatAre("missed").some((goal) => !close.includes(goal))) return false;
-    const { outcome } = await tried(msOf(factor), SEEDS);
+    const { outcome } = await tried(msOf(factor), seeds);
     return (
       unmetIn(outcome, close).length === 0 && outcome.goalsThatAre("unseen").length < outcome.readings.size
     );
   };
   const allowed = (factors: number[]) => factors.filter((factor) => isValid(msOf(factor)));
-  const { holds, fails } = await findEdge(await isKept(1), isKept, {
+  let { holds, fails } = await findEdge(await isKept(1), isKept, {
     up: allowed(powers(longestMs / firstMs)),
     down: allowed(powers(firstMs / shortestMs).map((factor) => 1 / factor)),
     close: CLOSE,
   });
-  const confirmed = (factor: number | null) => (factor === null ? undefined : tried(msOf(factor), SEEDS));
+  // Near a cliff, three seeds may be lucky.
+  const seeds =
+    holds !== null && fails !== null && tries.get(msOf(holds))?.outcome.isShort ? SEEDS_AT_LIMIT : SEEDS;
+  for (let step = 0; step < STEPS_MAX && holds !== null && !(await isKept(holds, seeds)); step++) {
+    const next: number = holds / CLOSE ** (step + 1);
+    const isPossible = msOf(next) < msOf(holds) && isValid(msOf(next));
+    [holds, fails] = [isPossible && step + 1 < STEPS_MAX ? next : null, holds];
+  }
+  const confirmed = (factor: number | null) => {
+    const known = factor === null ? undefined : tries.get(msOf(factor));
+    return known?.outcome.trial.seeds === 1 ? tried(known.ms, SEEDS) : known;
+  };
   let shorter: Lasting | undefined;
   for (const factor of holds === null ? [] : allowed(SHORTER.map((share) => share * holds))) {
     const found = (await isKept(factor)) ? undefined : await confirmed(factor);
     if (found?.outcome.goalsThatAre("missed").length) shorter ??= found;
   }
   return {
-    ...{ close, longestMs, kept: await confirmed(holds), missed: await confirmed(fails), shorter },
+    ...{
+      close,
+      longestMs,
+      kept: await confirmed(holds),
+      missed: await confirmed(fails),
+      shorter,
+    },
     tries: [...tries.values()].sort((a, b) => a.ms - b.ms),
   };
 }

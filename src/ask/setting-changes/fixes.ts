@@ -187,7 +187,7 @@ export function isRegression(
     reducedHarms(after, before).includes("unanswered") ||
     // The reader is told the counts of the first seed.
     (spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), before.trial.k)) ||
-    (late > Math.max(REPORTED_MIN * before.trial.k, spared) && !before.losesMoreMessages(after)) ||
+    (late > Math.max(REPORTED_MIN * before.trial.k, LATE * spared) && !before.losesMoreMessages(after)) ||
     waiting > Math.max(REPORTED_MIN * before.trial.k, WAITING * spared)
   );
 }
@@ -195,5 +195,7 @@ export function isRegression(
 const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
   sum(Object.values(first?.unanswered ?? {}));
 
+/** Each spared request may publish a late message, and delay another one. */
+const LATE = 2;
 /** Of the requests that a change spares, at most this share may wait for more than 10 s. */
 const WAITING = 0.2;

@@ -23,7 +23,7 @@ function row(plan: Plan, preparedSwitch: Switch): Markup {
   const [sign, word] = DOES[preparedSwitch.does === "harms" ? "harms" : "helps"];
   const against = preparedSwitch.against ?? [];
   return html`<li class="${preparedSwitch.does}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
-<div><strong>${withNbsp(preparedSwitch.text)}</strong>${preparedSwitch.from === undefined ? null : html`, from ${preparedSwitch.from} on`}
+<div><strong>${withNbsp(preparedSwitch.text)}</strong>${preparedSwitch.from === undefined ? null : html`, from ${preparedSwitch.from} on`}${preparedSwitch.back === undefined ? null : html`, and switch it back at ${preparedSwitch.back}`}
 <p>${withNbsp(preparedSwitch.effect)}${against.length === 0 ? null : html`<br>against ${listText(against, 8)}`}</p></div>
 ${preparedSwitch.does === "helps" ? usefulTime(plan, preparedSwitch) : null}</li>
 `;

@@ -182,6 +182,8 @@ export const askedSchema = z.strictObject({
           spoiled: z.array(z.string()),
           /** When it is set, if that is later than the first fault. */
           from: z.string().optional(),
+          /** When it is thrown back, if it helps only then. */
+          back: z.string().optional(),
           /** The last useful times: to meet these goals, and for at least half of the effect on users. Null if it has none. */
           keepsUntil: z.string().nullable(),
           helpsUntil: z.string().nullable(),

@@ -223,7 +223,7 @@ function causeOf(
     ...(clause === undefined ? {} : { happened: clause }),
     missed: isOfRequests || goals.length > 0 ? [] : rerun.missed.filter((id) => isMissed(result, id)),
     isEachEnough: isEachTried && largest.every(isHarmBack),
-    isAmbiguous: (!isEachTried && (groups.length > 1 || parts.length > 0 || rules.length > 1)) || areActions,
+    isAmbiguous: (!isEachTried && (groups.length + rules.length > 1 || parts.length > 0)) || areActions,
     goals,
   };
 }

@@ -22,6 +22,7 @@ import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { cause, effectText, moreText, outcomeAndGoals, remedy, sameText } from "./change-text.ts";
+import { savedBy } from "./comparison.ts";
 import {
   count,
   inNumber,
@@ -87,7 +88,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "during":
       return msg`At the time of ${finding.what}${aftermathText(finding)}, ${count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
     case "harmless":
-      return msg`${finding.missed.length > 0 ? "Even" : "Hardly a cause:"} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
+      return msg`${finding.missed.length > 0 ? "Even" : savedBy(finding.without) < 0 ? "Not a cause:" : "Hardly a cause:"} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
       return remedy(result, finding);
     case "harmful": {

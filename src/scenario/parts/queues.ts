@@ -142,7 +142,10 @@ function ownQueue(custom: CustomNames | undefined) {
     ).optional(),
     visibilityTimeout: positive(
       duration,
-      "Time after which a message that is not acknowledged is delivered to another consumer, as in SQS; never by default",
+      role(
+        "wait",
+        "Time after which a message that is not acknowledged is delivered to another consumer, as in SQS; never by default",
+      ),
     ).optional(),
   });
 }

@@ -11,7 +11,7 @@ requests: {buy: {does: [call: db]}}
 services: {db: {threads: 10, does: [logic: 10ms]}}
 ${more}`);
 
-test("Traffic stays as it was when the trouble began, times the load; faults are stretched together.", () => {
+test("Traffic stays at its higher level, times the load; faults are stretched together.", () => {
   const scenario =
     shop(`traffic: {buy: {background: [{from: 0s, to: 10min, rate: 100/s}, {from: 10min, to: 20min, rate: 300/s}]}}
 faults:
@@ -20,12 +20,12 @@ faults:
   const found = disturbanceOf(scenario, 0, 1_200_000);
   if (found === undefined) throw new Error("no trouble");
   expect(found).toMatchObject({ kind: "faults", atMs: 300_000, lastsMs: 20_000 });
-  expect(ownRateOf(scenario, found)).toBe(100);
+  expect(ownRateOf(scenario, found)).toBe(300);
   const { scenario: held, fromMs, toMs, trouble } = runOf(scenario, found, 1.5, 40_000, 60_000);
   expect(trouble).toMatchObject({ atMs: 300_000, overMs: 340_000 });
   expect(fromMs).toBe(220_000);
   expect(held.traffic.load).toBe(1.5);
-  expect(held.traffic).toMatchObject({ buy: { background: [{ from: 0, to: toMs, rate: 100 }] } });
+  expect(held.traffic).toMatchObject({ buy: { background: [{ from: 0, to: toMs, rate: 300 }] } });
   expect(held.faults).toMatchObject([
     { at: 300_000, for: 20_000 },
     { at: 320_000, for: 20_000 },

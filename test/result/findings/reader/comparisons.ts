@@ -275,7 +275,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|(?:Hardly a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
+    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   [

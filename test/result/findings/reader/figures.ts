@@ -77,7 +77,7 @@ export interface Round {
   readonly frames: readonly { readonly after: number; readonly rate: number }[];
 }
 
-interface Curve {
+export interface Curve {
   readonly background: readonly { readonly from: number; readonly to: number; readonly rate: number }[];
   readonly rounds: readonly Round[];
 }
@@ -258,7 +258,7 @@ export function idsIn(list: string): { ids: string[]; count: number } {
   return { ids, count: ids.length + Number(more) };
 }
 
-export const ofBooks = ({ books = {} }: Json, name: "missing" | "writtenTwice"): number =>
+export const ofBooks = ({ books = {} }: Json, name: "missing" | "writtenTwice" | "publishedTwice"): number =>
   Object.values(books).reduce((sum, book) => sum + (book[name] ?? 0), 0);
 
 /** The traffic may end long before the simulated period does. */

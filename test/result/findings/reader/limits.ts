@@ -22,7 +22,10 @@ const NUMBER = String.raw`([\d.]+)`;
 /** Ranges of the load in words, and their ends as factors. */
 const LOADS: readonly (readonly [string, (...numbers: number[]) => readonly number[]])[] = [
   [`with about ${NUMBER} % more load`, (more = 0) => [1 + more / 100]],
-  [`with ${NUMBER} to ${NUMBER} % more load`, (...ends) => ends.map((more) => 1 + more / 100)],
+  [
+    `up to a limit between ${NUMBER} and ${NUMBER} % more load`,
+    (...ends) => ends.map((more) => 1 + more / 100),
+  ],
   [`at up to about ${NUMBER} % of the current load`, (share = 0) => [share / 100]],
   [`at up to about ${NUMBER} times the current load`, (...ends) => ends],
   [`up to a limit between ${NUMBER} and ${NUMBER} times the current load`, (...ends) => ends],

@@ -4,7 +4,6 @@
  */
 import {
   type Asked,
-  allOf,
   type Changes,
   clearGoals,
   faultsOf,
@@ -15,29 +14,48 @@ import {
   verdictOn,
   withoutFaults,
 } from "./answer-runs.ts";
-import { checked, type Entry, type Form, idsIn, lostOf, TIME, type Verdict } from "./figures.ts";
+import {
+  COUNT,
+  checked,
+  type Entry,
+  type Form,
+  idsIn,
+  isNear,
+  type Json,
+  lostOf,
+  ofBooks,
+  TIME,
+  type Verdict,
+} from "./figures.ts";
 import { isLimit, isNoWorse, times } from "./limits.ts";
 import { falseClaims } from "./read-claims.ts";
-import { isOverloaded, isRecovery } from "./recoveries.ts";
+import { failsLater, isOverloaded, isRecovery } from "./recoveries.ts";
 
 /** What is wrong with the sentences of an answer; empty if all are true. */
 export async function falseAnswers(asked: Asked): Promise<string[]> {
   const wrong: string[] = [];
-  for (const { kind, text, set } of asked.answer.findings ?? []) {
-    const verdict = await verdictOnFinding(asked, kind, text, set);
+  const { findings = [] } = asked.answer;
+  for (const [i, { kind, text, set }] of findings.entries()) {
+    const verdict = await verdictOnFinding(asked, kind, text, set, findings[i - 1]?.set);
     if (verdict !== true) wrong.push(`${text} (${verdict})`);
   }
   return wrong;
 }
 
-function verdictOnFinding(asked: Asked, kind: string, text: string, set?: Changes): Promise<Verdict> {
+/** @param before the change of the finding before */
+function verdictOnFinding(
+  asked: Asked,
+  kind: string,
+  text: string,
+  set?: Changes,
+  before: Changes = [],
+): Promise<Verdict> {
   if (kind === "limit") return isLimit(asked, text);
   if (kind === "recovery") return isRecovery(asked, text, set);
+  if (kind === "messages") return losesMessages(asked, text, set ?? []);
+  if (kind === "inTime") return isInTime(asked, text, before);
   if (set === undefined && kind !== "standby") return checked(FORMS, asked, text.replace(/\.$/, ""));
-  return allOf(
-    () => isClaimOfRun(asked, text, set ?? []),
-    () => isInTime(asked, text, set ?? []),
-  );
+  return isClaimOfRun(asked, text, set ?? []);
 }
 
 /** Causes and remedies have the words of `hongbao run`. */
@@ -52,11 +70,19 @@ async function isClaimOfRun({ own, answer, simulate }: Asked, text: string, set:
 }
 
 /** A switch that is thrown at the last time still meets its goals. */
-function isInTime(asked: Asked, text: string, set: Changes): Promise<Verdict> | Verdict {
-  const [, last] = new RegExp(`it is set (?:no earlier, and )?by ${TIME}`).exec(text) ?? [];
-  const [, goals = ""] = /This meets (the goals? [^.]+?)(?:, (?:and|but) |\.)/.exec(text) ?? [];
-  const late = set.map((change) => change.replace(/=.*/, `=${last}`));
+async function isInTime(asked: Asked, text: string, set: Changes): Promise<Verdict> {
+  const [, goals = "", last] = new RegExp(`To meet (.+), throw the switch by ${TIME}`).exec(text) ?? [];
+  const late = set.map((change) => change.replace(/\.at=.*/, `.at=${last}`));
   return last === undefined || haveVerdict(asked, [late], goalsIn(goals), true);
+}
+
+async function losesMessages({ own, simulate }: Asked, text: string, set: Changes): Promise<Verdict> {
+  const [, now = "", how, was = ""] =
+    new RegExp(`${COUNT} messages would have been (.+) instead of ${COUNT}\\.$`).exec(text) ?? [];
+  const count = (run: Json) =>
+    how === "lost" ? ofBooks(run, "missing") : ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
+  const [before, after] = [count(own), count(await simulate(set))];
+  return (isNear(now, after) && isNear(was, before)) || `${after} instead of ${before}`;
 }
 
 /** No variant turns a clear verdict, with the scenario's own seed and all new ones. */
@@ -161,12 +187,13 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "If the current load of .+ went on, it would be too much for the system, even without (.+?)(?:\\. In the long run, it copes with (\\d+) % of that load)?",
+    "If the current load of .+ went on, it would be too much for the system, even without (.+?)(?:\\. At (\\d+) % of that load, it keeps up, and answers at least 19 in 20 requests)?",
     isOverloaded,
   ],
+  ["The system does not recover in the scenario’s own run\\. .+ still fail (.+) later\\. Ask .+", failsLater],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Left out.+|Chance decides .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|In the file, .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
+    "Tried: .+|Left out.+|Too close to call .+|Not varied: .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|The faults are shortened .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

@@ -41,7 +41,11 @@ async function verdictsOn(
       text,
     ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
-  if (!/^(?:(?:Cause|Minor cause|Hardly a cause|What would help):|Even without|Do not use) /.test(text))
+  if (
+    !/^(?:(?:Cause|Minor cause|Hardly a cause|Not a cause|What would help):|Even without|Do not use) /.test(
+      text,
+    )
+  )
     return [areTimesWhole(own, text), ...(await eachSentence(COUNTS, own, text))];
   if (set.length === 0) return ["no run proves it"];
   const compared = { own, changed: await simulate(set), set, text, simulate };

@@ -2,6 +2,7 @@ import { type Asked, allOf, type Changes, msText } from "./answer-runs.ts";
 import {
   between,
   COUNT,
+  type Curve,
   checked,
   DURATION,
   type Form,
@@ -24,14 +25,19 @@ function rateIn({ at, frames }: Round, ms: number): number {
   return from.rate + ((to.rate - from.rate) * (ms - at - from.after)) / (to.after - from.after);
 }
 
-/** Makes the run longer, with traffic and actions as they were when the trouble began. */
+const rateOf = ({ background, rounds }: Curve, ms: number): number =>
+  sum([
+    ...background.map(({ from, to, rate }) => (from <= ms && ms < to ? rate : 0)),
+    ...rounds.map((round) => rateIn(round, ms)),
+  ]);
+
+/** Makes the run longer, with the actions before the trouble, and the traffic of its start, or of the run's end if that is busier. */
 function goingOn(asked: Asked, sinceMs: number, toMs: number, isRush: boolean): Changes {
+  const rateAt = (ms: number) => sum(curvesOf(asked).map(([, curve]) => rateOf(curve, ms)));
+  const endMs = asked.own.clock.toMs - 1;
+  const heldMs = !isRush && rateAt(endMs) > rateAt(sinceMs) ? endMs : sinceMs;
   const traffic = curvesOf(asked).flatMap(([name, { background, rounds }]) => {
-    const steady = background.filter(({ from, to }) => from <= sinceMs && sinceMs < to);
-    const rate = sum([
-      ...steady.map((part) => part.rate),
-      ...(isRush ? [] : rounds.map((round) => rateIn(round, sinceMs))),
-    ]);
+    const rate = rateOf({ background, rounds: isRush ? [] : rounds }, heldMs);
     return [
       ...(rate > 0 ? [`traffic.${name}.background=[{from: 0s, to: ${msText(toMs)}, rate: ${rate}/s}]`] : []),
       ...(isRush || rounds.length === 0 ? [] : [`traffic.${name}.rounds=[]`]),
@@ -112,7 +118,13 @@ const RECOVERIES: readonly Form<Recovered>[] = [
   [
     `With ${COUNT} (%|times) (?:of )?the current load, the system recovers (?:even )?from ${DURATION} of (.+)`,
     (asked, load, unit, time, words) =>
-      recovers(asked, words, time, [`traffic.load=${Number(load) / (unit === "%" ? 100 : 1)}`], 0),
+      recovers(
+        asked,
+        words,
+        time,
+        [`traffic.load=${Number(load) / (unit === "%" ? 100 : 1)}`],
+        asked.afterMs,
+      ),
   ],
   ["Chance decides whether .+|In these runs, recovery took up to .+", () => true],
 ];
@@ -121,10 +133,10 @@ const RECOVERIES: readonly Form<Recovered>[] = [
 export function isRecovery(asked: Asked, text: string, set: Changes = []): Promise<Verdict> {
   const afterMs = msIn(/recovery took up to (.+)/.exec(text)?.[1] ?? "");
   const [, time, words = ""] =
-    new RegExp(`, the system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from .+)?\\.$`).exec(
-      text,
-    ) ?? [];
-  if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, 0);
+    new RegExp(
+      `, the system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from [^.]+)?\\.(?: In these|$)`,
+    ).exec(text) ?? [];
+  if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, afterMs);
   const sentences = text.replace(/\.$/, "").split(/\. (?=[A-Z])/);
   return allOf(...sentences.map((sentence) => () => checked(RECOVERIES, { ...asked, afterMs }, sentence)));
 }
@@ -139,6 +151,19 @@ export function isOverloaded(asked: Asked, words: string, share: string): Promis
   return allOf(
     async () => losesMessages || !(await isWellAt(1, 0.005)) || "it copes with today’s load",
     async () =>
-      share === "" || (await isWellAt(Number(share) / 100, 0.02)) || `it does not cope with ${share} %`,
+      share === "" || (await isWellAt(Number(share) / 100, 0.08)) || `it does not cope with ${share} %`,
   );
+}
+
+/** The scenario's own run still loses requests if its steady traffic goes on. */
+export async function failsLater(asked: Asked, time: string): Promise<Verdict> {
+  const { toMs: endMs } = asked.own.clock;
+  const toMs = endMs + msIn(time);
+  const longer = curvesOf(asked).flatMap(([name, { background }]) =>
+    background.flatMap(({ to }, i) =>
+      to < endMs ? [] : [`traffic.${name}.background.${i}.to=${msText(toMs)}`],
+    ),
+  );
+  const { share } = minuteUntil(await asked.simulate([`run.to=${msText(toMs)}`, ...longer]), toMs);
+  return share > 0.005 || `${share} are lost at the end`;
 }

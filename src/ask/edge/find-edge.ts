@@ -1,0 +1,151 @@
+import type { Scenario } from "../../scenario/scenario.ts";
+import { SEEDS } from "../base-run.ts";
+import { type Edge, findEdge } from "../limit/edge.ts";
+import { type LastingLimit, lastingLimit } from "../limit/lasting.ts";
+import { brokenGoals, type TrialOutcome } from "../outcome.ts";
+import type { Overrides } from "../overrides.ts";
+import type { Trials } from "../trials.ts";
+import {
+  type CheckedLimit,
+  checkLimit,
+  lengthsOf,
+  ownLengthOf,
+  recoveryLimit,
+  SHORTEST_MS,
+} from "./recovery-limit.ts";
+import { type Remedy, remediesFor } from "./remedies.ts";
+import { type Disturbance, disturbanceOf, ownRateOf } from "./trouble.ts";
+import { TroubleRuns } from "./trouble-runs.ts";
+import { weakestPart } from "./weakest-part.ts";
+
+/** Maximum number of long runs of the search. Runs that check its results come on top. */
+const RUNS = 18;
+/** Factors on the current load. The search for a load ends between two of them. */
+const LOADS = { up: [1.5, 2.25], down: [1 / 1.5, 1 / 2.25, 1 / 4], close: Number.POSITIVE_INFINITY };
+/** The answer names a load that is lower by this factor than the one that was found, which may be on a cliff. */
+const MARGIN = 1.125;
+/** Number of remedies in the answer: free ones, and others. */
+const FREE = 2;
+const PAID = 1;
+/** Remedies that are tried even if the search has used up its runs. */
+const TRIED_MIN = 3;
+
+/** Findings about the limit of recovery. */
+export interface EdgeFound {
+  readonly disturbance: Disturbance;
+  /** Overrides that add the fault, if the scenario has none. */
+  readonly sets: Overrides;
+  /** First attempts a second at the current load. */
+  readonly ownRps: number;
+  readonly lengths: { readonly shortest: number; readonly longest: number };
+  readonly k: number;
+  /** The largest load at which the system is well without trouble, and the smallest at which it is not. */
+  readonly well: Edge;
+  /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
+  readonly limit?: Edge & CheckedLimit;
+  /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
+  readonly safe: Edge;
+  /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any trouble. */
+  readonly otherLoad?: { readonly load: number; readonly afterMs: number | null };
+  /** How long the trouble may last in the scenario's own run, and that run without it. */
+  readonly goal?: LastingLimit & { readonly without: TrialOutcome; readonly runMs: number };
+  /** Changes with which the system recovers from a trouble that it does not recover from today [ms]. */
+  readonly remedies: readonly (Remedy & { readonly recoversMs: number; readonly afterMs: number | null })[];
+  /** All changes that were tried, in words. */
+  readonly changes?: readonly string[];
+  /** Other parts from whose failure the system recovers after the longest duration tried; empty if the scenario has a fault. */
+  readonly harmless: readonly string[];
+}
+
+/** Undefined if nothing could fail. */
+export async function edgeOfScenario(trials: Trials, scenario: Scenario): Promise<EdgeFound | undefined> {
+  const { fromMs, toMs } = trials.setup.window;
+  const left = { left: RUNS };
+  const disturbance = disturbanceOf(scenario, fromMs, toMs);
+  if (disturbance !== undefined) return edgeOf(new TroubleRuns(trials, disturbance, [], left), []);
+  const found = await weakestPart(trials, scenario, left);
+  return found && edgeOf(found.weakest, found.harmless);
+}
+
+async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<EdgeFound> {
+  const { disturbance, sets } = runs;
+  const lengths = lengthsOf(disturbance);
+  const isWell = await runs.isWell();
+  const common = { disturbance, sets, lengths, harmless, ownRps: ownRateOf(runs.changed(), disturbance) };
+  if (!isWell) {
+    const well = await findEdge(false, (load) => runs.isWell(load), LOADS);
+    return { ...common, k: runs.k, well, safe: { holds: null, fails: null }, remedies: [] };
+  }
+  const limit = await recoveryLimit(runs);
+  const goal = await goalLimit(runs);
+  const checked = await checkLimit(runs, limit);
+  const safe = await safeLoad(runs, limit.fails === null && checked.isBelowSure);
+  const { remedies = [], changes = [] } =
+    limit.fails === null ? {} : await helpfulRemedies(runs, limit.fails);
+  return {
+    ...{ ...common, k: runs.k, goal, ...safe, remedies, changes },
+    well: { holds: 1, fails: null },
+    limit: { ...limit, ...checked },
+  };
+}
+
+/** The largest load at which the system recovers from the longest trouble, checked with another seed. */
+async function safeLoad(
+  runs: TroubleRuns,
+  isSafeNow: boolean,
+): Promise<Pick<EdgeFound, "safe" | "otherLoad">> {
+  const { longest } = lengthsOf(runs.disturbance);
+  const isSafe = async (load: number) =>
+    (await runs.recovers(load, longest)) && runs.recovers(load, ownLengthOf(runs.disturbance));
+  const safe = await findEdge(isSafeNow, isSafe, LOADS);
+  if (safe.holds === null || safe.holds === 1) return { safe };
+  const load = Number((safe.holds / MARGIN).toPrecision(2));
+  const { how, afterMs } = await runs.checked(load, longest);
+  if (how !== "back") return { safe: { holds: null, fails: safe.holds } };
+  const isUseless = load > 1 && (await runs.ownRun(0, 1, load)).goalsThatAre("missed").length > 0;
+  return isUseless ? { safe } : { safe, otherLoad: { load, afterMs } };
+}
+
+/** Varies the duration of the trouble within the scenario's own run. */
+async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFound["goal"]>> {
+  const { disturbance, trials } = runs;
+  const { fromMs, toMs } = trials.setup.window;
+  const without = await runs.ownRun(0, SEEDS);
+  const limit = await lastingLimit({
+    ...{ ownMs: disturbance.lastsMs, shortestMs: SHORTEST_MS, longestMs: toMs - disturbance.atMs },
+    close: without.goalsThatAre("edge"),
+    run: (lastsMs, seeds) => runs.ownRun(lastsMs, seeds),
+  });
+  return { ...limit, without, runMs: toMs - fromMs };
+}
+
+/** Remedies with which the system recovers from the longest trouble, or at least from twice the trouble that is too much today. */
+async function helpfulRemedies(
+  runs: TroubleRuns,
+  tooMuchMs: number,
+): Promise<Pick<EdgeFound, "remedies" | "changes">> {
+  const { trials, sets, disturbance } = runs;
+  const { longest } = lengthsOf(disturbance);
+  const recoversMs = Math.min(longest, Number((2 * tooMuchMs).toPrecision(2)));
+  const down = await runs.resultAfter(recoversMs);
+  const all = remediesFor(runs.changed(), down)
+    .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
+    .slice(0, Math.max(TRIED_MIN, runs.runs.left));
+  const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
+  const remedies: EdgeFound["remedies"][number][] = [];
+  for (const remedy of all.filter((_, i) => isHelpful[i])) {
+    const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
+    if (alike.length >= (remedy.isFree ? FREE : PAID) || (await breaksGoal(trials, remedy))) continue;
+    const lastsMs = (await runs.recovers(1, longest, remedy.sets)) ? longest : recoversMs;
+    const { how, afterMs } = await runs.checked(1, lastsMs, remedy.sets);
+    if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
+  }
+  return { remedies, changes: all.map(({ what }) => what) };
+}
+
+/** Whether a remedy misses a goal that the scenario meets. */
+async function breaksGoal(trials: Trials, { sets }: Remedy): Promise<boolean> {
+  const { k } = trials.setup.window;
+  const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
+  return before !== undefined && after !== undefined && brokenGoals(before, after).length > 0;
+}

@@ -1,0 +1,82 @@
+import { listText } from "../listed.ts";
+import { countText, durationText, percentText } from "../number-text.ts";
+
+/** What `ask edge` has found, and how its runs differ from the scenario. */
+export type RecoveryFinding =
+  | {
+      /** Durations of a fault or rush, and whether the system recovered from them; null if runs disagree. */
+      readonly kind: "recovery";
+      readonly trouble: string;
+      readonly tried: readonly { readonly lastsMs: number; readonly isBack: boolean | null }[];
+      /** A change of the system, in words. */
+      readonly change?: string;
+      readonly set?: readonly string[];
+      /** Longest time until the system had recovered. */
+      readonly afterMs?: number;
+    }
+  /** The system fails at today's load without any trouble, and is well at a share of it. */
+  | {
+      readonly kind: "overload";
+      readonly trouble: string;
+      readonly rps: number;
+      readonly wellAt: number | null;
+    }
+  /** The scenario's own run still fails at its end, and also if its last traffic goes on for this long [ms]. */
+  | { readonly kind: "staysDown"; readonly forMs: number }
+  /** The traffic of runs for recovery, which differs from the scenario's [1/s]. */
+  | { readonly kind: "heldTraffic"; readonly rps: number; readonly between: readonly [number, number] }
+  /** Several faults whose durations are varied together, and their durations in an example. */
+  | {
+      readonly kind: "stretched";
+      readonly lastsMs: number;
+      readonly each: readonly { readonly one: string; readonly ms: number }[];
+    }
+  /** A fault that the scenario lacks. */
+  | { readonly kind: "assumedFault"; readonly trouble: string; readonly isInstead: boolean };
+
+export function recoveryText(finding: RecoveryFinding): string {
+  switch (finding.kind) {
+    case "recovery":
+      return durationsText(finding);
+    case "overload": {
+      const well =
+        finding.wellAt === null
+          ? ""
+          : ` At ${percentText(finding.wellAt, 2)} of that load, it keeps up, and answers at least 19 in 20 requests.`;
+      return `If the current load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
+    }
+    case "staysDown":
+      return `The system does not recover in the scenario’s own run. If its last traffic goes on, requests still fail ${durationText(finding.forMs)} later. Ask “why” and “cure”.`;
+    case "heldTraffic":
+      return `Recovery was tried at a steady ${countText(finding.rps, 2)} requests a second. The scenario has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")}.`;
+    case "stretched":
+      return `The faults are shortened or stretched together. ${durationText(finding.lastsMs, 2)} from the first start to the last end means ${listText(finding.each.map(({ one, ms }) => `${durationText(ms, 2)} of ${one}`))}.`;
+    case "assumedFault":
+      return `The scenario has no fault with a duration, so one was ${finding.isInstead ? "tried instead of its own faults" : "added"}: ${finding.trouble}.`;
+  }
+}
+
+/** "The system recovers from 8 s of the slow service db, but not from 12 s." */
+function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>): string {
+  const { trouble, tried, change, afterMs } = finding;
+  const those = (state: boolean | null) =>
+    listText(
+      tried.flatMap(({ lastsMs, isBack }) => (isBack === state ? [durationText(lastsMs, 2)] : [])),
+      tried.length,
+      "or",
+    );
+  const [back, down, unsure] = [those(true), those(false), those(null)];
+  const recovers = change === undefined ? "The system recovers" : `With ${change}, the system recovers`;
+  const even = down + unsure === "" ? "even " : "";
+  const sentences = [
+    back === ""
+      ? ""
+      : `${recovers} ${even}from ${back} of ${trouble}${down === "" ? "" : `, but not from ${down}`}.`,
+    back === "" && down !== "" ? `The system does not recover from ${down} of ${trouble}.` : "",
+    unsure === ""
+      ? ""
+      : `Chance decides whether ${back + down === "" ? `the system recovers from ${unsure} of ${trouble}` : `it recovers from ${unsure}`}.`,
+    afterMs === undefined ? "" : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
+  ];
+  return sentences.filter((sentence) => sentence !== "").join(" ");
+}

@@ -1,0 +1,47 @@
+import { roundedCountText } from "../first/people-text.ts";
+import { goalsText } from "./verdict-text.ts";
+
+/** What `ask plan` has found about a switch, besides its effect on requests. */
+export type SwitchFinding =
+  /** A switch that loses or repeats messages, whatever else it does. */
+  | {
+      readonly kind: "messages";
+      readonly what: string;
+      readonly harm: "missing" | "twice";
+      readonly before: number;
+      readonly after: number;
+      readonly set: readonly string[];
+    }
+  /** The last times of day at which the switch before meets its goals, and has half of its effect. */
+  | {
+      readonly kind: "inTime";
+      readonly goals: readonly string[];
+      readonly keepsUntil: string | null;
+      readonly helpsUntil: string | null;
+      readonly isOnlyLater: boolean;
+    };
+
+export const switchTexts = (finding: SwitchFinding): string[] =>
+  finding.kind === "messages"
+    ? [`Do not use ${finding.what}. ${messagesText(finding)}`]
+    : inTimeText(finding);
+
+export const messagesText = ({ harm, before, after }: Extract<SwitchFinding, { kind: "messages" }>): string =>
+  `With it, ${roundedCountText(after)} messages would have been ${harm === "missing" ? "lost" : "handled twice"} instead of ${roundedCountText(before)}.`;
+
+function inTimeText({
+  goals: met,
+  keepsUntil,
+  helpsUntil,
+  isOnlyLater,
+}: Extract<SwitchFinding, { kind: "inTime" }>): string[] {
+  const sentences = [
+    ...(isOnlyLater ? ["If the switch is thrown too early, it does not help."] : []),
+    ...(keepsUntil !== null
+      ? [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]
+      : helpsUntil !== null
+        ? [`If the switch is thrown after ${helpsUntil}, it has less than half of this effect.`]
+        : []),
+  ];
+  return sentences.length === 0 ? [] : [sentences.join(" ")];
+}
