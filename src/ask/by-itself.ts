@@ -196,7 +196,7 @@ async function confirmedSizes(
       const more = way.levers.map((lever) => sizeOf(lever, factor, way.factor));
       list.add(
         outcome,
-        { ...cure, more, ...(cost === undefined ? {} : { cost }) },
+        { ...cure, ...size.inWords(more), ...(cost === undefined ? {} : { cost }) },
         { ...one, way: { ...way, factor } },
       );
       confirmed.push(...list.found);

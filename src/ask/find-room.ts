@@ -5,7 +5,7 @@ import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { SEEDS } from "./base-run.ts";
+import { SEEDS, SEEDS_AT_LIMIT } from "./base-run.ts";
 import type { GoalState } from "./goals.ts";
 import { type Bracket, bracketOf } from "./limit/bracket.ts";
 import { findEdge } from "./limit/edge.ts";
@@ -29,7 +29,9 @@ const CLOSE = 0.03;
 const HALVINGS = 2;
 
 /** Factors between an end of the limit's interval and the loads at which three seeds must agree. Beyond the first factor, the end moves there. */
-const BESIDE = [1.1, 1.3, 1.7];
+const BESIDE = [1.1, 1.2, 1.4, 1.7] as const;
+const BELOW = BESIDE.map((factor) => 1 / factor);
+const AT_CLIFF = [1, ...BELOW];
 
 /** The headroom of the load, as a multiple of the current one. */
 export interface Room {
@@ -137,16 +139,22 @@ export async function roomOf(
   // There is no figure to interpolate to if a queue grows without limit.
   const sure = Math.floor(100 * bracket.good) / 100;
   const near = open === undefined ? bracket : { ...bracket, at: sure, low: Math.min(bracket.low, sure) };
-  const outcomeAt = async (x: number, seeds = SEEDS) =>
+  const outcomeAt = async (x: number, seeds: number) =>
     (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
-  const notIn = async (state: GoalState, goals: readonly string[], x: number) => {
-    const outcome = await outcomeAt(x);
+  const notIn = async (state: GoalState, goals: readonly string[], x: number, seeds = SEEDS) => {
+    const outcome = await outcomeAt(x, seeds);
     return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
   };
   const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
-  const low = await clearEnd(Math.max(1 / MOST, near.low), -1, (x) => notIn("kept", easier, x));
+  // At a cliff, three seeds may be lucky.
+  const seeds = near.error === undefined && own.isShort ? SEEDS_AT_LIMIT : SEEDS;
+  const low = await clearEnd(Math.max(1 / MOST, near.low), seeds > SEEDS ? AT_CLIFF : BELOW, (x) =>
+    notIn("kept", easier, x, seeds),
+  );
   if (low.unclear.length > 0) return roomOf(trials, scenario, also, [...close, ...low.unclear]);
-  const high = await clearEnd(near.high, 1, (x) => notIn("missed", brokenFirst, x));
+  const high = await clearEnd(Math.min(near.high, found.bad * BESIDE[0]), BESIDE, (x) =>
+    notIn("missed", brokenFirst, x),
+  );
   const limit = { ...near, low: low.end, high: high.end };
   // The search has tried the loads from the current one upwards, but not those far below.
   const half = Number((Math.min(1, limit.low) / 2).toPrecision(2));
@@ -160,11 +168,15 @@ export async function roomOf(
 }
 
 /** Moves an end of an interval outwards until seeds agree on all goals just beyond it. If they never do, it stays, and these goals are unclear. */
-async function clearEnd(end: number, way: 1 | -1, unclearAt: (x: number) => Promise<string[]>) {
+async function clearEnd(
+  end: number,
+  factors: readonly number[],
+  unclearAt: (x: number) => Promise<string[]>,
+) {
   let unclear: string[] = [];
-  for (const factor of BESIDE) {
-    unclear = await unclearAt(end * factor ** way);
-    if (unclear.length === 0) return { end: factor === BESIDE[0] ? end : end * factor ** way, unclear };
+  for (const factor of factors) {
+    unclear = await unclearAt(end * factor);
+    if (unclear.length === 0) return { end: factor === factors[0] ? end : end * factor, unclear };
   }
   return { end, unclear };
 }

@@ -12,7 +12,7 @@ import { fewest } from "./causes.ts";
 import { resizeOverrides } from "./lacking.ts";
 import { halve } from "./limit/edge.ts";
 import { lossesOf } from "./losses.ts";
-import type { TrialOutcome } from "./outcome.ts";
+import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides, type Overrides } from "./overrides.ts";
 import { safeFactor } from "./safe-size.ts";
 import { missingTimeouts } from "./setting-changes/blocking-calls.ts";
@@ -27,6 +27,8 @@ export const [MORE, MOST] = [4, 16];
 export const BOUGHT_MAX = 3;
 /** The smallest sufficient size without a price is enlarged by this factor, because seeds that were not tried often need more. */
 const SPARE = 1.2;
+/** A smaller size is no worse if a larger one reduces harm by less than this share. */
+const NO_WORSE = 0.1;
 /** Sizes that are no settings: part of a machine, and the limits of partners. */
 const FIXED = /^(services\..+\.cores|sets\.storage\.(commits|reads)|partners\..+\.limit|bank\..+)$/;
 
@@ -233,15 +235,34 @@ export class Sizing {
     return { levers: way.levers, factor: enough, tooFew, outcome: outcomes.get(enough) as TrialOutcome };
   }
 
-  /** Of sizes that help only together, one decides the factor. Halves the increase of each as long as it stays enough. */
-  async trimmed(goals: readonly string[], least: Least, seeds: number): Promise<Least> {
+  /** Like `least`, for the goals that all seeds meet with far larger sizes. Another goal may land on its limit. */
+  async leastForSome(way: ResizeFix, k: number, closeness: Closeness): Promise<Least | undefined> {
+    const outcome = await this.with({ ...way, goals: [] }, MOST, { k: this.own.trial.k, seeds: SEEDS });
+    const goals = way.goals.filter((goal) => this.isKept(outcome, goal));
+    return goals.length === 0 || goals.length === way.goals.length
+      ? undefined
+      : this.least({ ...way, goals }, k, closeness);
+  }
+
+  /**
+   * Halves each size as long as that is no worse. Of sizes that help only together, one decides the factor. A size that meets no goal may be far
+   * beyond the point from which another part limits.
+   */
+  async trimmed(least: Least, { seeds }: Closeness): Promise<Least> {
+    const goals = this.own.goalsThatAre("missed").filter((goal) => this.isKept(least.outcome, goal));
+    const isFitted = least.levers.length === 1 && goals.length > 0;
     let best = least;
     await untilTooMany(async () => {
-      for (const place of least.levers.length < 2 ? [] : least.levers.keys())
+      for (const place of isFitted ? [] : least.levers.keys())
         for (let factorMax = least.factor / 2; factorMax > SPARE; factorMax /= 2) {
           const levers = best.levers.map((lever, i) => (i === place ? { ...lever, factorMax } : lever));
-          const outcome = await this.confirmed({ levers, goals, factor: least.factor }, least.factor, seeds);
-          if (outcome === undefined) break;
+          const outcome = await this.confirmed(
+            { levers, goals, factor: least.factor },
+            least.factor,
+            goals.length > 0 ? seeds : SEEDS,
+          );
+          if (outcome === undefined || outcome.losesMoreMessages(this.own)) break;
+          if (reducedHarms(outcome, least.outcome, NO_WORSE).length > 0) break;
           best = { ...least, levers, outcome };
         }
     });

@@ -35,7 +35,8 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
     .sort((a, b) => b.left.value - a.left.value);
   if (most === undefined) return undefined;
   const [noun, verb] = most.left.value === 1 ? ["message", "was"] : ["messages", "were"];
-  return msg`${withText(most.left, roundedCountText)} ${noun} of ${{ name: most.queue }} ${verb} still not handled`;
+  const isLost = sumAt(result, "books", most.queue, "missing").value >= most.left.value;
+  return msg`${withText(most.left, roundedCountText)} ${noun} of ${{ name: most.queue }} ${verb} ${isLost ? "lost" : "still not handled"}`;
 }
 
 /** Messages of a queue that were not processed by the end of the run. */

@@ -127,3 +127,14 @@ test("Of two sizes that help only together, the one that lacks less grows less."
   expect(servers?.to).toBeGreaterThanOrEqual(700);
   expect(servers?.to).toBeLessThan(1400);
 });
+
+test("A size is advised for one goal, although it leaves another one on its limit.", async () => {
+  const { found } = await cured({
+    result: fullOf(["clusters", "utilisation"]),
+    answered: (scenario, seed) => {
+      const isEnough = serversIn(scenario) >= 800;
+      return { core: answeredBy(isEnough), packets: answeredBy(isEnough, seed !== 1) };
+    },
+  });
+  expect(found.cures[0]?.cure.goals).toEqual(["core"]);
+});

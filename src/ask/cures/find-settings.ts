@@ -43,10 +43,14 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
       return way.goals.every((goal) => list.isKept(outcome, goal));
     };
-    for (const variant of isQuick ? [way] : await leastFirst(way, isEnough)) {
+    const variants = isQuick ? [way] : await leastFirst(way, isEnough);
+    for (const variant of variants) {
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
-      if (!way.goals.every((goal) => list.isKept(outcome, goal))) continue;
+      const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
+      // A goal that lands on its limit takes nothing from the others.
+      const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
+      if (kept.length < way.goals.length && !isLast) continue;
       if (degradesForGood(outcome, await trials.result()) || (await harmsQuietDay(search, sets, k))) {
         for (const { what } of changes) list.noteOnTried(what, "harmful outside the fault");
         continue;

@@ -25,6 +25,7 @@ import {
 } from "../sizing.ts";
 import { lossOf } from "../spared.ts";
 import type { CureSearch } from "./cure-list.ts";
+import { harmsQuietDay } from "./quiet-day.ts";
 import { NEARLY_PAID } from "./rank.ts";
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
@@ -137,13 +138,15 @@ async function addCheapest(
     list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
   for (const [place, untrimmed] of ranked.entries()) {
-    const least = await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH);
+    const least =
+      (await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH)) ??
+      (isQuick ? undefined : await size.leastForSome(untrimmed, k, THOROUGH));
     if (least === undefined) continue;
-    const { levers, factor, tooFew, outcome } = isQuick
-      ? least
-      : await size.trimmed(untrimmed.goals, least, THOROUGH.seeds);
+    const { levers, factor, tooFew, outcome } = await size.trimmed(least, isQuick ? QUICK : THOROUGH);
     const way = { ...untrimmed, levers };
     if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
+    if (levers.some((lever) => size.mayHarm(lever)) && (await harmsQuietDay(search, outcome.trial.sets, k)))
+      continue;
     const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));
     const cost = size.costOf({ ...way, factor });
     const others =

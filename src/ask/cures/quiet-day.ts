@@ -5,13 +5,14 @@ import { isClearlyMore } from "../../result/significance.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
 import { withoutFaults } from "../suspects.ts";
+import { trafficUnderSuspicion } from "../traffic-suspects.ts";
 import type { CureSearch } from "./cure-list.ts";
 
 /** Changes that apply only while the trouble lasts, or to the fault itself. */
 const OF_TROUBLE = /^(actions|switches|faults|traffic)\b/;
 
 /**
- * Whether a lasting change does harm on a day without faults: it misses a goal, loses requests or degrades answers. A tight limit, or a short
+ * Whether a lasting change does harm on a day without faults and bursts: it misses a goal, loses requests or degrades answers. A tight limit, or a short
  * time-out with retries, may help in an outage, and fail all other days.
  *
  * @param k the scale, 1/k
@@ -21,7 +22,11 @@ export async function harmsQuietDay(
   change: Overrides,
   k: number,
 ): Promise<boolean> {
-  const off = withoutFaults(scenario);
+  const bursts = trafficUnderSuspicion(scenario, await trials.result()).filter(({ isBurst }) => isBurst);
+  const off = mergeOverrides(
+    withoutFaults(scenario),
+    bursts.flatMap(({ sets }) => sets),
+  );
   if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
   const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
   const after = await run(mergeOverrides(off, change));

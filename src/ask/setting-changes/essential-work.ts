@@ -41,7 +41,8 @@ export function needOf(from: string, to: string, scenario: Scenario): Need {
     service === from ? callsOf(work).filter((call) => serviceOf(call.to) === to) : [],
   );
   const work = calls.map((call) => ({ call: call.to }));
-  if (isEssential(work, scenario)) return "always";
+  // A fallback is called instead of other work, which it does for the request.
+  if (work.length === 0 || isEssential(work, scenario)) return "always";
   const shares = Object.values(requests).map(({ does }) => shareOfOnlyCall(does, from, to, scenario));
   const most = Math.max(0, ...shares);
   return most > ALL ? "always" : most > 0 ? "someAnswer" : "perhaps";

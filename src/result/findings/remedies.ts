@@ -69,7 +69,7 @@ function found(result: Result): Finding[] {
         isGenerous:
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
-        ...(moreDegraded > LOSS_SHARES.many * degraded.of.value && { degraded }),
+        ...(moreDegraded > LOSS_SHARES.some * degraded.of.value && { degraded }),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
         undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
           isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],

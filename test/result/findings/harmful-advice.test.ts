@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { needOf } from "../../../src/ask/setting-changes/essential-work.ts";
+import { scenarioOf } from "../../laws/small-night.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";
 
 const advice = (all: readonly string[]) => all.filter((text) => text.startsWith("What would help: "));
@@ -135,4 +137,36 @@ faults: [{kind: loseServers, service: index, shards: 1, servers: 1, at: 10s, for
 budgets: [{id: up, figure: availability, min: 99%}]
 `);
   expect(advice(all)).toEqual([matching(/^What would help: passive health checks .* meets the goal “up”/)]);
+});
+
+test("No minimum of servers is advised that exceeds the database's connections in quiet hours.", async () => {
+  const { cures = [] } = await resultOf(`
+client: {timeout: {wifi: 4s, cellular: 4s}, retries: 0}
+traffic:
+  browse:
+    background: [{from: 0s, to: 60s, rate: 30/s}]
+    rounds: [{name: ad, at: 20s, frames: [{after: 0s, rate: 130/s}, {after: 30s, rate: 130/s}]}]
+requests: {browse: {does: [call: web]}}
+services:
+  web:
+    threads: 30
+    cores: 1
+    start: {takes: 40s}
+    scaling: {min: 2, max: 12, target: 70%}
+    does: [logic: 40ms, call: db]
+    calls: {db: {pool: 10, whenFull: wait, timeout: 2s}}
+  db: {servers: 1, threads: 100, maxConnections: 60, does: [wait: 6ms]}`);
+  const minimum = /scaling\.min=(\d+)/.exec(JSON.stringify(cures))?.[1] ?? 0;
+  expect(Number(minimum)).toBeLessThanOrEqual(6);
+});
+
+test("A partner that is called as a fallback is never left out.", () => {
+  const scenario = scenarioOf(`version: 1
+name: login
+defaults: neutral
+traffic: {login: {background: [{from: 0s, to: 60s, rate: 10/s}]}}
+requests: {login: {does: [call: app]}}
+services: {app: {threads: 30, does: [logic: 15ms, call: sms], calls: {sms: {timeout: 1s, whenFailed: {call: spare}}}}}
+partners: {sms: {serviceTime: 200ms}, spare: {serviceTime: 400ms}}`);
+  expect(needOf("app", "spare", scenario)).toBe("always");
 });
