@@ -31,12 +31,12 @@ const HALVINGS = 2;
 /** Factors between an end of the limit's interval and the loads at which three seeds must agree. Beyond the first factor, the end moves there. */
 const BESIDE = [1.1, 1.2, 1.4, 1.7] as const;
 const BELOW = BESIDE.map((factor) => 1 / factor);
-const AT_CLIFF = [1, ...BELOW];
+const AT_CLIFF = [1, 1 / 1.04, ...BELOW];
 
 /** The headroom of the load, as a multiple of the current one. */
 export interface Room {
-  /** Between the largest load at which all goals are met and the smallest at which one is missed. */
-  readonly limit: Bracket | undefined;
+  /** Between the largest load at which all goals are met and the smallest at which one is missed. All seeds met the goals at `safe`. */
+  readonly limit: (Bracket & { readonly safe: number }) | undefined;
   /** The goals that are missed at the lowest load that misses any. */
   readonly first?: readonly string[];
   /** Those of them on which seeds disagree well above the limit, too. */
@@ -146,16 +146,16 @@ export async function roomOf(
     return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
   };
   const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
-  // At a cliff, three seeds may be lucky.
-  const seeds = near.error === undefined && own.isShort ? SEEDS_AT_LIMIT : SEEDS;
-  const low = await clearEnd(Math.max(1 / MOST, near.low), seeds > SEEDS ? AT_CLIFF : BELOW, (x) =>
+  // Near a limit, three seeds may be lucky.
+  const seeds = own.isShort ? SEEDS_AT_LIMIT : SEEDS;
+  const low = await clearEnd(Math.max(1 / MOST, near.low), near.error === undefined ? AT_CLIFF : BELOW, (x) =>
     notIn("kept", easier, x, seeds),
   );
   if (low.unclear.length > 0) return roomOf(trials, scenario, also, [...close, ...low.unclear]);
   const high = await clearEnd(Math.min(near.high, found.bad * BESIDE[0]), BESIDE, (x) =>
     notIn("missed", brokenFirst, x),
   );
-  const limit = { ...near, low: low.end, high: high.end };
+  const limit = { ...near, low: low.end, high: high.end, safe: low.clear };
   // The search has tried the loads from the current one upwards, but not those far below.
   const half = Number((Math.min(1, limit.low) / 2).toPrecision(2));
   const missedBy = async (seeds: number) =>
@@ -176,9 +176,10 @@ async function clearEnd(
   let unclear: string[] = [];
   for (const factor of factors) {
     unclear = await unclearAt(end * factor);
-    if (unclear.length === 0) return { end: factor === factors[0] ? end : end * factor, unclear };
+    if (unclear.length === 0)
+      return { end: factor === factors[0] ? end : end * factor, clear: end * factor, unclear };
   }
-  return { end, unclear };
+  return { end, clear: end, unclear };
 }
 
 const figureOf = (goal: string, { budgets }: Scenario) =>

@@ -82,7 +82,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const rows = switches.map((effect) => {
     const text = switchText(scenario, effect.switch);
     const [keepsUntil, helpsUntil] = [clock(effect.keepsUntilMs), clock(effect.helpsUntilMs)];
-    const what = thrownText(scenario, effect);
+    const isLeftOn =
+      effect.does === "harms" && effect.switch.for === undefined && effect.backMs === undefined;
+    const what = `${thrownText(scenario, effect)}${isLeftOn ? " and left on" : ""}`;
     const [hint] = notesOnGivenUp(scenario, [effect.switch]);
     const finding =
       lostMessages(own, effect, what) ?? ofRun(findingOf(result, own, effect, { what }, hint))[0];
@@ -97,6 +99,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         ? [{ kind: "inTime", goals: saved, keepsUntil, helpsUntil, isOnlyLater } as const]
         : []),
     ]);
+  const isScaled = ({ set }: Switch) =>
+    Object.entries(scenario.services ?? {}).some(
+      ([name, { scaling }]) => scaling !== undefined && set === `services.${name}.servers`,
+    );
   const helpful = findingsThat("helps");
   const unhelped: AnswerFinding =
     missed.length === 0 ? { kind: "noneMissed" } : { kind: "helpless", tried: "switch" };
@@ -114,6 +120,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       { kind: "notTogether", all: isWorseTogether ? rowsThat("helps").map(({ text }) => `"${text}"`) : [] },
       ...findingsThat("harms"),
       { kind: "idle", tried: "with the switch", all: rowsThat("nothing").map(({ text }) => `"${text}"`) },
+      {
+        kind: "undone",
+        all: rowsThat("nothing").flatMap((row) => (isScaled(row.switch) ? [`"${row.text}"`] : [])),
+      },
       { kind: "harmless", all: harmless.map(({ name, noun = name }) => noun) },
     ],
     tries: [

@@ -91,15 +91,15 @@ const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boole
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
 
 /** "with about 17 % more load", "at up to about 91 % of the current load"; if it is less certain, "up to a limit between 27 and 46 % more load". */
-function limitWords({ at: estimate, low, high, error }: Bracket): string {
+function limitWords({ at: estimate, low, high, error, safe }: NonNullable<Room["limit"]>): string {
   const at = error === undefined ? low : estimate;
   const percent = (share: number) => percentText(roundedDown(share), 2);
   const times = (factor: number) => factorText(roundedDown(factor), 2);
   if (isAtOwn({ at: estimate, low, high })) return "up to about the current load";
   if (high - low > ROUGH * at)
-    return low > 1 && high < 2
-      ? `up to a limit between ${percent(low - 1).replace(/ %$/, "")} and ${percent(high - 1)} more load`
-      : `up to a limit between ${times(low)} and ${times(high)} times the current load`;
+    return safe > 1 && high < 2
+      ? `up to a limit between ${percent(safe - 1).replace(/ %$/, "")} and ${percent(high - 1)} more load`
+      : `up to a limit between ${times(safe)} and ${times(high)} times the current load`;
   if (at < 1) return `at up to about ${percent(at)} of the current load`;
   return at < 2
     ? `with about ${percent(at - 1)} more load`

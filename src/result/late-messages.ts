@@ -64,3 +64,16 @@ export function hasLateWithoutGoal(result: Result): boolean {
     ? hasLateCredits(result) && isMany(lateCredits(result), "wallet")
     : lateQueues(result).some(({ queue, late }) => isMany(late, queue));
 }
+
+/** Whether requests missed a goal, while messages met theirs. Then late messages are not the story, however many they are. */
+export function isLatenessAllowed({ goals = [] }: Result): boolean {
+  const ofMessages = goals.filter(({ figure }) => figure === "queueAge");
+  return (
+    ofMessages.length > 0 &&
+    ofMessages.every(({ isKept }) => isKept === true) &&
+    goals.every(
+      ({ figure, isKept }) => isKept !== false || budgetFigure(figure ?? "")?.tells !== undefined,
+    ) &&
+    goals.some(({ figure, isKept }) => figure === "availability" && isKept === false)
+  );
+}

@@ -35,8 +35,14 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
     .sort((a, b) => b.left.value - a.left.value);
   if (most === undefined) return undefined;
   const [noun, verb] = most.left.value === 1 ? ["message", "was"] : ["messages", "were"];
-  const isLost = sumAt(result, "books", most.queue, "missing").value >= most.left.value;
-  return msg`${withText(most.left, roundedCountText)} ${noun} of ${{ name: most.queue }} ${verb} ${isLost ? "lost" : "still not handled"}`;
+  const isLost = areGivenUp(result, most.queue);
+  return msg`${withText(most.left, roundedCountText)} ${noun} of ${{ name: most.queue }} ${verb} ${isLost ? "lost or given up" : "still not handled"}`;
+}
+
+/** Whether the unprocessed messages of a queue wait no more. */
+export function areGivenUp(result: Result, queue: string): boolean {
+  const { lost = 0, dead = 0 } = result.books?.[queue] ?? {};
+  return lost + dead >= unprocessedMessages(result, queue).value;
 }
 
 /** Messages of a queue that were not processed by the end of the run. */

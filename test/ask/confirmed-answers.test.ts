@@ -97,7 +97,9 @@ faults: [{kind: stopConsumers, queue: ship, at: 10s, for: 20s}]
 switches: [{name: drain, set: queues.ship.consumers, to: 40}]
 budgets: [{id: fresh, figure: queueAge, queue: ship, max: 10s}]`,
   );
-  expect(all[1]).toMatch(/^Do not use the switch "drain", .* messages would have been lost instead of \d\.$/);
+  expect(all[1]).toMatch(
+    /^Do not use the switch "drain", .* messages would have been missing at the end instead of \d\.$/,
+  );
 });
 
 test("Switches against different faults are combined, each at its own time.", async () => {

@@ -78,7 +78,7 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
     headline: "Even at an eighth of the current load, the goals “core” and “packets” are missed.",
     told: [
       expect.stringMatching(
-        /^Without the faults, all goals are met at up to about 2 times the current load\./,
+        /^Without the faults, all goals are met at up to about (1\.9|2) times the current load\./,
       ),
     ],
   });

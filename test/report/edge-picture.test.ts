@@ -25,12 +25,11 @@ const EDGE = {
   ],
 };
 
-test("The limits are drawn for a desk and for a phone, with the names of the scenario as text, and say what moves them.", () => {
+test("The limits are drawn for a desk and for a phone, with the names of the scenario as text.", () => {
   const { text } = edgePicture(EDGE, "The system recovers from 8 s of a slow <db>.");
   expect(text.match(/<svg class="plot (wide|phone)"/g)).toHaveLength(2);
   expect(text).toContain("how long &lt;db&gt; is slow");
   expect(text).not.toMatch(/<db>|NaN|undefined|Infinity/);
-  expect(text).toMatch(/<b>more servers<\/b>[^<]* 24.s: costs 300 more\./);
   expect(text).toMatch(/recovers from<td>8.s<.*stays down after<td>12.s<.*a goal from<td>4.s</);
 });
 

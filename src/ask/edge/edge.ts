@@ -17,6 +17,8 @@ import { namedFault, type TroubleWords, troubleWords } from "./words.ts";
 
 /** Traffic counts as changing if it grows by this factor after the start of a fault. */
 const HIGHER = 1.1;
+/** Two durations differ by more than this factor only if seeds disagreed between them. */
+const WIDE = 1.6;
 /** Recovery times below this are not reported [ms]. */
 const AT_ONCE_MS = 15_000;
 
@@ -105,7 +107,8 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
         );
   const between = [peakRateOf(scenario, atMs, atMs), peakRateOf(scenario, atMs, scenario.run.to)] as const;
   const unit = billOf(scenario)?.unit ?? "";
-  const ofRecovery = { kind: "recovery", trouble, tried, ...ifSlow(backAfterMs) } as const;
+  const isWide = below !== null && above !== null && isBelowSure && isAboveSure && above > WIDE * below;
+  const ofRecovery = { kind: "recovery", trouble, tried, isWide, ...ifSlow(backAfterMs) } as const;
   // A run may end before its goals show that the system stays down.
   const isHidden = above !== null && (goal.kept?.ms ?? 0) > (isBelowSure ? (below ?? 0) : 0);
   return [

@@ -100,13 +100,21 @@ const higherMaximums = (scenario: Scenario): SettingChange[] =>
     sets: [`services.${name}.scaling.max=${needed}`],
   }));
 
-/** Minimum numbers of servers where a rule stopped too many, or started them too late, and rules that measure something else. */
+/** Minimum numbers of servers where a rule stopped too many or started them too late, or a fault took some, and rules that measure something else. */
 function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const [stopped, started] = [
     partsScaled(scenario, result, "stops"),
     partsScaled(scenario, result, "starts"),
   ];
-  return [...new Set([...stopped, ...started])].flatMap((name): SettingChange[] => {
+  const lostOf = (name: string) =>
+    Math.max(
+      0,
+      ...activeFaults(scenario).map((fault) =>
+        fault.kind === "loseServers" && fault.service === name ? (fault.servers ?? 0) : 0,
+      ),
+    );
+  const losing = Object.keys(scenario.services ?? {}).filter((name) => lostOf(name) > 0);
+  return [...new Set([...stopped, ...started, ...losing])].flatMap((name): SettingChange[] => {
     const service = scenario.services?.[name];
     if (service?.scaling === undefined) return [];
     const { min, max, by } = service.scaling;
@@ -124,6 +132,9 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     const most = Math.max(
       stopped.includes(name) ? serverCount(service, scenario) : 0,
       started.includes(name) ? Math.min(max, serversAtPeak(scenario, name, service)) : 0,
+      losing.includes(name)
+        ? Math.min(max, Math.max(min, serversAtPeak(scenario, name, service)) + lostOf(name))
+        : 0,
     );
     return [
       ...(most > min ? [{ ...withMin(most), less: { from: min, to: most, at: withMin } }] : []),

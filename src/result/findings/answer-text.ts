@@ -71,6 +71,8 @@ const LISTED = {
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
   idle: (all, tried = "with") => `No verdict changes ${tried} ${names(all, "or")}.`,
+  /** Switches for the servers of an autoscaled service. */
+  undone: (all) => `A scaling rule may undo ${names(all)}. Try a higher minimum of servers instead.`,
   /** Faults that miss no goal without the others. */
   harmless: (all) => `Without the other faults, no goal is missed with ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still do harm. */

@@ -1,4 +1,4 @@
-import { lateMessageCount } from "../late-messages.ts";
+import { isLatenessAllowed, lateMessageCount } from "../late-messages.ts";
 import { LONG_MS } from "../loss-windows.ts";
 import { constant, dividedBy, type Key, minus, plus, type SourcedNumber, sumAt, times } from "../message.ts";
 import type { OtherSeed } from "../people.ts";
@@ -292,7 +292,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     after.waited && sumOf(after.waited, steps),
     "slow",
   );
-  const isMostlyLate = (before.late?.value ?? 0) > unanswered.before.value;
+  const isMostlyLate = (before.late?.value ?? 0) > unanswered.before.value && !isLatenessAllowed(result);
   // Requests that are answered publish more messages.
   const moreLate = late.find(({ effect }) => effect === "worse");
   const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");

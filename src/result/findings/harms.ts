@@ -4,6 +4,7 @@ import { budgetOf, isClaim } from "../first/goal-words.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { peakOf } from "../first/peak.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
+import { isLatenessAllowed } from "../late-messages.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import {
@@ -191,9 +192,8 @@ function late(result: Result): FindingOf<"late">[] {
     if (count.value === 0 || isFew(result, count)) return [];
     const isNeverHandled = !isGala && result.books?.[queue]?.late === 0;
     const limitMs = allowedLagMs(result, queue);
-    return [
-      { question: "what", kind: "late", queue, count, of, limitMs, isNeverHandled, weight: count.value },
-    ];
+    const weight = isLatenessAllowed(result) ? 1 : count.value;
+    return [{ question: "what", kind: "late", queue, count, of, limitMs, isNeverHandled, weight }];
   });
 }
 

@@ -8,6 +8,8 @@ export type RecoveryFinding =
       readonly kind: "recovery";
       readonly trouble: string;
       readonly tried: readonly { readonly lastsMs: number; readonly isBack: boolean | null }[];
+      /** Whether seeds disagreed between these durations. */
+      readonly isWide?: boolean;
       /** A change of the system, in words. */
       readonly change?: string;
       readonly set?: readonly string[];
@@ -76,6 +78,7 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
     unsure === ""
       ? ""
       : `Chance decides whether ${back + down === "" ? `the system recovers from ${unsure} of ${trouble}` : `it recovers from ${unsure}`}.`,
+    finding.isWide ? "Chance decides in between." : "",
     afterMs === undefined ? "" : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
   ];
   return sentences.filter((sentence) => sentence !== "").join(" ");

@@ -27,7 +27,7 @@ export const switchTexts = (finding: SwitchFinding): string[] =>
     : inTimeText(finding);
 
 export const messagesText = ({ harm, before, after }: Extract<SwitchFinding, { kind: "messages" }>): string =>
-  `With it, ${roundedCountText(after)} messages would have been ${harm === "missing" ? "lost" : "handled twice"} instead of ${roundedCountText(before)}.`;
+  `With it, ${roundedCountText(after)} messages would have been ${harm === "missing" ? "missing at the end" : "handled twice"} instead of ${roundedCountText(before)}.`;
 
 function inTimeText({
   goals: met,

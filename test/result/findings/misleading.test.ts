@@ -277,3 +277,27 @@ faults: [${gray("sales", "silent: 2%", 10, 5)}]
 `);
   expect(all).toContainEqual(matching(/^At the end, \d+ messages of crm were still not handled\.$/));
 });
+
+test("Unanswered requests that miss a goal come before late messages that meet theirs.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {track: {background: [{from: 0s, to: 60s, rate: 30/s}]}}
+requests: {track: {does: [publish: events]}}
+queues: {events: {consumers: {all: 4}, serviceTime: 100ms, depthMax: 500, whenFull: refuse}}
+faults: [{kind: stopConsumers, queue: events, at: 5s, for: 20s}]
+budgets: [{id: up, figure: availability, min: 99%}, {id: lag, figure: queueAge, queue: events, max: 40s}]`);
+  expect(all[0]).toMatch(/requests went unanswered/);
+  expect(all).toContainEqual(matching(/^Cause: .* all requests would have been answered/));
+});
+
+test("An autoscaled service that loses servers is given a higher minimum.", async () => {
+  const all = await sentencesOf(`
+client: {timeout: {wifi: 2s, cellular: 2s}, retries: 1}
+traffic: {page: {background: [{from: 0s, to: 60s, rate: 60/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {threads: 20, cores: 1, start: {takes: 30s}, scaling: {min: 4, max: 10, target: 70%}, health: {every: 1s}, does: [logic: 40ms]}
+faults: [{kind: loseServers, service: web, servers: 2, at: 10s, for: 40s}]
+budgets: [{id: up, figure: availability, min: 97%}]`);
+  expect(all).toContainEqual(matching(/^What would help: a minimum of [56] servers of web instead of 4/));
+});

@@ -8,7 +8,7 @@ import { countText, durationText, percentText } from "../../number-text.ts";
 import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
-import { unprocessedMessages } from "../../undelivered.ts";
+import { areGivenUp, unprocessedMessages } from "../../undelivered.ts";
 import { count } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { isAfterTraffic } from "../finding-text.ts";
@@ -143,9 +143,8 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     const missing = sumAt(result, "books", queue, "missing");
     const left = unprocessedMessages(result, queue);
     const [noun, verb] = left.value === 1 ? ["message", "is"] : ["messages", "are"];
-    const { lost = 0, dead = 0 } = result.books?.[queue] ?? {};
     const text =
-      left.value > 0 && lost + dead >= left.value
+      left.value > 0 && areGivenUp(result, queue)
         ? msg`The run ends; ${count(left)} ${noun} of ${name} ${verb} lost or given up`
         : missing.value > 0
           ? msg`The run ends while ${count(left)} ${noun} of ${name} ${verb} not handled`

@@ -76,7 +76,7 @@ function heldVariants(asked: Asked, at: string): Changes[] | string {
   const [low] = loadsIn(at) ?? [];
   if (low === undefined) return settingsIn(at) ?? `no form of limit: ${at}`;
   return [
-    low / ABOUT,
+    at.includes("about") ? low / ABOUT : low,
     ...(at.startsWith("just") ? [] : BELOW.map((share) => share * low)),
     ...(low > ABOUT ? [1] : []),
   ].map(atLoad);

@@ -80,7 +80,9 @@ async function losesMessages({ own, simulate }: Asked, text: string, set: Change
   const [, now = "", how, was = ""] =
     new RegExp(`${COUNT} messages would have been (.+) instead of ${COUNT}\\.$`).exec(text) ?? [];
   const count = (run: Json) =>
-    how === "lost" ? ofBooks(run, "missing") : ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
+    how === "missing at the end"
+      ? ofBooks(run, "missing")
+      : ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
   const [before, after] = [count(own), count(await simulate(set))];
   return (isNear(now, after) && isNear(was, before)) || `${after} instead of ${before}`;
 }
@@ -193,7 +195,7 @@ const FORMS: readonly Form<Asked>[] = [
   ["The system does not recover in the scenario’s own run\\. .+ still fail (.+) later\\. Ask .+", failsLater],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Left out.+|Too close to call .+|Not varied: .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|The faults are shortened .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
+    "Tried: .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|The faults are shortened .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

@@ -126,7 +126,7 @@ const RECOVERIES: readonly Form<Recovered>[] = [
         asked.afterMs,
       ),
   ],
-  ["Chance decides whether .+|In these runs, recovery took up to .+", () => true],
+  ["Chance decides .+|In these runs, recovery took up to .+", () => true],
 ];
 
 /** @param set the change that the sentence is about, unless it is a load */
