@@ -174,30 +174,37 @@ async function confirmedSizes(
   { own: unchanged, cures, tried }: Cures,
 ): Promise<Pick<Cures, "cures" | "tried">> {
   const { k } = own.scale;
-  const seeds = seedsOf(own.seed, SEEDS);
+  const seeds = seedsOf(own.seed, unchanged.seedsAtLimit);
   const others = trialsOf(own, asked, {}, seeds.slice(1));
-  const isEnough = async (set: Overrides, goals: readonly string[]) => {
+  const isEnough = async (set: Overrides, goals: readonly string[], isLast = false) => {
     const [outcome] = await others.run([{ sets: set, k, seeds: seeds.length - 1 }]);
-    return goals.every((goal) => outcome?.stateOf(goal) !== "missed");
+    return goals.every(
+      (goal) => outcome?.stateOf(goal) !== "missed" && (isLast || outcome?.stateOf(goal) !== "edge"),
+    );
   };
   const confirmed: FoundCure[] = [];
   for (const one of cures) {
     const { cure, way } = one;
-    if (cure.more.length === 0 || (await isEnough(cure.set, cure.goals))) confirmed.push(one);
+    if (cure.more.length === 0 || (await isEnough(cure.set, cure.goals, way === undefined)))
+      confirmed.push(one);
     else if (way !== undefined) {
       const trials = trialsOf(own, asked, {});
       const list = new CureList(unchanged, own, true);
       const size = new Sizing(trials, scenario, unchanged, list.isKept);
       const factor = HEADROOM * way.factor;
-      const sets = size.setsOf(way.levers, factor);
-      if (!(await isEnough(sets, cure.goals))) continue;
+      const levers = way.levers.map((lever) => ({
+        ...lever,
+        factorMax: HEADROOM * (lever.factorMax ?? way.factor),
+      }));
+      const sets = size.setsOf(levers, factor);
+      if (!(await isEnough(sets, cure.goals, true))) continue;
       const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
-      const cost = size.costOf({ ...way, factor });
-      const more = way.levers.map((lever) => sizeOf(lever, factor, way.factor));
+      const cost = size.costOf({ levers, factor });
+      const more = levers.map((lever) => sizeOf(lever, factor, way.factor));
       list.add(
         outcome,
         { ...cure, ...size.inWords(more), ...(cost === undefined ? {} : { cost }) },
-        { ...one, way: { ...way, factor } },
+        { ...one, way: { ...way, levers, factor } },
       );
       confirmed.push(...list.found);
     }

@@ -1,3 +1,4 @@
+import { least, sum } from "d3-array";
 import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
@@ -18,6 +19,7 @@ import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
+import { mergeOverrides, pathOf } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, settings } from "./setting-ranges.ts";
@@ -91,8 +93,10 @@ export function remedyOf(
   return found.length === 0 ? [] : [...found, { kind: "alike", all }];
 }
 
-export const tryOf = ({ cure: { what, more }, outcome }: Found): AnswerDetails["tries"][number] => ({
-  what: `with ${what ?? plainText(sizesText(more))}`,
+const wordsOf = ({ what, more }: Found["cure"]): string => what ?? plainText(sizesText(more));
+
+export const tryOf = ({ cure, outcome }: Found): AnswerDetails["tries"][number] => ({
+  what: `with ${wordsOf(cure)}`,
   outcome,
 });
 
@@ -160,6 +164,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   if (list.unmet.length > 0) await findNeededSizes(search);
   const isHelpless = list.found.length === 0;
   await addUnconditional(search);
+  if (!isQuick && own.isShort && untried.length === 0) await addOnTop(search);
   const cures = await ranked(search);
   const left = missed.filter((goal) => list.unmet.includes(goal));
   // Without a complete search, something may still help.
@@ -190,6 +195,45 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
       if (range.better !== undefined && !(await harmsQuietDay(search, range.better.sets, coarse)))
         list.add(range.better.outcome, { what: tunedText(range) });
   }
+}
+
+/** If goals are left, searches again on top of the change that spares most requests, because two troubles may need two fixes. */
+async function addOnTop(search: CureSearch): Promise<void> {
+  const { trials, list, coarse } = search;
+  const isLeft = (goal: string) => list.missed.includes(goal) && list.unmet.includes(goal);
+  const first = least(
+    list.found.filter(({ cure }) => cure.condition === undefined),
+    ({ outcome }) => outcome.people("unanswered") + outcome.people("late"),
+  );
+  if (first === undefined || !list.missed.some(isLeft)) return;
+  const onTop = trials.on(first.cure.set);
+  const { cures } = await cure(onTop, onTop.scenarioAt([]) as Scenario, true).catch((error: unknown) => {
+    if (error instanceof RunLimitError) return { cures: [] };
+    throw error;
+  });
+  const second = cures.find(({ cure }) => cure.goals.some(isLeft));
+  // A second change of the same key would need other words.
+  if (
+    second === undefined ||
+    second.cure.set.some((set) => first.cure.set.some((other) => pathOf(set) === pathOf(other)))
+  )
+    return;
+  const sets = mergeOverrides(first.cure.set, second.cure.set);
+  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: list.own.seedsAtLimit });
+  if (!outcome?.goalsThatAre("kept").some(isLeft) || (await harmsQuietDay(search, sets, coarse))) return;
+  const both = [first.cure, second.cure];
+  const { condition } = second.cure;
+  const cost = sum(both, (one) => one.cost);
+  list.add(
+    outcome,
+    {
+      what: both.map(wordsOf).join(", and "),
+      more: both.flatMap(({ more }) => more),
+      ...(condition && { condition }),
+      ...(cost > 0 && { cost }),
+    },
+    { place: -1 },
+  );
 }
 
 /** If there is no cure without a condition, adds the change without one that spares most requests. */

@@ -5,7 +5,7 @@ import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { SEEDS, SEEDS_AT_LIMIT } from "./base-run.ts";
+import { SEEDS } from "./base-run.ts";
 import type { GoalState } from "./goals.ts";
 import { type Bracket, bracketOf } from "./limit/bracket.ts";
 import { findEdge } from "./limit/edge.ts";
@@ -146,10 +146,8 @@ export async function roomOf(
     return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
   };
   const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
-  // Near a limit, three seeds may be lucky.
-  const seeds = own.isShort ? SEEDS_AT_LIMIT : SEEDS;
   const low = await clearEnd(Math.max(1 / MOST, near.low), near.error === undefined ? AT_CLIFF : BELOW, (x) =>
-    notIn("kept", easier, x, seeds),
+    notIn("kept", easier, x, own.seedsAtLimit),
   );
   if (low.unclear.length > 0) return roomOf(trials, scenario, also, [...close, ...low.unclear]);
   const high = await clearEnd(Math.min(near.high, found.bad * BESIDE[0]), BESIDE, (x) =>

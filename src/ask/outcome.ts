@@ -8,7 +8,7 @@ import type { Result } from "../result/result.ts";
 import { isMissed, isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
-import type { Trial } from "./base-run.ts";
+import { SEEDS, SEEDS_AT_LIMIT, type Trial } from "./base-run.ts";
 import { type Excess, hasFigure } from "./excess.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./goals.ts";
 
@@ -44,6 +44,11 @@ export class TrialOutcome {
 
   get isShort(): boolean {
     return (this.replications[0]?.events ?? 0) < SHORT;
+  }
+
+  /** Number of seeds for a value that was fitted to a limit, where three seeds may be lucky. */
+  get seedsAtLimit(): number {
+    return this.isShort ? SEEDS_AT_LIMIT : SEEDS;
   }
 
   goalsThatAre(state: GoalState): string[] {

@@ -242,11 +242,11 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
     const helps = effect.does === "helps";
     const early = first[i] as TrialOutcome;
     const thrownMs = moments[i] as number;
-    const lastUsefulMoment = async (isGood: (outcome: TrialOutcome) => boolean) =>
+    const lastUsefulMoment = async (isGood: (outcome: TrialOutcome) => boolean, most = SEEDS) =>
       lastMoment(thrownMs, toMs, async (atMs) => {
         const isGoodWith = async (seeds: number) =>
           (await coarsely([setsAt(one, atMs)], seeds)).every(isGood);
-        return (await isGoodWith(1)) && isGoodWith(SEEDS);
+        return (await isGoodWith(1)) && isGoodWith(most);
       });
     const keepsSavedGoals = (late: TrialOutcome) =>
       effect.saved.every(
@@ -264,7 +264,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
       },
       keepsUntilMs:
         helps && effect.saved.length > 0 && keepsSavedGoals(early)
-          ? await lastUsefulMoment(keepsSavedGoals)
+          ? await lastUsefulMoment(keepsSavedGoals, own.seedsAtLimit)
           : undefined,
       helpsUntilMs:
         helps && harm !== undefined
@@ -288,14 +288,15 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
   const harmless = calm.filter((_, i) => isAllMet(confirmed[i])).map(({ fault }) => fault);
   return { own, beginsMs, endsMs: toMs, switches: [...helpers, ...others], together, harmless };
 
-  /** A switch that does harm while it stays on may help if it is thrown back when the faults end. */
+  /** A switch whose harm outweighs its help while it stays on may help if it is thrown back when the faults end. */
   async function throwBackIfHarmful(one: Switch, place: number): Promise<void> {
     const ends = faults
       .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
       .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));
     const backMs = 1000 * Math.ceil(Math.max(...ends) / 1000);
     const sets = switchOverrides(scenario, { switch: one, atMs: beginsMs, backMs });
-    const isHarmful = effectOf(as, first[place] as TrialOutcome).does === "harms";
+    const leftOn = first[place] as TrialOutcome;
+    const isHarmful = effectOf(as, leftOn).does !== "helps" && !leftOn.isSameAs(as);
     if (!isHarmful || one.for !== undefined || ends.length === 0 || backMs >= toMs || !trials.isValid(sets))
       return;
     const [outcome] = (await coarsely([sets], SEEDS)) as [TrialOutcome];

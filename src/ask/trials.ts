@@ -69,12 +69,19 @@ export class Trials<Of extends Window = Required<Window>> {
   readonly setup: ExperimentSetup<Of>;
   readonly options: TrialsOptions;
   private readonly scenarios = new Map<string, AnyScenario>();
-  private readonly eventsOf = new Map<string, number>();
+  private eventsOf = new Map<string, number>();
   private isOwnScale = false;
 
   constructor(setup: ExperimentSetup<Of>, options: TrialsOptions) {
     this.setup = setup;
     this.options = options;
+  }
+
+  /** Trials of the scenario with these overrides. Their runs count with these. */
+  on(sets: Overrides): Trials<Of> {
+    const others = new Trials({ ...this.setup, sets: mergeOverrides(this.setup.sets, sets) }, this.options);
+    others.eventsOf = this.eventsOf;
+    return others;
   }
 
   get runs(): number {

@@ -176,3 +176,19 @@ test("A duration next to a cliff is confirmed with more than three seeds.", asyn
   });
   expect((await asked("duration", { trials, scenario })).duration?.longestMs).toBeLessThanOrEqual(3000);
 });
+
+test("A second fix is searched on top of one that leaves a goal missed.", async () => {
+  const [first] = await readBack(
+    "cure",
+    `
+client: {retries: 0}
+traffic: {page: ${steady(30)}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 2, threads: 1, queue: 5, does: [wait: 20ms, call: stock], calls: {stock: {timeout: 200ms}}}
+  stock: {servers: 2, threads: 20, does: [wait: 60ms]}
+faults: [{kind: degradeCalls, from: web, to: stock, loss: 5%, at: 10s, for: 70s}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+  );
+  expect(first).toMatch(/^What would help: .*threads.*, and .*retr.* This meets the goal “up”/);
+}, 300_000);

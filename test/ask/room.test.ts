@@ -76,11 +76,7 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "bad",
     headline: "Even at an eighth of the current load, the goals “core” and “packets” are missed.",
-    told: [
-      expect.stringMatching(
-        /^Without the faults, all goals are met at up to about (1\.9|2) times the current load\./,
-      ),
-    ],
+    told: [expect.stringMatching(/^Without the faults, all goals are met with about 9\d % more load\./)],
   });
 });
 

@@ -1,7 +1,7 @@
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
-import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
+import { SEEDS } from "../base-run.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { findEdge } from "./edge.ts";
 
@@ -73,9 +73,7 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
     down: allowed(powers(firstMs / shortestMs).map((factor) => 1 / factor)),
     close: CLOSE,
   });
-  // Near a cliff, three seeds may be lucky.
-  const seeds =
-    holds !== null && fails !== null && tries.get(msOf(holds))?.outcome.isShort ? SEEDS_AT_LIMIT : SEEDS;
+  const seeds = (holds !== null && fails !== null && tries.get(msOf(holds))?.outcome.seedsAtLimit) || SEEDS;
   for (let step = 0; step < STEPS_MAX && holds !== null && !(await isKept(holds, seeds)); step++) {
     const next: number = holds / CLOSE ** (step + 1);
     const isPossible = msOf(next) < msOf(holds) && isValid(msOf(next));

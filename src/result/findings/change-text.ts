@@ -121,7 +121,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 export function contextText(result: Result, { partner, overMs, missed }: FindingOf<"cause">): Sentence[] {
   return [
     ...(missed.length === 0 ? [] : [msg`Even so, ${{ name: goalsText(missed) }} would have been missed.`]),
-    ...(partner === undefined ? [] : [msg`It did harm only together with ${partner}.`]),
+    ...(partner === undefined ? [] : [msg`It did this harm only together with ${partner}.`]),
     ...(overMs === undefined
       ? []
       : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`]),

@@ -304,7 +304,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${degradedOf(changed)} of ${offeredOf(changed)}`,
   ],
   [
-    "It did harm only together with .+",
+    "It did this harm only together with .+",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
