@@ -95,7 +95,7 @@ export class CureList {
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (this.gainsByAnsweringLess(outcome, goals)) return false;
     const cure = cureRecord(this.result, own, outcome, { ...how, goals });
-    found.push({ cure, outcome, place, ...more });
+    found.push({ ...more, cure, outcome, place });
     const without = (goals: readonly string[]) => goals.filter((goal) => !this.isKept(outcome, goal));
     this.unmet = without(this.unmet);
     if (how.condition !== undefined) return true;

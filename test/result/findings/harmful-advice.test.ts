@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { needOf } from "../../../src/ask/setting-changes/essential-work.ts";
+import { seedsOf } from "../../../src/result/seeds.ts";
+import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
-import { matching, resultOf, sentencesOf } from "./claims-of.ts";
+import { explained, matching, resultOf, sentencesOf } from "./claims-of.ts";
 
 const advice = (all: readonly string[]) => all.filter((text) => text.startsWith("What would help: "));
 
@@ -170,3 +172,36 @@ services: {app: {threads: 30, does: [logic: 15ms, call: sms], calls: {sms: {time
 partners: {sms: {serviceTime: 200ms}, spare: {serviceTime: 400ms}}`);
   expect(needOf("app", "spare", scenario)).toBe("always");
 });
+
+test("A size that other seeds find too small is advised with more headroom.", async () => {
+  const text = `version: 1
+name: redis
+defaults: neutral
+run: {from: 2026-11-27 20:00, to: "20:03"}
+client: {timeout: {wifi: 4s, cellular: 4s}, retries: 1}
+traffic:
+  page: {background: [{from: "20:00", to: "20:03", rate: 100/s}]}
+requests:
+  page: {does: [call: web]}
+services:
+  web:
+    servers: 3
+    threads: 25
+    cores: 2
+    does: [logic: 8ms, call: redis, {part: miss, share: 10%, does: [call: db]}]
+    calls:
+      redis: {timeout: 1s, whenFailed: {call: db}}
+      db: {timeout: 2s, pool: 10, whenFull: wait}
+  redis: {servers: 1, threads: none, cores: 1, does: [logic: 0.3ms]}
+  db: {servers: 1, threads: 40, cores: 2, does: [logic: {exponential: 22ms}]}
+faults:
+  - {name: redis failover, kind: grayService, service: redis, silent: 100%, at: 1min, for: 25s}
+budgets:
+  - {id: avail, figure: availability, min: 99%}
+  - {id: back, figure: recovery, fault: redis failover, max: 40s}`;
+  const { cures } = await explained((set) => scenarioOf(text, set), true);
+  for (const seed of seedsOf("1", 8)) {
+    const { goals = [] } = await run(scenarioOf(text, cures[0].set), { seed });
+    expect(goals.filter(({ isKept }) => isKept === false)).toEqual([]);
+  }
+}, 300_000);
