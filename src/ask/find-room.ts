@@ -8,7 +8,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import type { GoalState } from "./goals.ts";
 import { type Bracket, bracketOf } from "./limit/bracket.ts";
-import { findEdge } from "./limit/edge.ts";
+import { findEdge, twoDigits } from "./limit/edge.ts";
 import { searchNear } from "./limit/search.ts";
 import { SearchAxis } from "./limit/span.ts";
 import { SearchRuns } from "./limit/tested.ts";
@@ -155,7 +155,7 @@ export async function roomOf(
   );
   const limit = { ...near, low: low.end, high: high.end, safe: low.clear };
   // The search has tried the loads from the current one upwards, but not those far below.
-  const half = Number((Math.min(1, limit.low) / 2).toPrecision(2));
+  const half = twoDigits(Math.min(1, limit.low) / 2);
   const missedBy = async (seeds: number) =>
     (await outcomeAt(half, seeds)).goalsThatAre("missed").filter((goal) => easier.includes(goal));
   const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];

@@ -3,6 +3,7 @@ import type { Result } from "../result/result.ts";
 import { parametersOf } from "../scenario/assumptions.ts";
 import { busyCores, busyPlaces, estimateLoad, utilisationOf } from "../scenario/flow/flow.ts";
 import { resized, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
+import { activeFaults } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
 import type { Overrides } from "./overrides.ts";
@@ -88,3 +89,12 @@ export function limitsExceededBy(scenario: Scenario, size: SizeParameter, to: nu
   );
   return after.filter((name) => !before.includes(name));
 }
+
+/** The most servers of a service that a single fault takes away. */
+export const lostServers = (scenario: Scenario, name: string): number =>
+  Math.max(
+    0,
+    ...activeFaults(scenario).map((fault) =>
+      fault.kind === "loseServers" && fault.service === name ? (fault.servers ?? 0) : 0,
+    ),
+  );

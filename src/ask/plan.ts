@@ -221,7 +221,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
     [first[place], moments[place]] = [outcome, troubleMs];
   }
   const onlyLater = available.filter((_, i) => moments[i] !== beginsMs);
-  for (const [i, one] of available.entries()) await throwBackIfHarmful(one, i);
+  for (const [i, one] of available.entries()) await tryThrownBack(one, i);
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
@@ -289,7 +289,7 @@ async function plan(trials: Trials, scenario: Scenario): Promise<Plan> {
   return { own, beginsMs, endsMs: toMs, switches: [...helpers, ...others], together, harmless };
 
   /** A switch whose harm outweighs its help while it stays on may help if it is thrown back when the faults end. */
-  async function throwBackIfHarmful(one: Switch, place: number): Promise<void> {
+  async function tryThrownBack(one: Switch, place: number): Promise<void> {
     const ends = faults
       .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
       .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));

@@ -1,9 +1,9 @@
 import { estimateLoad, utilisationOf } from "../scenario/flow/flow.ts";
 import type { SizeParameter } from "../scenario/levers.ts";
-import { activeFaults } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { connectionDemands } from "../scenario/services/connections.ts";
 import { workRangeOf } from "../scenario/services/work-range.ts";
+import { lostServers } from "./lacking.ts";
 
 /** Servers and pools that are busier have no headroom for a busier day, or for another seed. */
 const BUSY_MAX = 0.9;
@@ -19,18 +19,11 @@ export function safeFactor(scenario: Scenario, levers: readonly SizeParameter[],
   if (lever === undefined || others.length > 0) return enough;
   const used = utilisationAt(scenario, lever);
   const usedAtMost = utilisationAt(workRangeOf(scenario)?.ends[1] ?? scenario, lever);
-  const needed = usedAtMost / BUSY_MAX + lostServers(scenario, lever) / lever.count;
+  const { key, name = "", count } = lever;
+  const lost = key.endsWith(".servers") ? Math.min(count, lostServers(scenario, name)) : 0;
+  const needed = usedAtMost / BUSY_MAX + lost / count;
   const more = used > 0 ? usedAtMost / used : 1;
   return Math.max(needed <= NEEDED_MAX ? needed : 1, more * enough);
-}
-
-/** The most servers of a service that faults take away at a time; 0 for other sizes. */
-function lostServers(scenario: Scenario, { key, name, count }: SizeParameter): number {
-  if (!key.endsWith(".servers")) return 0;
-  const lost = activeFaults(scenario).map((fault) =>
-    fault.kind === "loseServers" && fault.service === name ? (fault.servers ?? 0) : 0,
-  );
-  return Math.min(count, Math.max(0, ...lost));
 }
 
 /** The utilisation of a service's servers or of a pool, computed without a simulation; 0 for other sizes. */

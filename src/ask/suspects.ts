@@ -6,7 +6,7 @@ import type { Result } from "../result/result.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
-import { faultNoun } from "./edge/words.ts";
+import { faultNoun, namedFault } from "./edge/words.ts";
 import { limitsExceededBy, resizeOverrides, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
@@ -179,8 +179,8 @@ function nameOf(faults: readonly Fault[]): string {
 
 function nounOf({ faults: all, run }: Scenario, faults: readonly Fault[]): string {
   const [first] = faults as [Fault, ...Fault[]];
-  const [{ one }, { part }] = [faultNoun(first), faultTarget(first)];
-  const noun = faults.length > 1 ? nameOf(faults) : one.includes(part) ? one : `${one} (${part})`;
+  const { one } = faultNoun(first);
+  const noun = faults.length > 1 ? nameOf(faults) : namedFault(first).one;
   const isRepeated = all.some((other) => other.at !== first.at && faultNoun(other).one === one);
   return isRepeated ? `${noun} at ${timeOfDay(run.from, first.at)}` : noun;
 }

@@ -65,7 +65,7 @@ export function hasLateWithoutGoal(result: Result): boolean {
     : lateQueues(result).some(({ queue, late }) => isMany(late, queue));
 }
 
-/** Whether requests missed a goal, while messages met theirs. Then late messages are not the story, however many they are. */
+/** Whether requests missed a goal, while messages met theirs. Then unanswered requests are reported first, however many messages were late. */
 export function isLatenessAllowed({ goals = [] }: Result): boolean {
   const ofMessages = goals.filter(({ figure }) => figure === "queueAge");
   return (

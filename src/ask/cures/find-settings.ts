@@ -48,7 +48,7 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
       const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
-      // A goal that lands on its limit takes nothing from the others.
+      // The last variant may leave a goal undecided, as long as it meets another goal.
       const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
       if (kept.length < way.goals.length && !isLast) continue;
       if (degradesForGood(outcome, await trials.result()) || (await harmsQuietDay(search, sets, k))) {

@@ -1,6 +1,6 @@
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
-import { type Edge, findEdge } from "../limit/edge.ts";
+import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
 import { type LastingLimit, lastingLimit } from "../limit/lasting.ts";
 import { brokenGoals, type TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
@@ -99,7 +99,7 @@ async function safeLoad(
     (await runs.recovers(load, longest)) && runs.recovers(load, ownLengthOf(runs.disturbance));
   const safe = await findEdge(isSafeNow, isSafe, LOADS);
   if (safe.holds === null || safe.holds === 1) return { safe };
-  const load = Number((safe.holds / MARGIN).toPrecision(2));
+  const load = twoDigits(safe.holds / MARGIN);
   const { how, afterMs } = await runs.checked(load, longest);
   if (how !== "back") return { safe: { holds: null, fails: safe.holds } };
   const isUseless = load > 1 && (await runs.ownRun(0, 1, load)).goalsThatAre("missed").length > 0;
@@ -126,7 +126,7 @@ async function helpfulRemedies(
 ): Promise<Pick<EdgeFound, "remedies" | "changes">> {
   const { trials, sets, disturbance } = runs;
   const { longest } = lengthsOf(disturbance);
-  const recoversMs = Math.min(longest, Number((2 * tooMuchMs).toPrecision(2)));
+  const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
   const down = await runs.resultAfter(recoversMs);
   const all = remediesFor(runs.changed(), down)
     .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))

@@ -1,5 +1,5 @@
 import type { Recovery } from "../../result/figures/figure.ts";
-import { type Edge, halve } from "../limit/edge.ts";
+import { type Edge, halve, twoDigits } from "../limit/edge.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
 const SECOND_MS = 1000;
@@ -74,13 +74,10 @@ async function checkedSide(
   const { shortest, longest } = lengthsOf(runs.disturbance);
   let found = { lastsMs: endMs, isSure: true, outcomes: [] as Recovery[] };
   for (const factor of endMs === null ? [] : factors) {
-    const lastsMs = rounded(Math.min(longest, Math.max(shortest, factor * (endMs ?? 0))));
+    const lastsMs = twoDigits(Math.min(longest, Math.max(shortest, factor * (endMs ?? 0))));
     const outcomes = await Promise.all(CHECK_SEEDS.map((seed) => runs.checked(1, lastsMs, [], seed)));
     found = { lastsMs, outcomes, isSure: outcomes.every((outcome) => outcome.how === how) };
     if (found.isSure) break;
   }
   return found;
 }
-
-/** Two digits: the limit is not known more exactly. */
-const rounded = (ms: number): number => Number(ms.toPrecision(2));

@@ -46,3 +46,6 @@ export async function halve(
     isHeld,
   );
 }
+
+/** Rounds to two significant digits, because a search knows no limit more exactly. */
+export const twoDigits = (value: number): number => Number(value.toPrecision(2));

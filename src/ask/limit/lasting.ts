@@ -3,7 +3,7 @@ import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
 import { SEEDS } from "../base-run.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { findEdge } from "./edge.ts";
+import { findEdge, twoDigits } from "./edge.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
 const CLOSE = 1.1;
@@ -51,7 +51,7 @@ export const unmetIn = (outcome: TrialOutcome, close: readonly string[]): string
 export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
   const { ownMs, shortestMs, longestMs, close, isValid = () => true, run } = varied;
   const firstMs = Math.max(shortestMs, Math.min(ownMs, longestMs));
-  const msOf = (factor: number) => rounded(Math.max(shortestMs, Math.min(longestMs, factor * firstMs)));
+  const msOf = (factor: number) => twoDigits(Math.max(shortestMs, Math.min(longestMs, factor * firstMs)));
   const tries = new Map<number, Lasting>();
   const tried = async (ms: number, seeds: number): Promise<Lasting> => {
     const found = { ms, outcome: await run(ms, seeds) };
@@ -104,9 +104,6 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
 const powers = (most: number): number[] =>
   Array.from({ length: Math.ceil(Math.log2(most)) }, (_, i) => Math.min(most, 2 ** (i + 1)));
 
-/** Two digits: the limit is not known more exactly. */
-const rounded = (ms: number): number => Number(ms.toPrecision(2));
-
 /**
  * The limit in words, then the goals that it says nothing about.
  *
@@ -119,7 +116,7 @@ export function lastingFindings(trouble: string, limit: LastingLimit, given?: st
   const failing = (at: string, { outcome }: Lasting) => testedAt(at, outcome, unmetIn(outcome, close));
   if (kept === undefined)
     return missed ? [{ ...common, fails: failing(`even with ${time(missed)} of ${trouble}`, missed) }] : [];
-  const end = kept.ms < rounded(longestMs) ? "that was tried" : "that fits into the run";
+  const end = kept.ms < twoDigits(longestMs) ? "that was tried" : "that fits into the run";
   const at = `with ${shorter ? "" : "up to "}${time(kept)} of ${trouble}${missed ? "" : `, the longest ${end}`}`;
   return [
     {

@@ -10,6 +10,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { callsForRequests, type ServiceSpec } from "../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
+import { twoDigits } from "../limit/edge.ts";
 import { partsToSpare } from "./trouble.ts";
 
 /** A timeout should be this many times the usual response time, but at most this much longer [ms]. */
@@ -22,7 +23,7 @@ const TIMEOUT_MIN = 50;
 /** A timeout that is long enough for usual answers [ms]. */
 export function enoughFor(scenario: Scenario, to: string): number {
   const usual = usualMs(scenario, to);
-  return rounded(Math.min(PATIENCE * usual, usual + LONGER_MAX_MS));
+  return twoDigits(Math.min(PATIENCE * usual, usual + LONGER_MAX_MS));
 }
 
 /** Calls that often time out because their timeout is short, not because their callee is saturated, with a sufficient timeout [ms]. */
@@ -118,6 +119,3 @@ export const missingTimeouts = (scenario: Scenario) =>
       const { text, sets } = timeoutFor(scenario, calls);
       return { what: `a time-out of ${text} for calls from ${calls.from} to ${calls.to}`, sets };
     });
-
-/** Two digits are enough for a timeout. */
-const rounded = (ms: number): number => Number(ms.toPrecision(2));

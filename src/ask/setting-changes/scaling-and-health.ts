@@ -5,7 +5,7 @@ import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ServiceSpec, serverCount, serviceOf } from "../../scenario/services/work.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
-import { partsWithoutHeadroom } from "../lacking.ts";
+import { lostServers, partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit } from "./trouble.ts";
 
@@ -106,14 +106,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     partsScaled(scenario, result, "stops"),
     partsScaled(scenario, result, "starts"),
   ];
-  const lostOf = (name: string) =>
-    Math.max(
-      0,
-      ...activeFaults(scenario).map((fault) =>
-        fault.kind === "loseServers" && fault.service === name ? (fault.servers ?? 0) : 0,
-      ),
-    );
-  const losing = Object.keys(scenario.services ?? {}).filter((name) => lostOf(name) > 0);
+  const losing = Object.keys(scenario.services ?? {}).filter((name) => lostServers(scenario, name) > 0);
   return [...new Set([...stopped, ...started, ...losing])].flatMap((name): SettingChange[] => {
     const service = scenario.services?.[name];
     if (service?.scaling === undefined) return [];
@@ -133,7 +126,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
       stopped.includes(name) ? serverCount(service, scenario) : 0,
       started.includes(name) ? Math.min(max, serversAtPeak(scenario, name, service)) : 0,
       losing.includes(name)
-        ? Math.min(max, Math.max(min, serversAtPeak(scenario, name, service)) + lostOf(name))
+        ? Math.min(max, Math.max(min, serversAtPeak(scenario, name, service)) + lostServers(scenario, name))
         : 0,
     );
     return [

@@ -114,7 +114,7 @@ export const askedSchema = z.strictObject({
   tone: z.enum(["good", "warn", "bad", "plain"]),
   headline: z.string(),
   told: z.array(z.string()),
-  /** The same sentences by kind; a cause or remedy has the change whose run proves it. Older answers lack them. */
+  /** The headline and all other sentences, each with its kind, and with the change that it is about. Older answers lack this list. */
   findings: z
     .array(z.strictObject({ kind: z.string(), text: z.string(), set: z.array(z.string()).optional() }))
     .optional(),

@@ -42,7 +42,7 @@ test("A fix that is told by one kind of requests names the kind that loses as ma
   const askedBy = Object.fromEntries(
     Object.entries(own.totals).map(([step, { offered }]) => [step, offered]),
   );
-  // Too few more to be significant among so many, but most of what payments gain.
+  // The additional losses are not significant among all unanswered requests, but they undo most of the gain of payments.
   const search = unansweredRequests(own, "search").value + 300;
   const cure = {
     ...{ what: "a change", set: ["a=1"], more: [], goals: ["paid"] },
