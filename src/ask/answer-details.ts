@@ -42,7 +42,11 @@ export function trialRecord(
   { what, outcome, without = [] }: Try,
   commandOf: (set: readonly string[]) => string,
 ): Tried {
-  const { trial, replications, readings, closeGoals } = outcome;
+  const { trial, replications, readings } = outcome;
+  const closeGoals = [
+    ...outcome.closeGoals,
+    ...outcome.goalsThatAre("missed").filter((goal) => outcome.isClose(goal)),
+  ];
   const set = [...trial.sets];
   return {
     what,

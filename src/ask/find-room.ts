@@ -35,8 +35,8 @@ const AT_CLIFF = [1, 1 / 1.04, ...BELOW];
 
 /** The headroom of the load, as a multiple of the current one. */
 export interface Room {
-  /** Between the largest load at which all goals are met and the smallest at which one is missed. All seeds met the goals at `safe`. */
-  readonly limit: (Bracket & { readonly safe: number }) | undefined;
+  /** Between the largest load at which all goals are met and the smallest at which one is missed. All seeds agree at `safe` and at `unsafe`. */
+  readonly limit: (Bracket & { readonly safe: number; readonly unsafe: number }) | undefined;
   /** The goals that are missed at the lowest load that misses any. */
   readonly first?: readonly string[];
   /** Those of them on which seeds disagree well above the limit, too. */
@@ -146,14 +146,15 @@ export async function roomOf(
     return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
   };
   const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
-  const low = await clearEnd(Math.max(1 / MOST, near.low), near.error === undefined ? AT_CLIFF : BELOW, (x) =>
+  const below = near.error === undefined ? AT_CLIFF : BELOW;
+  const low = await clearEnd(Math.max(1 / MOST, near.low), below, "down", (x) =>
     notIn("kept", easier, x, own.seedsAtLimit),
   );
   if (low.unclear.length > 0) return roomOf(trials, scenario, also, [...close, ...low.unclear]);
-  const high = await clearEnd(Math.min(near.high, found.bad * BESIDE[0]), BESIDE, (x) =>
+  const high = await clearEnd(Math.min(near.high, found.bad * BESIDE[0]), BESIDE, "up", (x) =>
     notIn("missed", brokenFirst, x),
   );
-  const limit = { ...near, low: low.end, high: high.end, safe: low.clear };
+  const limit = { ...near, low: low.end, high: high.end, safe: low.clear, unsafe: high.clear };
   // The search has tried the loads from the current one upwards, but not those far below.
   const half = twoDigits(Math.min(1, limit.low) / 2);
   const missedBy = async (seeds: number) =>
@@ -169,15 +170,23 @@ export async function roomOf(
 async function clearEnd(
   end: number,
   factors: readonly number[],
+  way: "down" | "up",
   unclearAt: (x: number) => Promise<string[]>,
 ) {
-  let unclear: string[] = [];
+  let [clear, unclear]: [number, string[]] = [end, []];
   for (const factor of factors) {
-    unclear = await unclearAt(end * factor);
-    if (unclear.length === 0)
-      return { end: factor === factors[0] ? end : end * factor, clear: end * factor, unclear };
+    clear = printedLoad(end * factor, way);
+    unclear = await unclearAt(clear);
+    if (unclear.length === 0) return { end: factor === factors[0] ? end : clear, clear, unclear };
   }
-  return { end, clear: end, unclear };
+  return { end, clear, unclear };
+}
+
+/** A load as answers print it: whole per cent, or two digits. It is rounded before it is run, because a figure may leap nearby. */
+export function printedLoad(load: number, way: "down" | "up"): number {
+  const unit = load >= 1 && load < 2 ? 0.01 : 10 ** (Math.floor(Math.log10(load)) - 1);
+  const units = way === "down" ? Math.floor(load / unit + 1e-6) : Math.ceil(load / unit - 1e-6);
+  return Number((unit * units).toPrecision(3));
 }
 
 const figureOf = (goal: string, { budgets }: Scenario) =>

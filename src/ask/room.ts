@@ -2,13 +2,13 @@ import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import type { Tested } from "../result/findings/limit-text.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
-import { MOST, type Room, roomOf } from "./find-room.ts";
+import { MOST, printedLoad, type Room, roomOf } from "./find-room.ts";
 import type { Bracket } from "./limit/bracket.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
 
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;
-/** A limit whose interval is wider than this share is shown as a range. */
+/** A limit whose interval is wider than this share is told by a load on each side. */
 const ROUGH = 0.1;
 
 /** How much the load can grow, with the scenario's faults, and without them if there are any. */
@@ -55,17 +55,18 @@ function findingsOf(room: Room, given?: string): AnswerFinding[] {
   const common = { kind: "limit", ...(given && { given }) } as const;
   const others = [...own.readings.keys()].filter((goal) => !judged.includes(goal));
   const held = (at: string) => ({ ...common, holds: { at, met: judged, others } });
-  const share = (load: number) => `${percentText(load, 2)} of the current load`;
+  const words = limit && limitWords(limit, gap !== undefined);
   const missed = first.filter((goal) => !unclear.includes(goal));
-  const above = first.length > 0 && {
-    fails: { at: "above that", missed, undecided: unclear, ...(why && { why }) },
-  };
+  const above = words &&
+    first.length > 0 && {
+      fails: { at: words.missed, missed, undecided: unclear, ...(why && { why }) },
+    };
   return [
     ...missedAnyway(room).map((fails) => ({ ...common, fails })),
     { kind: "byChance", all: room.byChance },
     ...(room.beyond === "most" ? [held(`even at ${MOST} times the current load`)] : []),
-    ...(limit ? [{ ...held(gap ? `just below ${share(limit.low)}` : limitWords(limit)), ...above }] : []),
-    ...(gap ? [{ ...common, fails: { at: `at ${share(gap.load)}`, missed: gap.missed } }] : []),
+    ...(words ? [{ ...held(words.met), ...above }] : []),
+    ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
     { kind: "needingLoad", all: room.needingLoad },
     { kind: "close", all: room.close },
   ];
@@ -90,26 +91,28 @@ function missedAnyway({ never, ofRate, byChance, beyond, first = [], own, least 
 const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boolean =>
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
 
-/** "with about 17 % more load", "at up to about 91 % of the current load"; if it is less certain, "up to a limit between 27 and 46 % more load". */
-function limitWords({ at: estimate, low, high, error, safe }: NonNullable<Room["limit"]>): string {
-  const at = error === undefined ? low : estimate;
-  const percent = (share: number) => percentText(roundedDown(share), 2);
-  const times = (factor: number) => factorText(roundedDown(factor), 2);
-  if (isAtOwn({ at: estimate, low, high })) return "up to about the current load";
-  if (high - low > ROUGH * at)
-    return safe > 1 && high < 2
-      ? `up to a limit between ${percent(safe - 1).replace(/ %$/, "")} and ${percent(high - 1)} more load`
-      : `up to a limit between ${times(safe)} and ${times(high)} times the current load`;
-  if (at < 1) return `at up to about ${percent(at)} of the current load`;
-  return at < 2
-    ? `with about ${percent(at - 1)} more load`
-    : `at up to about ${times(at)} times the current load`;
+/** Where the goals are met, and where some are missed. An estimate is told only if it is precise, and otherwise two loads that were run. */
+function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: string; missed: string } {
+  const { low, high, safe, unsafe } = limit;
+  const at = limit.error === undefined ? low : limit.at;
+  if (hasGap || high - low > ROUGH * at)
+    return { met: loadText(safe, hasGap ? "" : "up to "), missed: loadText(unsafe) };
+  // Rounding an estimate by less than a thousandth does no harm.
+  const about = printedLoad(1.001 * at, "down");
+  const met =
+    isAtOwn(limit) || about === 1
+      ? "up to about the current load"
+      : loadText(about, about > 1 && about < 2 ? "about " : "up to about ");
+  return { met, missed: "above that" };
 }
 
-/** Two digits, because a figure may leap just above the limit. Rounding by less than a thousandth does no harm. */
-function roundedDown(value: number): number {
-  const unit = 10 ** (Math.floor(Math.log10(value)) - 1);
-  return value > 0 ? unit * Math.floor((1.001 * value) / unit) : 0;
+/** "at 91 % of the current load", "with 17 % more load", "at 2.4 times the current load" */
+function loadText(load: number, before = ""): string {
+  if (load === 1) return `${before || "at "}the current load`;
+  if (load < 1) return `at ${before}${percentText(load, 2)} of the current load`;
+  return load < 2
+    ? `with ${before}${percentText(load - 1, 2)} more load`
+    : `at ${before}${factorText(load, 2)} times the current load`;
 }
 
 const roomData = ({ limit, first = [], never }: Room) => ({

@@ -20,7 +20,7 @@ export const rerunSchema = z.strictObject({
   /** Ids of missed budgets, and of budgets that another seed may decide differently. */
   missed: z.array(z.string()),
   onEdge: z.array(z.string()).optional(),
-  /** Ids of met budgets that are so close to their limits that a single run cannot tell. */
+  /** Ids of met or missed budgets that are so close to their limits that a single run cannot tell. */
   closeGoals: z.array(z.string()).optional(),
   /** Requests without an answer, by step. */
   unanswered: z.record(z.string(), count),

@@ -110,3 +110,20 @@ test("Of several goals that are missed above the limit, the answer names the one
     /Above that, the goal “packets” is missed\.$/,
   );
 });
+
+test("If seeds disagree about the limit, the answer names a load on each side, and both were run.", async () => {
+  const loads = new Set<number>();
+  const { trials, scenario } = madeUpTrials({
+    text: NIGHT.replace(/faults:.*\n/, ""),
+    answered: ({ traffic: { load = 1 } }, seed) => {
+      loads.add(load);
+      return { core: 1 - 0.01 * (load / 0.437) ** 3 * (1 + 0.3 * ((seed % 3) - 1)), packets: 1 };
+    },
+  });
+  const { headline } = await asked("room", { trials, scenario });
+  const [, met, missed] =
+    /^All goals are met at up to (\d+) % of the current load\. At (\d+) % of the current load, the goal “core” is missed\.$/.exec(
+      headline,
+    ) ?? [];
+  expect([...loads]).toEqual(expect.arrayContaining([Number(met) / 100, Number(missed) / 100]));
+});

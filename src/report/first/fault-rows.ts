@@ -188,7 +188,7 @@ const isHarmUncounted = (result: Result): boolean =>
 const COSTS = {
   unanswered: "requests unanswered",
   answered: "answers fewer",
-  missing: "messages lost",
+  missing: "messages missing at the end",
   slow: "slow answers",
 };
 

@@ -160,8 +160,11 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   });
 }
 
-const isMissed = ({ goals = [] }: Result, id: string): boolean =>
-  goals.some((goal) => goal.id === id && goal.isKept === false);
+/** Missed goals that a rerun clearly misses, too. */
+const stillMissed = ({ goals = [] }: Result, { missed, closeGoals = [] }: Rerun): string[] =>
+  missed.filter(
+    (id) => !closeGoals.includes(id) && goals.some((goal) => goal.id === id && goal.isKept === false),
+  );
 
 const isHelping = ({ comparison: { effect }, goals }: Tried): boolean =>
   effect === "better" || (effect === "none" && goals.length > 0);
@@ -221,7 +224,7 @@ function causeOf(
     what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause }),
-    missed: isOfRequests || goals.length > 0 ? [] : rerun.missed.filter((id) => isMissed(result, id)),
+    missed: isOfRequests || goals.length > 0 ? [] : stillMissed(result, rerun),
     isEachEnough: isEachTried && largest.every(isHarmBack),
     isAmbiguous: (!isEachTried && (groups.length + rules.length > 1 || parts.length > 0)) || areActions,
     goals,
@@ -300,7 +303,7 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   const { before, after } = proof.comparison;
   // Few losses are within chance even if all of them vanish.
   const isSame = after.value >= (1 - ENOUGH) * before.value;
-  const missed = isSame && before.value > 0 ? [] : proof.rerun.missed.filter((id) => isMissed(result, id));
+  const missed = isSame && before.value > 0 ? [] : stillMissed(result, proof.rerun);
   // Without lost requests, their count says nothing about another missed goal.
   const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept === false) === true;
   if ((!isSame || isUnproven) && missed.length === 0) return [];

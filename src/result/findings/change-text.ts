@@ -47,8 +47,8 @@ function outcome(result: Result, comparison: Comparison): Sentence {
       return msg`${ofAll} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
     case "missing":
       return isNone
-        ? msg`the ${was} lost messages would have arrived`
-        : msg`${ofAll} would have been lost instead of ${was}`;
+        ? msg`the ${was} missing messages would have arrived`
+        : msg`${ofAll} would have been missing at the end instead of ${was}`;
     case "slow":
       return msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)}${isNone ? msg`, where ${was} did` : msg` instead of ${was}`}`;
     case "unanswered":
@@ -132,7 +132,7 @@ const COUNTED = {
   unanswered: "unanswered requests",
   answered: "answers",
   late: "late messages",
-  missing: "lost messages",
+  missing: "missing messages",
   slow: "slow answers",
 };
 
@@ -171,7 +171,7 @@ export function worseText(
     return is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
   };
   const late = messages(moreLate, measure === "missing" ? "late" : lateWords(result));
-  return [...each, ...late, ...messages(moreLost, "lost")].map(
+  return [...each, ...late, ...messages(moreLost, "missing at the end")].map(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
   );
 }

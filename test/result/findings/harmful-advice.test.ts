@@ -73,7 +73,7 @@ budgets: [{id: whole, figure: wrongRecords, of: fulfil, max: 0}]
   );
   expect(advice(all)).toEqual([
     matching(
-      /^What would help: putting the dead letters of fulfil back .* Then the \d+ lost messages would have arrived\./,
+      /^What would help: putting the dead letters of fulfil back .* Then the \d+ missing messages would have arrived\./,
     ),
   ]);
 });

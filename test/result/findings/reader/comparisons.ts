@@ -33,11 +33,13 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = "(gone unanswered|been answered|taken over 10 s|been late|been lost)(?: or missing)?";
+const VERBS =
+  "(gone unanswered|been answered|taken over 10 s|been late|been missing at the end)(?: or missing)?";
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
-  if (text.includes(" lost messages would have arrived")) return countOf(own, "messages", "been lost");
+  if (text.includes(" missing messages would have arrived"))
+    return countOf(own, "messages", "been missing at the end");
   const [, count = "", who = "requests", verb = "gone unanswered"] =
     new RegExp(String.raw`(all|no|\d|illion) ([^\d.]+?) would have ${VERBS}`).exec(text) ?? [];
   return countOf(own, who.replace(/^[mb]illion /, ""), count === "all" ? "gone unanswered" : verb);
@@ -45,7 +47,7 @@ function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) =
 
 function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late") return lateOf;
-  if (verb === "been lost") return (run) => ofBooks(run, "missing");
+  if (verb === "been missing at the end") return (run) => ofBooks(run, "missing");
   const kinds = /^answers?$/.test(who) ? undefined : kindsIn(own, who);
   if (verb === "taken over 10 s") return (run) => slowOf(run, 10_000, kinds);
   return (run) => (verb === "been answered" ? answeredOf : lostOf)(run, kinds);
@@ -136,7 +138,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     },
   ],
   [
-    `the ${COUNT} lost messages would have arrived`,
+    `the ${COUNT} missing messages would have arrived`,
     (compared, was) => areCounts(compared, (run) => ofBooks(run, "missing"), "0", was),
   ],
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
@@ -261,7 +263,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     `(?:But|And|Then|With it,) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
     ({ own, changed, text }, who, verb, now, was) => {
       const all = countOf(own, who, verb);
-      const isOfArrived = verb === "been late" && / lost messages | been lost /.test(text);
+      const isOfArrived = verb === "been late" && / missing messages | been missing at the end /.test(text);
       const count = (run: Json) => all(run) - (isOfArrived ? ofBooks(run, "missing") : 0);
       return (
         (isNear(now, count(changed)) && isNear(was, count(own)) && count(changed) > count(own)) ||
@@ -285,7 +287,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["This ((?:would|meets|only just|still|may still) .+)", areVerdicts],
   [
-    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow )?answers?|(?:late|lost) messages?))`,
+    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow )?answers?|(?:late|missing) messages?))`,
     async (compared, difference) => {
       const all = await withOtherSeeds(compared);
       const count = measureIn(compared);

@@ -19,25 +19,18 @@ const ABOUT = 1.1;
 const BELOW = [0.7, 0.35];
 const NUMBER = String.raw`([\d.]+)`;
 
-/** Ranges of the load in words, and their ends as factors. */
-const LOADS: readonly (readonly [string, (...numbers: number[]) => readonly number[]])[] = [
-  [`with about ${NUMBER} % more load`, (more = 0) => [1 + more / 100]],
-  [
-    `up to a limit between ${NUMBER} and ${NUMBER} % more load`,
-    (...ends) => ends.map((more) => 1 + more / 100),
-  ],
-  [`at up to about ${NUMBER} % of the current load`, (share = 0) => [share / 100]],
-  [`at up to about ${NUMBER} times the current load`, (...ends) => ends],
-  [`up to a limit between ${NUMBER} and ${NUMBER} times the current load`, (...ends) => ends],
-  [`even at ${NUMBER} times the current load`, (...ends) => ends],
-  [`just below ${NUMBER} % of the current load`, (share = 0) => [share / 100]],
-  ["up to about the current load", () => [1]],
+/** Loads in words, and their factors. */
+const LOADS: readonly (readonly [string, (number: number) => number])[] = [
+  [`with ${NUMBER} % more load`, (more) => 1 + more / 100],
+  [`at ${NUMBER} % of the current load`, (share) => share / 100],
+  [`(?:even )?at ${NUMBER} times the current load`, (factor) => factor],
+  ["(?:at )?the current load", () => 1],
 ];
 
-function loadsIn(text: string): readonly number[] | undefined {
-  for (const [pattern, ends] of LOADS) {
-    const found = new RegExp(`^${pattern}$`).exec(text);
-    if (found !== null) return ends(...found.slice(1).map(Number));
+function loadIn(text: string): number | undefined {
+  for (const [pattern, factorOf] of LOADS) {
+    const found = new RegExp(`^${pattern}$`).exec(text.replace(/up to |about /g, ""));
+    if (found !== null) return factorOf(Number(found[1]));
   }
   return undefined;
 }
@@ -73,11 +66,11 @@ function heldVariants(asked: Asked, at: string): Changes[] | string {
       ? [msIn(time), ...shorter].map((ms) => trouble.lasting(ms))
       : "it names no part";
   }
-  const [low] = loadsIn(at) ?? [];
+  const low = loadIn(at);
   if (low === undefined) return settingsIn(at) ?? `no form of limit: ${at}`;
   return [
     at.includes("about") ? low / ABOUT : low,
-    ...(at.startsWith("just") ? [] : BELOW.map((share) => share * low)),
+    ...(/up to|about|even/.test(at) ? BELOW.map((share) => share * low) : []),
     ...(low > ABOUT ? [1] : []),
   ].map(atLoad);
 }
@@ -88,11 +81,10 @@ function failedVariant(asked: Asked, at: string, held: string): Changes | undefi
     new RegExp(`^(?:even with|with only|with) ${DURATION}(?: of (.+))?$`).exec(at) ?? [];
   if (time !== undefined) return troubleIn(asked, words).lasting(msIn(time));
   if (at.startsWith("even without ")) return troubleIn(asked, at).lasting(0);
-  if (at === "above that") return atLoad(ABOUT * (loadsIn(held)?.at(-1) ?? Number.NaN));
+  if (at === "above that") return atLoad(ABOUT * (loadIn(held) ?? Number.NaN));
   if (/^(even )?at an eighth of the current load/.test(at)) return atLoad(1 / 8);
-  if (at === "at the current load") return [];
-  const [, share] = new RegExp(`^at ${NUMBER} % of the current load$`).exec(at) ?? [];
-  if (share !== undefined) return atLoad(Number(share) / 100);
+  const load = loadIn(at);
+  if (load !== undefined) return atLoad(load);
   const [, key, value] = /^(?:measure|if) (\S+) (?:first: if it )?is (\S+) instead of \S+$/.exec(at) ?? [];
   return key === undefined ? undefined : [`${key}=${value}`];
 }

@@ -1,0 +1,237 @@
+import type { Scenario, Switch } from "../scenario/scenario.ts";
+import { SEEDS } from "./base-run.ts";
+import { coarseScale } from "./coarse-scale.ts";
+import { ownOutcome } from "./losses.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
+import type { Overrides } from "./overrides.ts";
+import { faultsUnderSuspicion, type Suspect } from "./suspects.ts";
+import { beginOf, beginOfFault, switchesOf, switchOverrides, type Thrown, troubleOf } from "./switches.ts";
+import type { Trials } from "./trials.ts";
+
+/** A switch is worth using if it reduces a harm by at least this share. */
+export const WORTH = 0.2;
+/** Precision of times [ms]. */
+const CLOSE_MS = 4000;
+
+/** The effect of a switch that is set at the first fault. */
+export interface SwitchEffect extends Thrown {
+  readonly does: "helps" | "harms" | "nothing";
+  /** Missed goals that it meets, and met goals that it breaks. */
+  readonly saved: readonly string[];
+  readonly spoiled: readonly string[];
+  readonly outcome: TrialOutcome;
+  /** Whether it did not help when it was set earlier. */
+  readonly isOnlyLater: boolean;
+  /** The last times at which it still meets these goals, and still has half of its effect [ms]. */
+  readonly keepsUntilMs: number | undefined;
+  readonly helpsUntilMs: number | undefined;
+  /** Faults against which it helps, each alone; undefined with fewer than two faults. */
+  readonly against: readonly Suspect[] | undefined;
+}
+
+interface Plan {
+  /** The outcome without action. */
+  readonly own: TrialOutcome;
+  /** The first fault [ms]. Switches are set then, unless they help only later. */
+  readonly beginsMs: number;
+  readonly endsMs: number;
+  /** Most helpful first. */
+  readonly switches: readonly SwitchEffect[];
+  /** All helpful switches together; undefined with fewer than two. */
+  readonly together: TrialOutcome | undefined;
+  /** Faults that need no action, each alone. */
+  readonly harmless: readonly Suspect[];
+}
+
+/** Rehearses operators' actions: sets each switch at the first fault, and if it does not help then, once requests are lost. Finds how long it helps, and against which fault. */
+export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan> {
+  const { k: asked, fromMs, toMs } = trials.setup.window;
+  const own = await ownOutcome(trials, scenario);
+  const missed = own.goalsThatAre("missed");
+  const k = await coarseScale(trials, own, missed);
+  const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
+  const beginsMs = beginOf(scenario, faults, fromMs);
+  const backs = new Map<Switch, number>();
+  const setsAt = (one: Switch, atMs: number) =>
+    switchOverrides(scenario, { switch: one, atMs, backMs: backs.get(one) });
+  const available = switchesOf(scenario).filter((candidate) => trials.isValid(setsAt(candidate, beginsMs)));
+
+  const coarsely = (all: readonly Overrides[], seeds = 1) =>
+    trials.run(all.map((sets) => ({ sets, k, seeds })));
+  const [as, ...first] = (await coarsely(
+    [[], ...available.map((candidate) => setsAt(candidate, beginsMs))],
+    SEEDS,
+  )) as [TrialOutcome, ...TrialOutcome[]];
+  const moments = available.map(() => beginsMs);
+  const troubleMs = troubleOf(await trials.result()) ?? beginsMs;
+  const idle = available.filter((_, i) => effectOf(as, first[i] as TrialOutcome).does !== "helps");
+  const later =
+    troubleMs <= beginsMs
+      ? []
+      : await coarsely(
+          idle.map((candidate) => setsAt(candidate, troubleMs)),
+          SEEDS,
+        );
+  for (const [i, outcome] of later.entries()) {
+    if (effectOf(as, outcome).does !== "helps") continue;
+    const place = available.indexOf(idle[i] as Switch);
+    [first[place], moments[place]] = [outcome, troubleMs];
+  }
+  const onlyLater = available.filter((_, i) => moments[i] !== beginsMs);
+  for (const [i, one] of available.entries()) await tryThrownBack(one, i);
+  const alone = await oneByOne(faults, coarsely);
+  const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
+  for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
+  // The coarse scale identifies switches without effect; the others are tried at the scenario's own scale.
+  const seen = available.map((_, i) => effectOf(as, first[i] as TrialOutcome).does);
+  const active = available.filter((_, i) => seen[i] !== "nothing");
+  const close = await trials.run(
+    active.map((candidate) => {
+      const seeds = seen[available.indexOf(candidate)] === "helps" ? SEEDS : 1;
+      return { sets: setsAt(candidate, moments[available.indexOf(candidate)] as number), k: asked, seeds };
+    }),
+  );
+
+  const found: SwitchEffect[] = [];
+  for (const [i, one] of available.entries()) {
+    const outcome = close[active.indexOf(one)] ?? (first[i] as TrialOutcome);
+    const effect = active.includes(one) ? effectOf(own, outcome) : NOTHING;
+    const helps = effect.does === "helps";
+    const early = first[i] as TrialOutcome;
+    const thrownMs = moments[i] as number;
+    const lastUsefulMoment = async (isGood: (outcome: TrialOutcome) => boolean, most = SEEDS) =>
+      lastMoment(thrownMs, toMs, async (atMs) => {
+        const isGoodWith = async (seeds: number) =>
+          (await coarsely([setsAt(one, atMs)], seeds)).every(isGood);
+        return (await isGoodWith(1)) && isGoodWith(most);
+      });
+    const keepsSavedGoals = (late: TrialOutcome) =>
+      effect.saved.every(
+        (goal) => late.stateOf(goal) === "kept" && (early.isClose(goal) || !late.isClose(goal)),
+      );
+    const [harm] = reducedHarms(as, early, WORTH);
+    found.push({
+      ...{
+        switch: one,
+        outcome,
+        atMs: thrownMs,
+        backMs: backs.get(one),
+        isOnlyLater: onlyLater.includes(one),
+        ...effect,
+      },
+      keepsUntilMs:
+        helps && effect.saved.length > 0 && keepsSavedGoals(early)
+          ? await lastUsefulMoment(keepsSavedGoals, own.seedsAtLimit)
+          : undefined,
+      helpsUntilMs:
+        helps && harm !== undefined
+          ? await lastUsefulMoment((late) => 2 * late.people(harm) <= as.people(harm) + early.people(harm))
+          : undefined,
+      against: helps && alone.length > 1 ? await suspectsAgainst(one) : undefined,
+    });
+  }
+  const helpers = found.filter(({ does }) => does === "helps").sort(compareHelp);
+  const others = found.filter(({ does }) => does !== "helps");
+  // A setting can have only one value at a time.
+  const some = helpers.filter(
+    (candidate, i) => helpers.findIndex((other) => other.switch.set === candidate.switch.set) === i,
+  );
+  const all = switchOverrides(scenario, ...some);
+  const [together] = some.length < 2 ? [] : await trials.run([{ sets: all, k: asked, seeds: SEEDS }]);
+  const calm = alone.filter(({ outcome }) => outcome.goalsThatAre("missed").length === 0);
+  const confirmed = await trials.run(calm.map(({ sets }) => ({ sets, k: asked, seeds: SEEDS })));
+  const isAllMet = (outcome?: TrialOutcome) =>
+    outcome?.goalsThatAre("missed").length === 0 && outcome.marginalGoals.length === 0;
+  const harmless = calm.filter((_, i) => isAllMet(confirmed[i])).map(({ fault }) => fault);
+  return { own, beginsMs, endsMs: toMs, switches: [...helpers, ...others], together, harmless };
+
+  /** A switch whose harm outweighs its help while it stays on may help if it is thrown back when the faults end. */
+  async function tryThrownBack(one: Switch, place: number): Promise<void> {
+    const ends = faults
+      .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
+      .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));
+    const backMs = 1000 * Math.ceil(Math.max(...ends) / 1000);
+    const sets = switchOverrides(scenario, { switch: one, atMs: beginsMs, backMs });
+    const leftOn = first[place] as TrialOutcome;
+    const isHarmful = effectOf(as, leftOn).does !== "helps" && !leftOn.isSameAs(as);
+    if (!isHarmful || one.for !== undefined || ends.length === 0 || backMs >= toMs || !trials.isValid(sets))
+      return;
+    const [outcome] = (await coarsely([sets], SEEDS)) as [TrialOutcome];
+    if (effectOf(as, outcome).does !== "helps") return;
+    first[place] = outcome;
+    backs.set(one, backMs);
+  }
+
+  /** Moves a switch to the first fault that it is against, unless it helps less then. */
+  async function waitForItsFault(one: Switch, place: number): Promise<void> {
+    const atMs = beginOf(scenario, await suspectsAgainst(one), fromMs);
+    if (atMs <= beginsMs) return;
+    const [outcome] = (await coarsely([setsAt(one, atMs)], SEEDS)) as [TrialOutcome];
+    const { does, spoiled } = effectOf(first[place] as TrialOutcome, outcome);
+    if (does !== "harms" && spoiled.length === 0) [first[place], moments[place]] = [outcome, atMs];
+  }
+
+  async function suspectsAgainst(candidate: Switch): Promise<Suspect[]> {
+    const troubled = alone.filter(({ outcome }) => isTroubled(outcome));
+    const outcomes = await coarsely(
+      troubled.map(({ fault, sets }) => [
+        ...sets,
+        ...setsAt(candidate, beginOfFault(scenario, fault, fromMs)),
+      ]),
+    );
+    return troubled.flatMap(({ fault, outcome }, i) =>
+      effectOf(outcome, outcomes[i] as TrialOutcome).does === "helps" ? [fault] : [],
+    );
+  }
+}
+
+const NOTHING = { does: "nothing", saved: [], spoiled: [] } as const;
+
+/** The effect of a change on goals and users. Meeting goals by rejecting requests or losing messages is harm. */
+function effectOf(
+  before: TrialOutcome,
+  after: TrialOutcome,
+): Pick<SwitchEffect, "does" | "saved" | "spoiled"> {
+  const unmet = new Set([...before.goalsThatAre("missed"), ...before.missedInRun]);
+  const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
+  const spoiled = brokenGoals(before, after);
+  const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
+  const harms =
+    more.includes("unanswered") || spoiled.length > saved.length || after.losesMoreMessages(before);
+  const helps = saved.length > spoiled.length || less.length > 0;
+  const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
+  return { does, saved, spoiled };
+}
+
+const compareHelp = (a: SwitchEffect, b: SwitchEffect): number =>
+  b.saved.length - a.saved.length || a.outcome.people("unanswered") - b.outcome.people("unanswered");
+
+/** Bisects for the last time at which something still helps. */
+async function lastMoment(
+  firstMs: number,
+  endMs: number,
+  isGood: (atMs: number) => Promise<boolean>,
+): Promise<number> {
+  let [good, late] = [firstMs, endMs];
+  while (late - good > CLOSE_MS) {
+    const middle = 1000 * Math.round((good + late) / 2000);
+    if (await isGood(middle)) good = middle;
+    else late = middle;
+  }
+  return good;
+}
+
+/** Runs the scenario with each fault alone; empty with fewer than two faults. */
+async function oneByOne(
+  faults: readonly Suspect[],
+  run: (all: readonly Overrides[]) => Promise<TrialOutcome[]>,
+): Promise<{ fault: Suspect; sets: Overrides; outcome: TrialOutcome }[]> {
+  if (faults.length < 2) return [];
+  const all = faults.map((fault) => faults.flatMap((other) => (other === fault ? [] : other.sets)));
+  const outcomes = await run(all);
+  return faults.map((fault, i) => ({
+    fault,
+    sets: all[i] as Overrides,
+    outcome: outcomes[i] as TrialOutcome,
+  }));
+}
