@@ -1,5 +1,6 @@
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
+import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
@@ -7,8 +8,9 @@ import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import type { GoalState } from "./goals.ts";
-import { type Bracket, bracketOf } from "./limit/bracket.ts";
+import { bracketOf } from "./limit/bracket.ts";
 import { findEdge, twoDigits } from "./limit/edge.ts";
+import { type LoadLimit, testedLimit } from "./limit/load-limit.ts";
 import { searchNear } from "./limit/search.ts";
 import { SearchAxis } from "./limit/span.ts";
 import { SearchRuns } from "./limit/tested.ts";
@@ -28,15 +30,10 @@ const CLOSE = 0.03;
 /** If several goals are missed above the limit, the two loads are brought closer this many times at most, to find those that are missed first. */
 const HALVINGS = 2;
 
-/** Factors between an end of the limit's interval and the loads at which three seeds must agree. Beyond the first factor, the end moves there. */
-const BESIDE = [1.1, 1.2, 1.4, 1.7] as const;
-const BELOW = BESIDE.map((factor) => 1 / factor);
-const AT_CLIFF = [1, 1 / 1.04, ...BELOW];
-
 /** The headroom of the load, as a multiple of the current one. */
 export interface Room {
-  /** Between the largest load at which all goals are met and the smallest at which one is missed. All seeds agree at `safe` and at `unsafe`. */
-  readonly limit: (Bracket & { readonly safe: number; readonly unsafe: number }) | undefined;
+  /** Between the largest load at which all goals are met and the smallest at which one is missed. */
+  readonly limit: LoadLimit | undefined;
   /** The goals that are missed at the lowest load that misses any. */
   readonly first?: readonly string[];
   /** Those of them on which seeds disagree well above the limit, too. */
@@ -47,7 +44,7 @@ export interface Room {
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
   /** The outcome at the lowest load, if it was run. */
   readonly least: TrialOutcome | undefined;
-  /** Why there is no verdict beyond the limit, if that is the reason. */
+  /** Why there is no verdict at `unsafe`, if that is the reason. */
   readonly why?: string | undefined;
   /** Without a limit: whether all goals are met at the largest load tried, or not even at the smallest. */
   readonly beyond: "most" | "least" | undefined;
@@ -135,10 +132,14 @@ export async function roomOf(
   const bad = await lowestMiss(complete, found);
   const broken = complete.breaks(bad) ? complete.broken(bad) : tested.broken(found.bad);
   const brokenFirst = broken.map(({ id }) => id);
-  const open = unsettledIn(budgetFigures(complete.replications(bad), brokenFirst[0] ?? ""));
+  const whyOpen = (runs: readonly Replication[]) =>
+    unsettledIn(budgetFigures(runs, brokenFirst[0] ?? ""))?.why;
+  const isOpen = whyOpen(complete.replications(bad)) !== undefined;
   // There is no figure to interpolate to if a queue grows without limit.
   const sure = Math.floor(100 * bracket.good) / 100;
-  const near = open === undefined ? bracket : { ...bracket, at: sure, low: Math.min(bracket.low, sure) };
+  const near = isOpen
+    ? { ...bracket, at: sure, low: Math.min(bracket.low, sure), error: undefined }
+    : bracket;
   const outcomeAt = async (x: number, seeds: number) =>
     (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
   const notIn = async (state: GoalState, goals: readonly string[], x: number, seeds = SEEDS) => {
@@ -146,47 +147,26 @@ export async function roomOf(
     return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
   };
   const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
-  const below = near.error === undefined ? AT_CLIFF : BELOW;
-  const low = await clearEnd(Math.max(1 / MOST, near.low), below, "down", (x) =>
-    notIn("kept", easier, x, own.seedsAtLimit),
+  const seedsAbove = near.error === undefined ? own.seedsAtLimit : SEEDS;
+  const { limit, unclearBelow, unclear } = await testedLimit(
+    { ...near, low: Math.max(1 / MOST, near.low) },
+    found.bad,
+    {
+      unmet: (x) => notIn("kept", easier, x, own.seedsAtLimit),
+      unmissed: (x) => notIn("missed", brokenFirst, x, seedsAbove),
+    },
   );
-  if (low.unclear.length > 0) return roomOf(trials, scenario, also, [...close, ...low.unclear]);
-  const high = await clearEnd(Math.min(near.high, found.bad * BESIDE[0]), BESIDE, "up", (x) =>
-    notIn("missed", brokenFirst, x),
-  );
-  const limit = { ...near, low: low.end, high: high.end, safe: low.clear, unsafe: high.clear };
+  if (unclearBelow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearBelow]);
+  const why = whyOpen((await outcomeAt(limit.unsafe, seedsAbove)).replications);
   // The search has tried the loads from the current one upwards, but not those far below.
   const half = twoDigits(Math.min(1, limit.low) / 2);
   const missedBy = async (seeds: number) =>
     (await outcomeAt(half, seeds)).goalsThatAre("missed").filter((goal) => easier.includes(goal));
   const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];
   return {
-    ...{ ...known, limit, first: brokenFirst, unclear: high.unclear, why: open?.why, beyond: undefined },
+    ...{ ...known, limit, first: brokenFirst, unclear, why, beyond: undefined },
     ...(missedBelow.length > 0 && { gap: { load: half, missed: missedBelow } }),
   };
-}
-
-/** Moves an end of an interval outwards until seeds agree on all goals just beyond it. If they never do, it stays, and these goals are unclear. */
-async function clearEnd(
-  end: number,
-  factors: readonly number[],
-  way: "down" | "up",
-  unclearAt: (x: number) => Promise<string[]>,
-) {
-  let [clear, unclear]: [number, string[]] = [end, []];
-  for (const factor of factors) {
-    clear = printedLoad(end * factor, way);
-    unclear = await unclearAt(clear);
-    if (unclear.length === 0) return { end: factor === factors[0] ? end : clear, clear, unclear };
-  }
-  return { end, clear, unclear };
-}
-
-/** A load as answers print it: whole per cent, or two digits. It is rounded before it is run, because a figure may leap nearby. */
-export function printedLoad(load: number, way: "down" | "up"): number {
-  const unit = load >= 1 && load < 2 ? 0.01 : 10 ** (Math.floor(Math.log10(load)) - 1);
-  const units = way === "down" ? Math.floor(load / unit + 1e-6) : Math.ceil(load / unit - 1e-6);
-  return Number((unit * units).toPrecision(3));
 }
 
 const figureOf = (goal: string, { budgets }: Scenario) =>

@@ -2,14 +2,12 @@ import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import type { Tested } from "../result/findings/limit-text.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
-import { MOST, printedLoad, type Room, roomOf } from "./find-room.ts";
+import { MOST, type Room, roomOf } from "./find-room.ts";
 import type { Bracket } from "./limit/bracket.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
 
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;
-/** A limit whose interval is wider than this share is told by a load on each side. */
-const ROUGH = 0.1;
 
 /** How much the load can grow, with the scenario's faults, and without them if there are any. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
@@ -91,14 +89,11 @@ function missedAnyway({ never, ofRate, byChance, beyond, first = [], own, least 
 const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boolean =>
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
 
-/** Where the goals are met, and where some are missed. An estimate is told only if it is precise, and otherwise two loads that were run. */
+/** Where the goals are met, and where some are missed: by a precise estimate, or else by two loads that were run. */
 function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: string; missed: string } {
-  const { low, high, safe, unsafe } = limit;
-  const at = limit.error === undefined ? low : limit.at;
-  if (hasGap || high - low > ROUGH * at)
-    return { met: loadText(safe, hasGap ? "" : "up to "), missed: loadText(unsafe) };
-  // Rounding an estimate by less than a thousandth does no harm.
-  const about = printedLoad(1.001 * at, "down");
+  const { about, safe, unsafe } = limit;
+  if (about === undefined) return { met: loadText(safe, hasGap ? "" : "up to "), missed: loadText(unsafe) };
+  if (hasGap) return { met: `just below ${percentText(about, 2)} of the current load`, missed: "above that" };
   const met =
     isAtOwn(limit) || about === 1
       ? "up to about the current load"

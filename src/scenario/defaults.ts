@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { impliedLag } from "./allowed-lag.ts";
 import {
   childOf,
   isWritten,
@@ -77,13 +78,16 @@ function neutralFor(tree: SourceNode): object {
   // A file that configures a part has this part.
   const reconciles = childOf(childOf(tree, "queues"), "reconciliation") !== undefined;
   const hasCache = childOf(childOf(tree, "sets"), "cache") !== undefined || losesCache(tree);
-  const allowedLag = wordAt(childOf(tree, "queues") ?? tree, "allowedLag");
+  const queueDefaults = (name: string) => {
+    const allowedLag = impliedLag(tree, name);
+    return [name, { ...NEUTRAL_PARTS.queues, ...(allowedLag === undefined ? {} : { allowedLag }) }];
+  };
   return {
     ...NEUTRAL,
     access: { ...NEUTRAL.access, ...gateways(childOf(tree, "access")) },
     sets: { ...NEUTRAL.sets, count: databases(tree), ...(hasCache ? {} : { cache: { hit: "0%" } }) },
     queues: {
-      ...each(queues, { ...NEUTRAL_PARTS.queues, ...(allowedLag === undefined ? {} : { allowedLag }) }),
+      ...Object.fromEntries(queues.map(queueDefaults)),
       wallet: NEUTRAL_PARTS.queues,
       ...(reconciles ? {} : { reconciliation: { enabled: false } }),
     },

@@ -8,7 +8,7 @@ import { needsSets, uncalledServices } from "./services/work.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 
 /** The limit of the built-in queues. */
-const ALLOWED_LAG = "queues.allowedLag";
+const LAG_KEY = "queues.allowedLag";
 
 /** Keys that affect only shakes and packets. They have no effect if all requests are the scenario's own. */
 const PACKET_KEYS = [
@@ -39,7 +39,7 @@ const PACKET_KEYS = [
   "queues.lists",
   "queues.orders",
   "queues.avatars",
-  ALLOWED_LAG,
+  LAG_KEY,
   "ladder.catchUp",
   "ladder.access",
 ] as const;
@@ -179,11 +179,11 @@ function notesOnKeys(scenario: Scenario, tree: SourceNode): string[] {
   }
   const written = packetKeys(scenario).filter((path) => isWritten(nodeAt(tree, path.split("."))));
   const own = ownQueues(scenario);
-  const idle = written.filter((path) => path !== ALLOWED_LAG || own.length === 0);
+  const idle = written.filter((path) => path !== LAG_KEY || own.length === 0);
   return [
     ...(idle.length < written.length && scenario.defaults !== "neutral"
       ? [
-          `${ALLOWED_LAG}: no effect on your queues: set ${own.map((name) => `queues.${name}.allowedLag`).join(", ")}`,
+          `${LAG_KEY}: no effect on your queues: set ${own.map((name) => `queues.${name}.allowedLag`).join(", ")}`,
         ]
       : []),
     ...(idle.length === 0

@@ -13,6 +13,11 @@ interface Influence {
   value: string;
 }
 
+const INCLUDED = {
+  latency: "Latency at the users depends on defaults for their networks",
+  money: "The money depends on defaults for packets",
+};
+
 /**
  * Notes on the default that affects latency most, and on that for money, because verdicts depend on them. They are found with formulas,
  * not with runs.
@@ -23,7 +28,9 @@ export function notesOnDefaults(scenario: Scenario, tree: SourceNode): string[] 
   return Object.entries(influences).flatMap(([figure, values]) => {
     const strongest = values.find(isInherited);
     if (strongest === undefined) return [];
-    return [`the default that affects ${figure} most is ${strongest.path.join(".")}: ${strongest.value}`];
+    return [
+      `${INCLUDED[figure as keyof typeof INCLUDED]}, above all on ${strongest.path.join(".")}: ${strongest.value}`,
+    ];
   });
 }
 

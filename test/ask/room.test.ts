@@ -76,7 +76,9 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "bad",
     headline: "Even at an eighth of the current load, the goals “core” and “packets” are missed.",
-    told: [expect.stringMatching(/^Without the faults, all goals are met with about 9\d % more load\./)],
+    told: [
+      expect.stringMatching(/^Without the faults, all goals are met with (about|up to) 9\d % more load\./),
+    ],
   });
 });
 
@@ -107,7 +109,7 @@ test("Of several goals that are missed above the limit, the answer names the one
     }),
   });
   expect((await asked("room", { trials, scenario })).headline).toMatch(
-    /Above that, the goal “packets” is missed\.$/,
+    / With 4\d % more load, the goal “packets” is missed\.$/,
   );
 });
 

@@ -26,7 +26,7 @@ test("in a stored result, requests that still waited at the end count as unanswe
   expect(unansweredByWindow(result, "shake")).toEqual([0, 500]);
   expect(judgementOf(result).tone).toBe("bad");
   expect(textsOn("what", result)[0]).toMatch(
-    / to the end, .* shakes went unanswered\. In the whole run: 500 of 1,000\.$/,
+    / to the end, .* shakes went unanswered\. In the whole run: 500 of 1,000 requests\.$/,
   );
 });
 

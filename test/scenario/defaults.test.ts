@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { assumptionsOf } from "../../src/scenario/assumptions.ts";
+import { queuesByName } from "../../src/scenario/parts/queues.ts";
 import { load, messages } from "./small.ts";
 
 const OWN = `version: 1
@@ -71,4 +72,20 @@ test("the gala's lines keep its route, in any order", () => {
 `;
   expect(load(`${GALA}${lines}`).routes).toMatchObject([{ lines: ["sz-sh-main", "sz-sh-backup"] }]);
   expect(load(GALA).defaults).toBeUndefined();
+});
+
+test("a message is late by the age that its queue's goal allows, unless the file says when it is late", () => {
+  const lagWith = (budgets: string, ...set: string[]) => {
+    const { queues } = load(
+      `${OWN}requests: {join: {does: [publish: mails]}}\nqueues: {mails: {consumers: 2}}\nbudgets: [${budgets}]\n`,
+      set,
+    );
+    return queuesByName(queues).get("mails")?.allowedLag;
+  };
+  const age = (max: string) => `{id: in-${max}, figure: queueAge, queue: mails, max: ${max}}`;
+  expect(lagWith(`${age("2min")}, ${age("1min")}`)).toBe(60_000);
+  expect(lagWith(age("1min"), "budgets.in-1min.max=30s")).toBe(30_000);
+  expect(lagWith(age("1min"), "queues.mails.allowedLag=10s")).toBe(10_000);
+  expect(lagWith(age("1s"))).toBe(5000);
+  expect(lagWith(`${age("1min")}, {id: few, figure: lateRecords, of: mails, max: 1%}`)).toBe(5000);
 });

@@ -10,7 +10,7 @@ function rulers(text: string, set: readonly string[] = []): string[] {
   const loaded = loadScenario({ text, name }, { set });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   return notesOnDefaults(loaded.scenario, loaded.source.tree).map((note) =>
-    note.replace(/^the default that affects (\w+) most is (\S+): /, "$1 <- $2 "),
+    note.replace(/^(?:The )?(\w+) .+, above all on (\S+): /, "$1 <- $2 "),
   );
 }
 
@@ -20,15 +20,15 @@ const NEUTRAL = small(
 
 test("a note names the default that affects latency most, and the default that affects money most", () => {
   expect(rulers(SMALL)).toEqual([
-    "latency <- carriers.mix.2g 10 %",
+    "Latency <- carriers.mix.2g 10 %",
     expect.stringMatching(/^money <- packets.release.rate /),
   ]);
-  expect(rulers(NEUTRAL)).toEqual(["latency <- carriers.access.4g.loss 1 %"]);
+  expect(rulers(NEUTRAL)).toEqual(["Latency <- carriers.access.4g.loss 1 %"]);
 });
 
 test("no note names a value that the file, its base or a flag sets, even to the default", () => {
   const set = ["carriers.access.4g.loss=1%", "access.serviceTime={exponential: 1ms}", "access.workers=4"];
-  expect(rulers(NEUTRAL, set)).toEqual(["latency <- carriers.access.wifi.loss 0.5 %"]);
+  expect(rulers(NEUTRAL, set)).toEqual(["Latency <- carriers.access.wifi.loss 0.5 %"]);
   expect(rulers("version: 1\nextends: spring-festival-2015.yaml\nname: a night")).toEqual([]);
 });
 

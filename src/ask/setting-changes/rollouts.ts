@@ -114,14 +114,14 @@ function oneServerFirst(scenario: Scenario, fault: FaultOf<"grayService">, key: 
   ];
 }
 
-/** A migration that waits for a quieter time if it cannot have its lock for a moment only. */
+/** An online schema change, which works on a copy of the table, and locks it only to swap the two. */
 const shorterLock = ({ service, for: lasts }: FaultOf<"lockTable">, key: string): SettingChange[] =>
   lasts !== undefined && lasts <= LOCKED_MS
     ? []
     : [
         {
-          what: `a migration that locks ${service} for at most ${durationText(LOCKED_MS)} at a time`,
+          what: `a migration that locks ${service} only once, for ${durationText(LOCKED_MS)}`,
           sets: [`${key}.for=${duration.print(LOCKED_MS)}`],
-          condition: "the migration can be done in short steps",
+          condition: "the rest of the migration needs no lock",
         },
       ];

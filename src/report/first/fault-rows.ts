@@ -139,7 +139,10 @@ function harmMarkup(
   fault?: FaultGroup,
 ): Markup | null {
   if (finding?.kind === "cause" && finding.without.effect === "none")
-    return sentence(msg`${{ name: goalsText(finding.goals) }} missed because of it`, TEXT_MAX);
+    return sentence(
+      msg`${{ name: goalsText(finding.goals) }} missed because of it${otherCausesText(finding)}`,
+      TEXT_MAX,
+    );
   // A small difference between two large counts is partly chance.
   const isSmall =
     finding?.kind === "cause" && savedWithout(finding).value < SMALL * finding.without.before.value;
@@ -149,18 +152,10 @@ function harmMarkup(
     finding.faults.length > (fault?.places.length ?? 0) &&
     !isSameHarm(savedWithout(finding), harm);
   if (finding?.kind === "cause" && !((isSmall || isApart) && harm !== undefined)) {
-    const { without, isEachEnough, isAmbiguous, faults, partner } = finding;
+    const { without } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);
     const what = { ...COSTS, late: `messages ${lateWords(result)}` }[without.measure];
-    const also =
-      isEachEnough || isAmbiguous
-        ? ", or of another fault"
-        : faults.length > 1
-          ? ", together with another fault"
-          : partner === undefined
-            ? ""
-            : ", only together with another cause";
-    return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${also}`;
+    return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${otherCausesText(finding)}`;
   }
   if (harm === undefined)
     return (result.incidents ?? []).every((one) => one.harm === undefined)
@@ -171,6 +166,13 @@ function harmMarkup(
   if (finding?.kind === "harmless")
     return html`<span class="muted">${sentence(msg`${withText(harm.count, roundedCountText)} ${what}`, TEXT_MAX)}</span>`;
   return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}`;
+}
+
+/** Follows "because of it", unless runs have shown that the fault alone is the cause. */
+function otherCausesText({ isEachEnough, isAmbiguous, faults, partner }: FindingOf<"cause">): string {
+  if (isEachEnough || isAmbiguous) return ", or of another fault";
+  if (faults.length > 1) return ", together with another fault";
+  return partner === undefined ? "" : ", only together with another cause";
 }
 
 /** A share of a count that chance may explain. */
@@ -198,7 +200,7 @@ function othersRow(
   others: readonly { fault: FaultGroup; harm: HarmAtTime | undefined }[],
 ): Markup {
   const [worst] = others.flatMap(({ harm }) => harm ?? []).sort((a, b) => b.count.value - a.count.value);
-  const names = others.map(({ fault }) => fault.short).join(", ");
+  const names = [...new Set(others.map(({ fault }) => fault.short))].join(", ");
   return timeRow(
     html`<b>${sentence(msg`${withText(constant(others.length), roundedCountText)} more`)}</b><small><bdi>${shorten(names, TEXT_MAX / 2)}</bdi></small>`,
     html`<svg width="100%" height="${BAR_PX}">${bars(
@@ -209,7 +211,7 @@ function othersRow(
     worst === undefined
       ? harmMarkup(result, undefined, worst)
       : sentence(
-          msg`each at most ${withText(worst.count, roundedCountText)} ${harmText(result, worst.harm, worst.count)}`,
+          msg`the worst of them: ${withText(worst.count, roundedCountText)} ${harmText(result, worst.harm, worst.count)}`,
           TEXT_MAX,
         ),
   );

@@ -1,7 +1,7 @@
-import { greatest, sum } from "d3-array";
+import { greatest, group as groupBy, sum } from "d3-array";
 import { timeOfDay } from "../clock-text.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
-import { culprit, faultClause, faultId } from "../first/fault-words.ts";
+import { culprit, faultClause, faultId, faultWordsIn } from "../first/fault-words.ts";
 import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
 import { listText } from "../listed.ts";
@@ -199,7 +199,7 @@ function causeOf(
   tried: readonly Tried[],
 ): FindingOf<"cause"> {
   const places = groups.flatMap((group) => group.places);
-  const names = groups.map((group) => plainText(faultName(result, group)));
+  const names = faultNames(result, groups);
   const [left = "", more] = (rerun.what ?? "").replace(/^without /, "").split(/ and with (?=ten times )/);
   const clause =
     rerun.what === undefined && groups.length === 1
@@ -259,6 +259,26 @@ function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, la
     "failed",
   );
   return 2 * sum(Object.values(unanswered)) > last.value;
+}
+
+/** Faults of one kind on one part are counted if there are more than this. */
+const REPEATS_NAMED = 2;
+
+/** Several faults as nouns. Repeats of a fault have one: "22 locked tables (pg)". */
+function faultNames(result: Result, all: readonly FaultGroup[]): string[] {
+  const incidentOf = ({ places }: FaultGroup) =>
+    places.length === 1 ? result.incidents?.[places[0] ?? 0] : undefined;
+  const sorts = groupBy(all, (fault) => {
+    const incident = incidentOf(fault);
+    return incident === undefined
+      ? fault
+      : `${faultWordsIn(result, incident).many} (${partLabel(result, incident.part)})`;
+  });
+  return [...sorts].flatMap(([sort, faults]) =>
+    faults.length > REPEATS_NAMED
+      ? [`${faults.length} ${sort}`]
+      : faults.map((fault) => plainText(faultName(result, fault))),
+  );
 }
 
 /** A fault as a noun: "the slow partner provider", "24 slow databases". */

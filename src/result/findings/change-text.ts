@@ -155,7 +155,7 @@ export function doubtText(comparison: Comparison): Sentence[] {
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
-  { worse, moreLate, moreLost, measure }: Comparison,
+  { worse, moreLate, moreLost }: Comparison,
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, before, after, how }) => {
@@ -170,7 +170,7 @@ export function worseText(
     const [is, was] = change === undefined ? [] : pairOf(change.after, change.before);
     return is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
   };
-  const late = messages(moreLate, measure === "missing" ? "late" : lateWords(result));
+  const late = messages(moreLate, lateWords(result));
   return [...each, ...late, ...messages(moreLost, "missing at the end")].map(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
   );

@@ -320,10 +320,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   return {
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },
-    ...(moreLate !== undefined &&
-      told !== moreLate && {
-        moreLate: fewerMissing.length > 0 ? withoutLost(moreLate, before, after) : moreLate,
-      }),
+    ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     ...(moreLost && { moreLost }),
     isMainForOneKind: ofOneKind.some((one) => 2 * one.after.value < one.before.value),
     worse: steps.flatMap((step) => {
@@ -352,12 +349,6 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     }),
   } as unknown as Comparison;
 }
-
-const withoutLost = (late: Change, before: Account, after: Account): Change => ({
-  ...late,
-  before: minus(late.before, before.missing ?? constant(0)),
-  after: minus(late.after, after.missing ?? constant(0)),
-});
 
 /** Whether the number of all requests changed so much that the unanswered ones do not tell what a change is worth. */
 function countsAnswers(

@@ -21,6 +21,7 @@ import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { areGivenUp } from "../undelivered.ts";
 import { cause, effectText, moreText, outcomeAndGoals, remedy, sameText } from "./change-text.ts";
 import { savedBy } from "./comparison.ts";
 import {
@@ -65,7 +66,9 @@ export function findingText(result: Result, finding: Finding): Sentence {
       const how = finding.isNeverHandled
         ? ["never handled"]
         : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
-      return capitaliseSentence(msg`${late} ${messages(result, finding.queue)} were ${how}.`);
+      return capitaliseSentence(
+        msg`${late} ${messages(result, finding.queue)} were ${how}.${missingText(result, finding)}`,
+      );
     }
     case "twice":
       return capitaliseSentence(
@@ -115,6 +118,13 @@ export function findingText(result: Result, finding: Finding): Sentence {
   }
 }
 
+/** Follows the count of late messages, which includes the missing ones. */
+function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
+  if (missing === undefined) return [];
+  const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
+  return msg` Of these, ${count(missing)} ${missing.value === 1 ? "was" : "were"} ${how}.`;
+}
+
 /** Changes may contain commas. */
 export function triedText(changes: readonly string[], most: number): string {
   const shown = changes.length > most ? changes.slice(0, most - 1) : changes;
@@ -122,7 +132,7 @@ export function triedText(changes: readonly string[], most: number): string {
   return `Tried: ${[...shown, ...(others > 0 ? [`and ${others} other changes`] : [])].join("; ")}.`;
 }
 
-/** "From 20:02:06 to 20:03:02, 9 in 10 requests went unanswered. In the whole run: 11,000 of 66,000." */
+/** "From 20:02:06 to 20:03:02, 9 in 10 requests went unanswered. In the whole run: 11,000 of 66,000 requests." */
 function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence {
   const { share, spells, steps, isOpenEnded, isOnAndOff } = finding;
   const all = partOf(result, finding);
@@ -158,7 +168,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
   const isOfSome = stepsOf(result).some(
     (step) => result.totals[step].offered > 0 && spells.some((spell) => !spell.steps.includes(step)),
   );
-  return msg`${joined(sentences.map(capitaliseSentence), " ")} In the whole run: ${all}${isOfSome ? " requests of all kinds" : ""}.`;
+  return msg`${joined(sentences.map(capitaliseSentence), " ")} In the whole run: ${all} requests${isOfSome ? " of all kinds" : ""}.`;
 }
 
 /** Spells have a sentence each if their shares differ by this factor. */

@@ -60,6 +60,8 @@ export type Finding = {
       readonly limitMs: SourcedNumber;
       /** Whether all these messages are missing. */
       readonly isNeverHandled: boolean;
+      /** The missing ones among them, if others were only late. */
+      readonly missing?: SourcedNumber;
     }
   | {
       /** Messages that were handled twice. */

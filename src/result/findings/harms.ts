@@ -30,6 +30,7 @@ import { SHARE_MIN } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { type Spell, spellsOf } from "./spells.ts";
+import { goalsText } from "./verdict-text.ts";
 
 /** Maximum number of spells that a sentence names. */
 const SPELLS_MAX = 2;
@@ -193,7 +194,9 @@ function late(result: Result): FindingOf<"late">[] {
     const isNeverHandled = !isGala && result.books?.[queue]?.late === 0;
     const limitMs = allowedLagMs(result, queue);
     const weight = isLatenessAllowed(result) ? 1 : count.value;
-    return [{ question: "what", kind: "late", queue, count, of, limitMs, isNeverHandled, weight }];
+    const [, missing] = counts;
+    const some = !isGala && !isNeverHandled && missing !== undefined && missing.value > 0 && { missing };
+    return [{ question: "what", kind: "late", queue, count, of, limitMs, isNeverHandled, weight, ...some }];
   });
 }
 
@@ -212,8 +215,10 @@ const twice = (result: Result): Finding[] =>
 /** Late and repeated messages, and work that was left at the end. */
 function ofMessages(result: Result): Finding[] {
   const lateOnes = late(result);
-  const neverHandled = lateOnes.flatMap(({ queue, isNeverHandled }) => (isNeverHandled ? [queue] : []));
-  const what = undeliveredText(result, neverHandled);
+  const told = lateOnes.flatMap(({ queue, isNeverHandled, missing }) =>
+    isNeverHandled || missing ? [queue] : [],
+  );
+  const what = undeliveredText(result, told);
   return [
     ...lateOnes,
     ...twice(result),
@@ -293,7 +298,11 @@ function goals(result: Result): Finding[] {
   return [
     {
       ...{ question: "what", kind: "goals", missed, undecided, areClaims, of, busiest, peak, weight },
-      ...(alone === undefined ? {} : { partly: msg`${{ name: alone.id }}: ${aloneText(result, alone)}` }),
+      ...(alone === undefined
+        ? {}
+        : {
+            partly: msg`${aloneText(result, alone)}, which alone would miss ${{ name: goalsText([alone.id]) }}`,
+          }),
     },
   ];
 }

@@ -80,7 +80,9 @@ function checkCallCache(fault: Fault, path: KeyPath, { services = {} }: Scenario
   const { service } = fault;
   const calls = services[service]?.calls ?? {};
   if (Object.values(calls).some((terms) => terms?.cache !== undefined)) return [];
-  return [contradiction([...path, "service"], "a service with a cache", [["services", service, "calls"]])];
+  const caller = Object.keys(services).find((name) => services[name]?.calls?.[service]?.cache !== undefined);
+  const expected = `a service with a cache${caller === undefined ? "" : `, such as ${caller}, which caches the answers of ${service}`}`;
+  return [contradiction([...path, "service"], expected, [["services", service, "calls"]])];
 }
 
 /** A fault on a part of a service's work can only slow it down. Other failures affect the whole service. */

@@ -41,6 +41,9 @@ const CREDIT: LeafMeta = {
 };
 const ENTRY = assumed("Time to write one entry", "one transaction");
 
+/** The default age from which on a message is late. */
+export const ALLOWED_LAG = "5s";
+
 /** Message queues of each set, and the reconciliation job that finds lost messages. */
 export function queuesSchema(custom?: CustomNames) {
   const queues = z.strictObject({
@@ -58,7 +61,7 @@ export function queuesSchema(custom?: CustomNames) {
           "Age from which on a message of a built-in queue counts as late; with `defaults: neutral`, of every queue",
         assumed: "users look after seconds",
       }),
-    ).prefault("5s"),
+    ).prefault(ALLOWED_LAG),
     reconciliation: z
       .strictObject({
         every: quantity(
@@ -133,8 +136,11 @@ function ownQueue(custom: CustomNames | undefined) {
       .optional(),
     allowedLag: positive(
       duration,
-      role("decision", "Age from which on a message of this queue counts as late"),
-    ).prefault("5s"),
+      role(
+        "decision",
+        "Age from which on a message of this queue counts as late; with `defaults: neutral`, a `queueAge` budget raises the default to its `max`",
+      ),
+    ).prefault(ALLOWED_LAG),
     calls: customName(
       custom && [...custom.partners, ...calledNames(custom)],
       "a partner or service",

@@ -275,7 +275,9 @@ partners: {sales: {serviceTime: 100ms}}
 queues: {crm: {consumers: {all: 8}, calls: sales, batch: {size: 10, wait: 1s}}}
 faults: [${gray("sales", "silent: 2%", 10, 5)}]
 `);
-  expect(all).toContainEqual(matching(/^At the end, \d+ messages of crm were still not handled\.$/));
+  expect(all).toContainEqual(
+    matching(/ of crm were not handled within 5 s\. Of these, \d+ were still not handled at the end\.$/),
+  );
 });
 
 test("Unanswered requests that miss a goal come before late messages that meet theirs.", async () => {

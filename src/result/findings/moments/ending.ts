@@ -143,18 +143,17 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     const missing = sumAt(result, "books", queue, "missing");
     const left = unprocessedMessages(result, queue);
     const [noun, verb] = left.value === 1 ? ["message", "is"] : ["messages", "are"];
-    const text =
+    const endedMs = sumAt(result, "clock", "endedMs");
+    const waited = withText(minus(endedMs, sumAt(result, "clock", "toMs")), durationText);
+    // The period of a run is that of its traffic, so a later time needs its reason.
+    const ends = msg`The run ends${endedMs.value > result.clock.toMs ? msg`, ${waited} after the traffic` : []}`;
+    const state =
       left.value > 0 && areGivenUp(result, queue)
-        ? msg`The run ends; ${count(left)} ${noun} of ${name} ${verb} lost or given up`
+        ? msg`${count(left)} ${noun} of ${name} ${verb} lost or given up`
         : missing.value > 0
-          ? msg`The run ends while ${count(left)} ${noun} of ${name} ${verb} not handled`
-          : msg`The run ends before all records of ${name} are right`;
-    const waited = withText(
-      minus(sumAt(result, "clock", "endedMs"), sumAt(result, "clock", "toMs")),
-      durationText,
-    );
-    const detail = result.clock.endedMs > result.clock.toMs ? msg`${waited} after the traffic ended` : [];
-    return moment(result, sumAt(result, "clock", "endedMs"), "open", text, detail);
+          ? msg`${count(left)} ${noun} of ${name} ${verb} still not handled`
+          : msg`not all records of ${name} are right`;
+    return moment(result, endedMs, "open", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
   const came = msg`${withText(late, approximateCountText)} came late`;

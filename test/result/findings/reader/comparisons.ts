@@ -261,10 +261,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   [
     `(?:But|And|Then|With it,) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
-    ({ own, changed, text }, who, verb, now, was) => {
-      const all = countOf(own, who, verb);
-      const isOfArrived = verb === "been late" && / missing messages | been missing at the end /.test(text);
-      const count = (run: Json) => all(run) - (isOfArrived ? ofBooks(run, "missing") : 0);
+    ({ own, changed }, who, verb, now, was) => {
+      const count = countOf(own, who, verb);
       return (
         (isNear(now, count(changed)) && isNear(was, count(own)) && count(changed) > count(own)) ||
         `${count(changed)} instead of ${count(own)}`

@@ -123,7 +123,7 @@ export const COUNTS: readonly Form<Json>[] = [
       return isSo || `the shares are ${all[0]?.shares}`;
     },
   ],
-  [`In the whole run: ${PART}(?: requests of all kinds)?`, isPartOfAll],
+  [`In the whole run: ${PART} requests(?: of all kinds)?`, isPartOfAll],
   [
     `Fewer than ${COUNT} of ${COUNT} requests went unanswered`,
     (own, most, all) => (lostOf(own) < numberIn(most) && isNear(all, offeredOf(own))) || `${lostOf(own)}`,
@@ -173,6 +173,12 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    `Of these, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end)`,
+    (own, count) =>
+      Object.values(own.books ?? {}).some(({ missing = 0 }) => isNear(count, missing)) ||
+      "no queue lacks as many",
+  ],
+  [
     `${PART} messages of (.+) were handled twice`,
     (own, part, whole, queue) => {
       const { writtenTwice = 0, publishedTwice = 0, owed = 0 } = own.books?.[queue] ?? {};
@@ -215,7 +221,7 @@ export const COUNTS: readonly Form<Json>[] = [
   ],
   // These sentences repeat members of the result, or tell what was tried.
   [
-    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But .+: |Tried: ).+",
+    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But .+ which alone |Tried: ).+",
     () => true,
   ],
   [String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes)?`, () => true],

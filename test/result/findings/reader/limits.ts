@@ -22,7 +22,7 @@ const NUMBER = String.raw`([\d.]+)`;
 /** Loads in words, and their factors. */
 const LOADS: readonly (readonly [string, (number: number) => number])[] = [
   [`with ${NUMBER} % more load`, (more) => 1 + more / 100],
-  [`at ${NUMBER} % of the current load`, (share) => share / 100],
+  [`(?:at|just below) ${NUMBER} % of the current load`, (share) => share / 100],
   [`(?:even )?at ${NUMBER} times the current load`, (factor) => factor],
   ["(?:at )?the current load", () => 1],
 ];
@@ -69,7 +69,7 @@ function heldVariants(asked: Asked, at: string): Changes[] | string {
   const low = loadIn(at);
   if (low === undefined) return settingsIn(at) ?? `no form of limit: ${at}`;
   return [
-    at.includes("about") ? low / ABOUT : low,
+    /about|just below/.test(at) ? low / ABOUT : low,
     ...(/up to|about|even/.test(at) ? BELOW.map((share) => share * low) : []),
     ...(low > ABOUT ? [1] : []),
   ].map(atLoad);
