@@ -70,6 +70,13 @@ export interface Screen {
   readonly unjudged: readonly string[];
 }
 
+/** Distances of a goal from its limit, as logarithms: a difference that hardly moves a limit, and a distance that no small change bridges. */
+const [SLIGHT, FAR] = [0.15, Math.log(10)];
+
+/** A coarse scale may inflate a latency so much that no change meets its goal. */
+const isAlike = (a: number, b: number): boolean =>
+  Math.abs(a - b) <= SLIGHT || Math.min(Math.abs(a), Math.abs(b)) >= FAR;
+
 /** The coarsest scale that judges most goals like the scenario's own. Goals on which seeds disagree are excluded. */
 export async function screenOf(trials: Trials, own: TrialOutcome): Promise<Screen> {
   const clear = [...own.goalsThatAre("missed"), ...own.goalsThatAre("kept")];
@@ -79,7 +86,9 @@ export async function screenOf(trials: Trials, own: TrialOutcome): Promise<Scree
     const goals = clear.filter((goal) => as.stateOf(goal) === own.stateOf(goal));
     const unjudged = clear.filter((goal) => !goals.includes(goal));
     const isMissedUnseen = unjudged.some((goal) => own.stateOf(goal) === "missed");
-    if (coarser === 1 || (!isMissedUnseen && UNJUDGED_MAX * unjudged.length <= clear.length))
+    const isDistorted =
+      own.isShort && goals.some((goal) => !isAlike(as.distanceOf(goal), own.distanceOf(goal)));
+    if (coarser === 1 || (!isMissedUnseen && !isDistorted && UNJUDGED_MAX * unjudged.length <= clear.length))
       return { k, as, goals, unjudged };
   }
 }

@@ -187,7 +187,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
 
 const NOTHING = { does: "nothing", saved: [], spoiled: [] } as const;
 
-/** The effect of a change on goals and users. Meeting goals by rejecting requests or losing messages is harm. */
+/** The effect of a change on goals and users. Meeting goals by rejecting core requests or losing messages is harm. */
 function effectOf(
   before: TrialOutcome,
   after: TrialOutcome,
@@ -196,8 +196,11 @@ function effectOf(
   const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
   const spoiled = brokenGoals(before, after);
   const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
+  const isShedding = saved.length > 0 && spoiled.length === 0 && after.lostCore < before.lostCore;
   const harms =
-    more.includes("unanswered") || spoiled.length > saved.length || after.losesMoreMessages(before);
+    (more.includes("unanswered") && !isShedding) ||
+    spoiled.length > saved.length ||
+    after.losesMoreMessages(before);
   const helps = saved.length > spoiled.length || less.length > 0;
   const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
   return { does, saved, spoiled };

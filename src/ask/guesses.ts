@@ -55,8 +55,12 @@ type Section = keyof Scenario;
 
 /** Sections with facts of the scenario and decisions of a team, which are no guesses. */
 const KNOWN_SECTIONS: readonly Section[] = ["run", "traffic", "faults", "actions", "costs"];
-const isKnownValue = ({ path, role }: NumberParameter): boolean =>
-  role === "decision" || path.endsWith(".shards") || isIn(path, KNOWN_SECTIONS);
+const isKnownValue = ({ path, role, mark }: NumberParameter): boolean =>
+  // That a service uses the published default of a tool is a guess.
+  (mark === "published" && !isIn(path, ["services"])) ||
+  role === "decision" ||
+  path.endsWith(".shards") ||
+  isIn(path, KNOWN_SECTIONS);
 
 /** Guesses about users decide goals most often, then sizes and times of parts. */
 const OF_USERS: readonly Section[] = ["population", "carriers", "regions", "requests"];
@@ -100,7 +104,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
             ? []
             : [`any one of the ${quiet.length}${quiet.length < all ? " other" : ""} assumed values`],
       },
-      { kind: "fixed", all: ["traffic", "faults", "servers", "shards"] },
+      { kind: "fixed", all: ["traffic", "faults", "servers", "shards", "published values"] },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
       { kind: "close", all: close },
@@ -136,7 +140,7 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   const changesGoals = (outcome: TrialOutcome) => changedGoals(outcome, screen.as, screen.goals).length > 0;
 
   const guessed = numberParametersOf(scenario)
-    .filter((dial) => dial.mark !== "published" && !isKnownValue(dial))
+    .filter((dial) => !isKnownValue(dial))
     .sort((a, b) => rankOf(a) - rankOf(b))
     .flatMap((dial) =>
       [true, false].flatMap((isMore): Candidate[] => {

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
@@ -109,6 +110,13 @@ export class TrialOutcome {
   people(kind: CountByName, name?: string): number {
     const counts = this.countsOf(kind, name);
     return counts.reduce((sum, count) => sum + count, 0) / Math.max(1, counts.length);
+  }
+
+  /** Unanswered requests, without those that the scenario calls no core requests. */
+  get lostCore(): number {
+    const { requests = {} } = this.scenario as Partial<Scenario>;
+    const others = Object.keys(requests).filter((step) => requests[step]?.core === false);
+    return this.people("unanswered") - sum(others, (step) => this.people("unanswered", step));
   }
 
   /** Degraded answers, or kept units of items that sold out, with the first seed. */

@@ -152,11 +152,12 @@ export async function settings(
   async function rangeOf(
     dial: NumberParameter,
     byFactor: ReadonlyMap<number, TrialOutcome>,
+    unconfirmed: readonly string[] = [],
   ): Promise<Range | undefined> {
     const factors = [...byFactor.keys()].sort((a, b) => a - b);
     // The largest set of goals that any value meets, preferably the current one.
     const [wanted = []] = [screen.as, ...advisable(dial, byFactor)]
-      .map((outcome) => goalsKeptIn(outcome).filter(isDecided))
+      .map((outcome) => goalsKeptIn(outcome).filter((goal) => isDecided(goal) && !unconfirmed.includes(goal)))
       .sort((a, b) => b.length - a.length);
     if (wanted.length === 0) return undefined;
     // A goal that is missed anyway does not limit the harm.
@@ -183,6 +184,9 @@ export async function settings(
     // Only settings that meet a wanted goal with another value are of interest.
     if (saving?.every((goal) => isIn || !wanted.includes(goal))) return undefined;
     const better = isIn ? undefined : await valueAt(dial, middle);
+    // Other seeds may confirm only some of the goals.
+    const unmet = wanted.filter((goal) => better !== undefined && better.outcome.stateOf(goal) !== "kept");
+    if (unmet.length > 0) return rangeOf(dial, byFactor, [...unconfirmed, ...unmet]);
     // Meeting goals by answering fewer requests is no improvement.
     if (better && (!isGood(better.outcome) || reducedHarms(better.outcome, own).includes("unanswered")))
       return undefined;

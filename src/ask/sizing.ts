@@ -1,6 +1,7 @@
 import type { Cure } from "../result/cures.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
+import { isClearlyMore } from "../result/significance.ts";
 import { sizesText } from "../result/sizes-text.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
@@ -126,12 +127,15 @@ export class Sizing {
     return sets.length > 0 && this.trials.isValid(sets);
   }
 
-  /** More consumers may use up the tries of more messages on a part that fails, and more servers the connections of a database. */
+  /**
+   * More consumers may use up the tries of more messages on a part that fails. More servers may use up the connections of a database, and have
+   * more caches to fill.
+   */
   mayHarm({ key, name = "" }: SizeParameter): boolean {
     const { services = {} } = this.scenario;
     if (key === `services.${name}.servers`)
-      return Object.keys(services[name]?.calls ?? {}).some(
-        (to) => services[to]?.maxConnections !== undefined,
+      return Object.entries(services[name]?.calls ?? {}).some(
+        ([to, terms]) => services[to]?.maxConnections !== undefined || terms?.cache?.location === "server",
       );
     return (
       key.endsWith(".consumers") &&
@@ -244,6 +248,17 @@ export class Sizing {
       : this.least({ ...way, goals }, k, closeness);
   }
 
+  /** Sizes as they were found, with all seeds. If some seeds miss the goals with them, they may still spare most users. */
+  async unfitted({ levers, factor }: ResizeFix): Promise<Least | undefined> {
+    const { trial, seedsAtLimit: seeds } = this.own;
+    const outcome = await this.trials.runIfAffordable({
+      sets: this.setsOf(levers, factor),
+      k: trial.k,
+      seeds,
+    });
+    return outcome && { levers, factor, tooFew: 1, outcome };
+  }
+
   /**
    * Halves each size as long as that is no worse. Of sizes that help only together, one decides the factor. A size that meets no goal may be far
    * beyond the point from which another part limits.
@@ -262,6 +277,9 @@ export class Sizing {
             goals.length > 0 ? seeds : SEEDS,
           );
           if (outcome === undefined || outcome.losesMoreMessages(this.own)) break;
+          // If some seeds collapse and others do not, their ranges overlap, however far the means are apart.
+          const lost = [outcome, least.outcome].map((one) => one.people("unanswered")) as [number, number];
+          if (isClearlyMore((1 - NO_WORSE) * lost[0], lost[1], outcome.trial.k)) break;
           if (reducedHarms(outcome, least.outcome, NO_WORSE).length > 0) break;
           best = { ...least, levers, outcome };
         }

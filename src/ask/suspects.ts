@@ -1,10 +1,12 @@
 import { timeOfDay } from "../result/clock-text.ts";
+import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { bottlenecks } from "../result/parts/bottlenecks.ts";
 import type { Result } from "../result/result.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
+import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
 import { faultNoun, namedFault } from "./edge/words.ts";
 import { limitsExceededBy, resizeOverrides, undersizedParameters } from "./lacking.ts";
@@ -147,13 +149,20 @@ export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): S
     return { faults: [], incidents: [], name, sets: [roomyLimit(scenario, to)] };
   });
 
-/** Messages that fail at every attempt, in queues whose messages were late. */
+/** In queues whose messages were late: messages that fail at every attempt, and a customer whose messages all share a partition. */
 export const messagesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  queuesWithPoison(scenario, result).map(([queue]) => ({
-    ...{ faults: [], incidents: [] },
-    name: `the messages of ${queue} that always fail`,
-    sets: [`queues.${queue}.poison=0%`],
-  }));
+  [
+    ...queuesWithPoison(scenario, result).map(([queue]) => ({
+      name: `the messages of ${queue} that always fail`,
+      sets: [`queues.${queue}.poison=0%`],
+    })),
+    ...lateQueues(result)
+      .filter(({ queue }) => queuesByName(scenario.queues).get(queue)?.largest !== undefined)
+      .map(({ queue }) => ({
+        name: `the hot partition of ${queue}`,
+        sets: [`queues.${queue}.largest=null`],
+      })),
+  ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
 
 /** Hedged calls that added to the load. */
 export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>

@@ -53,7 +53,7 @@ function recoveryLines(probe: RecoveryProbe, start: string): string[] {
         ? "Requests are not answered again at any load that was tried."
         : `Requests are answered again at up to ${load(holds)}, but not at ${load(fails)} or more.`;
   return [
-    `After "${trigger.name}", over at ${timeOfDay(start, trigger.overMs)}, when 99 % of shake, open and share requests are answered:`,
+    `After "${trigger.name}", over at ${timeOfDay(start, trigger.overMs)}, when 99 % of the core requests are answered:`,
     ...terminalTable({ caption: "", columns: [], rows }),
     conclusion,
   ];

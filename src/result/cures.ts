@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { otherSeedSchema } from "./people.ts";
+import { otherSeedSchema, peopleSchema } from "./people.ts";
 
 /** A size that was increased. */
 const more = z.strictObject({
@@ -32,6 +32,7 @@ export const cureSchema = z.strictObject({
   unansweredBy: z.record(z.string(), z.number().nonnegative()).optional(),
   /** Answers slower than 10 s, by step; absent in older results. */
   waitedBy: z.record(z.string(), z.number().nonnegative()).optional(),
+  tooSlow: peopleSchema.shape.tooSlow,
   /** Number of answers that lack something; absent without any, and in older results. */
   degraded: z.number().nonnegative().optional(),
   /** Number of messages that are still late; absent if none are late in either run. */

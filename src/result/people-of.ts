@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { LONG_MS } from "./loss-windows.ts";
 import { pathText, type SourcedNumber, sumAt } from "./message.ts";
 import type { People } from "./people.ts";
+import { scenarioList, textMember } from "./resolved.ts";
 import type { HistogramJson, Result, Step } from "./result.ts";
 import { isClearlyMore } from "./significance.ts";
 import { stepsOf } from "./steps.ts";
@@ -20,7 +21,9 @@ export function peopleOf(result: Result): People {
     ({ writtenTwice = 0, publishedTwice = 0 }) => writtenTwice + publishedTwice,
   );
   const messages = sumAt(result, "books", "*", "owed").value;
+  const tooSlow = latencyLimits(result).map(({ id, count }) => [id, count.value] as const);
   return {
+    ...(tooSlow.length > 0 && { tooSlow: Object.fromEntries(tooSlow) }),
     ...(messages > 0 && { messages }),
     ...(twice > 0 && { twice }),
     ...(missing > 0 && { missing }),
@@ -53,6 +56,26 @@ type Losses = Pick<People, "unanswered" | "missing" | "twice" | "messages">;
 
 const positive = (counts: readonly (readonly [string, number])[]): Record<string, number> =>
   Object.fromEntries(counts.filter(([, count]) => count > 0));
+
+/** A budget on a quantile of the latency of one kind of requests, with the answers of the whole run that took longer than its `max`. */
+export interface LatencyLimit {
+  readonly id: string;
+  readonly step: Step;
+  /** Whether the time leaves out the users' network. */
+  readonly isAtServers: boolean;
+  readonly limitMs: SourcedNumber;
+  readonly count: SourcedNumber;
+}
+
+export const latencyLimits = (result: Result): LatencyLimit[] =>
+  scenarioList(result, "budgets").flatMap((budget, place) => {
+    const step = stepsOf(result).find((name) => name === budget.step);
+    if (step === undefined || typeof budget.max !== "number" || budget.figure !== "latency") return [];
+    const isAtServers = budget.clock === "service";
+    const limitMs = sumAt(result, "scenario", "resolved", "budgets", place, "max");
+    const count = slowerThan(result, step, budget.max, isAtServers ? "service" : "client");
+    return [{ id: textMember(budget, "id"), step, isAtServers, limitMs, count }];
+  });
 
 /** Bins of a histogram per octave, and the exponent of the lowest: see `stats/histogram.ts`. */
 const BINS = 128;

@@ -10,6 +10,8 @@ export const peopleSchema = z.strictObject({
   unanswered: z.record(z.string(), count),
   /** Answers slower than 10 s, by step. */
   waited: z.record(z.string(), count),
+  /** Answers slower than a latency budget's `max`, by its id, zeros included; absent without such budgets, and in older results. */
+  tooSlow: z.record(z.string(), count).optional(),
   /** Late and missing messages, by queue; credits under "wallet". */
   late: z.record(z.string(), count),
   /** Answers that lacked something, and kept units of items that sold out; absent without any, and in older results. */
@@ -25,7 +27,10 @@ export const peopleSchema = z.strictObject({
 
 export type People = z.infer<typeof peopleSchema>;
 /** The counts by step or queue. */
-export type CountByName = Exclude<keyof People, "degraded" | "sold" | "missing" | "twice" | "messages">;
+export type CountByName = Exclude<
+  keyof People,
+  "tooSlow" | "degraded" | "sold" | "missing" | "twice" | "messages"
+>;
 
 /** How users fared in a run with a change and another seed, and in the unchanged run with that seed; older results lack the seed and the latter. */
 export const otherSeedSchema = z.strictObject({

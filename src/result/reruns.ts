@@ -29,6 +29,7 @@ export const rerunSchema = z.strictObject({
   waited: z.record(z.string(), count).optional(),
   /** Late and missing messages, by queue; credits under "wallet". */
   late: z.record(z.string(), count),
+  tooSlow: peopleSchema.shape.tooSlow,
   degraded: peopleSchema.shape.degraded,
   sold: peopleSchema.shape.sold,
   missing: peopleSchema.shape.missing,

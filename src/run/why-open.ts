@@ -25,7 +25,7 @@ export function whyOpen(
       const value = comparedValue(budget, candidate);
       return value === null ? "nothing" : figureText(value, candidate.unit);
     });
-    return `“${budget.id}” is at ${again} if users try again, ${once} if not. The file does not say: \`client.retries\``;
+    return `“${budget.id}” is at ${again} if users try again, ${once} if not, and the file does not set \`client.retries\``;
   }
   const asks = partsBehind(budget, scenario);
   const rare = rareNeeds((result.needs ?? []).filter(({ key }) => asks === "all" || asks.has(partOf(key))));

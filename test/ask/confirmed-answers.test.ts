@@ -39,7 +39,7 @@ test("A load is not promised with “up to” if half of it misses a goal.", asy
   const { all } = await madeUp("room", (one) =>
     share(loadOf(one) < 0.2 || Math.abs(loadOf(one) - 0.7) < 0.15),
   );
-  expect(all[0]).toMatch(/^All goals are met just below 8\d % of the current load\./);
+  expect(all[0]).toMatch(/^All goals are met at 8\d % of the current load\./);
   expect(all[1]).toMatch(/^At 4\d % of the current load, the goal “core” is missed\.$/);
 });
 

@@ -69,7 +69,7 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   expect(keysOf(plain.found)).toEqual([["sets.count"]]);
   expect(plain.text.told.slice(-2)).toEqual([
     "No fix was found for the goal “packets”.",
-    expect.stringMatching(/^Tried: more sets; more logic servers in each set; /),
+    expect.stringMatching(/^Tried: [\d,]+ sets; [\d,]+ logic servers in each set; /),
   ]);
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
@@ -99,7 +99,7 @@ test("If the runs are used up, the answer has the best cure so far, and the kind
   expect([text.headline, ...text.told]).toEqual([
     "In a first run with 1,800 access servers instead of 600, the goal “core” is met.",
     "No fix was found for the goal “packets”.",
-    "Tried: more access servers.",
+    "Tried: 1,800 access servers.",
     `Not tried, to save time: ${untried.join(" and ")}. The same command with a larger --runs goes on from there.`,
   ]);
   expect(text.untried).toEqual(untried);

@@ -28,7 +28,7 @@ test("--probe-recovery says for each load whether requests are answered again, a
   const { code, stdout } = await probe();
   expect(code).toBe(0);
   expect(stdout.trimEnd().split("\n").slice(-5)).toEqual([
-    'After "round 22:30", over at 22:32:00, when 99 % of shake, open and share requests are answered:',
+    'After "round 22:30", over at 22:32:00, when 99 % of the core requests are answered:',
     "  0.5 x the background (500 k/s)  answered again after 1 min 35 s",
     "  1 x the background (1 M/s)      not answered again by 22:36:00",
     "Requests are answered again at up to 0.5 x the background (500 k/s), but not at 1 x the background (1 M/s) or more.",

@@ -129,6 +129,7 @@ export function cureRecord(
     waited = {},
     late = {},
     missing = 0,
+    tooSlow,
   } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
@@ -140,6 +141,7 @@ export function cureRecord(
     ...(unsettled !== undefined && { unsettled }),
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
+    ...(tooSlow && { tooSlow }),
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
     ...(own.people("late") + outcome.people("late") > 0 && {
       late: Math.round(sum(Object.values(late))),

@@ -1,6 +1,9 @@
+import { listText } from "../../result/listed.ts";
+import { plainText } from "../../result/message.ts";
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
+import { sizesText } from "../../result/sizes-text.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
@@ -69,7 +72,8 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       // Servers are no cure for slowness, unless they meet a goal that nothing else meets.
       if (all === slowed && !list.missed.some((goal) => list.unmet.includes(goal))) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
-      for (const lever of levers) if (size.isPossible(lever, factor)) list.tried.add(`more ${lever.what}`);
+      for (const lever of levers)
+        if (size.isPossible(lever, factor)) list.tried.add(triedText(scenario, lever, factor));
       for (const ways of alternatives(list.maybe)) {
         if (ways.some((way) => way.goals.some((goal) => list.open.includes(goal))))
           await addCheapest(search, size, ways, k);
@@ -77,6 +81,15 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       }
     }
   }
+}
+
+/** "12 servers of web". Another number may do more, so the text has the one that was run. */
+function triedText(scenario: Scenario, lever: Lever, factor: number): string {
+  const size = plainText(sizesText([sizeOf(lever, factor)])).replace(/ instead of .*/, "");
+  const exceeded = limitsExceededBy(scenario, lever, advisedAmount(lever, factor));
+  return exceeded.length === 0
+    ? size
+    : `${size}, which need more connections than ${listText(exceeded)} takes`;
 }
 
 /** Factors on a pool, if the connection limit of its database allows no more. */
@@ -120,6 +133,7 @@ async function addCheapest(
   const measured = isQuick
     ? ways
     : await Promise.all(ways.map(async (way) => ({ ...way, factor: await size.guess(way, k) })));
+  const triedFactor = ways[0]?.factor ?? MORE;
   const isUnpaid = (way: ResizeFix) => way.levers.every(({ size }) => size.price === undefined);
   const hasPrices = measured.every((way) => isUnpaid(way) || size.costOf(way) !== undefined);
   const priceOf = (way: ResizeFix) => (hasPrices && !isUnpaid(way) ? (size.costOf(way) ?? 0) : way.factor);
@@ -140,7 +154,9 @@ async function addCheapest(
   for (const [place, untrimmed] of ranked.entries()) {
     const least =
       (await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH)) ??
-      (isQuick ? undefined : await size.leastForSome(untrimmed, k, THOROUGH));
+      (isQuick
+        ? undefined
+        : ((await size.leastForSome(untrimmed, k, THOROUGH)) ?? (await size.unfitted(untrimmed))));
     if (least === undefined) continue;
     const { levers, factor, tooFew, outcome } = await size.trimmed(least, isQuick ? QUICK : THOROUGH);
     const way = { ...untrimmed, levers };
@@ -162,7 +178,8 @@ async function addCheapest(
     if (condition === undefined) await addFewerServers(search, size, way, factor);
     if (list.add(outcome, how, { way: { ...way, factor }, others }) && condition === undefined) return;
     if (isRegression(list.own, outcome))
-      for (const { what } of way.levers) list.noteOnTried(`more ${what}`, OTHER_HARM);
+      for (const lever of untrimmed.levers)
+        list.noteOnTried(triedText(scenario, lever, triedFactor), OTHER_HARM);
   }
 }
 

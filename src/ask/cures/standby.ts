@@ -2,6 +2,7 @@ import { listText } from "../../result/listed.ts";
 import type { Result } from "../../result/result.ts";
 import type { Fault } from "../../scenario/scenario.ts";
 import type { TrialOutcome } from "../outcome.ts";
+import { standbysOf } from "../setting-changes/partners.ts";
 import { whollyHit } from "../setting-changes/trouble.ts";
 import { withoutFaults } from "../suspects.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
@@ -15,8 +16,8 @@ export async function standbyAdvice(
   result: Result,
 ): Promise<(goals: readonly string[]) => Promise<Found[]>> {
   const { scenario, list } = search;
-  const hit = whollyHit(scenario, result);
-  const faultless = hit.size === 0 ? undefined : await withOnly(search, []);
+  const hit = [...whollyHit(scenario, result)].filter(([part]) => standbysOf(scenario, part).length === 0);
+  const faultless = hit.length === 0 ? undefined : await withOnly(search, []);
   return async (goals) => {
     const ofFaults = goals.filter((goal) => faultless?.stateOf(goal) === "kept");
     const parts: string[] = [];

@@ -4,7 +4,7 @@ import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { lentThreads } from "../../scenario/services/lent-threads.ts";
 import { callsOfService, type ServiceSpec } from "../../scenario/services/work.ts";
-import { share } from "../../scenario/units/unit.ts";
+import { duration, share } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import {
   type BlockingCalls,
@@ -17,6 +17,9 @@ import type { SettingChange } from "./change.ts";
 
 /** Threads for each core of a service that only computes. */
 const THREADS_OF_CORE = 2;
+/** The time for which a breaker is advised to stay open, as in Hystrix [ms]. */
+const OPEN_MS = 5000;
+
 /** A circuit breaker that opens at a lower failure rate, or after fewer calls, is too sensitive. */
 const BREAKS = { failures: 0.5, minCalls: 20 };
 
@@ -53,18 +56,28 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
           ];
     }),
   );
+  const pauses = Object.entries(services).flatMap(([from, { calls }]) =>
+    Object.entries(calls).flatMap(([to, of]): SettingChange[] => {
+      const { open = 0 } = of?.breaker ?? {};
+      const what = `a breaker that tries ${callsText({ from, to })} again after ${durationText(OPEN_MS)} instead of ${durationText(open)}`;
+      const sets = [`services.${from}.calls.${to}.breaker.open=${duration.print(OPEN_MS)}`];
+      const hasOpened = result.timeline.some(({ part }) => part === `${from} > ${to}`);
+      return hasOpened && open > 2 * OPEN_MS ? [{ what, sets }] : [];
+    }),
+  );
   const again = Object.entries(services).flatMap(([name, { calls }]) =>
     Object.entries(calls).flatMap(([to, of]) =>
       (of?.retries ?? 0) > 0 ? [`services.${name}.calls.${to}.retries=0`] : [],
     ),
   );
-  const longer = shortTimeouts(scenario, result).map(({ from, to, enoughMs, set }) => ({
-    what: `a time-out of ${durationText(enoughMs)} for ${callsText({ from, to })}`,
+  const longer = shortTimeouts(scenario, result).map(({ from, to, timeout, enoughMs, set }) => ({
+    what: `a time-out of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
     sets: [set],
   }));
   return [
     ...terms,
     ...breakers,
+    ...pauses,
     ...longer,
     ...(again.length === 0 ? [] : [{ what: "no retries between services", sets: again }]),
   ];

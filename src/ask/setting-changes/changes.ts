@@ -3,13 +3,13 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { callChanges } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 import { connectionChanges } from "./connections.ts";
-import { fewerConsumers } from "./consumers.ts";
+import { fewerConsumers, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { withoutHedges } from "./hedges.ts";
 import { lossyChanges } from "./lossy.ts";
 import { operatorChanges } from "./operators.ts";
 import { badServerChanges, lostCallChanges } from "./partial-failures.ts";
-import { callsOfSpares, partnerTimeouts } from "./partners.ts";
+import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
 import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
 import { scalingAndHealthChanges } from "./scaling-and-health.ts";
 import { outlastsItsCause } from "./trouble.ts";
@@ -27,6 +27,8 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...lostCallChanges(scenario, result),
     ...connectionChanges(scenario, result),
     ...callsOfSpares(scenario, result),
+    ...standbyLimits(scenario, result),
+    ...withoutRepeats(scenario, result),
     ...withoutHedges(scenario, result),
     ...cpuLimitChanges(scenario, result),
     ...fewerThreads(scenario, result),

@@ -1,4 +1,4 @@
-import { wholeText } from "../../result/number-text.ts";
+import { durationText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
@@ -6,6 +6,7 @@ import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { partsMet, serviceOf } from "../../scenario/services/work.ts";
+import { duration } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -37,3 +38,18 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
     ];
   });
 }
+
+/** A visibility time-out that is too short is tried this many times as long. */
+const LONGER = 4;
+
+/** For queues whose messages were handled twice: a longer visibility time-out, and consumers that recognise a message. */
+export const withoutRepeats = ({ queues }: Scenario, { books = {} }: Result): SettingChange[] =>
+  [...queuesByName(queues)].flatMap(([name, { visibilityTimeout: ms, unrecognised }]): SettingChange[] => {
+    if (unrecognised === 0 || (books[name]?.writtenTwice ?? 0) === 0) return [];
+    const longer = (ms === undefined ? [] : [ms]).map((now) => ({
+      what: `a visibility time-out of ${durationText(LONGER * now)} instead of ${durationText(now)} for the queue ${name}`,
+      sets: [`queues.${name}.visibilityTimeout=${duration.print(LONGER * now)}`],
+    }));
+    const what = `consumers of ${name} that recognise a message which they have handled`;
+    return [...longer, { what, sets: [`queues.${name}.unrecognised=0%`] }];
+  });

@@ -54,7 +54,12 @@ export async function settingFixes(
     const kept = keptIn(outcome, change.refuses);
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
     const isHarmful = kept.length === 0 && goals.some((goal) => isKept(outcome, goal));
-    triedChanges.add(isOnlyMoved || isHarmful ? `${change.what} (${OTHER_HARM})` : change.what);
+    const note = isOnlyMoved
+      ? "they miss a goal even without other traffic"
+      : isHarmful
+        ? OTHER_HARM
+        : undefined;
+    triedChanges.add(note === undefined ? change.what : `${change.what} (${note})`);
     if (isOnlyMoved) continue;
     const way = {
       ...{ ...wayOf([change]), goals: kept },

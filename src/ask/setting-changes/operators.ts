@@ -25,16 +25,21 @@ export function operatorChanges(scenario: Scenario, result: Result): SettingChan
   ];
 }
 
-/** The run without each action. */
+/** The run without each action, and without all of them. */
 function withoutActions(scenario: Scenario, { clock }: Result): SettingChange[] {
   const { actions } = scenario;
-  return actions.flatMap((action, i) => {
+  const each = actions.flatMap((action, i) => {
     if (action.at >= clock.toMs) return [];
     return {
       what: `leaving out ${changeText(scenario, action)}`,
       sets: actionOverrides(actions.toSpliced(i, 1), scenario),
     };
   });
+  const all = {
+    what: `leaving out ${each.length === 2 ? "both" : `all ${each.length}`} changes by hand`,
+    sets: ["actions=[]"],
+  };
+  return each.length > 1 ? [...each, all] : each;
 }
 
 /** Gentler jobs: their requests spread evenly until the end of the run, sent in its last part, or moved to another time of day. */

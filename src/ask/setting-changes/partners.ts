@@ -1,9 +1,11 @@
-import { durationText } from "../../result/number-text.ts";
+import { max, sum } from "d3-array";
+import { durationText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsChangeData, callsOfAccess, callsOfService, serviceOf } from "../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
+import { partsWithoutHeadroom } from "../lacking.ts";
 import { blockingCalls, enoughFor, timeoutFor } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
@@ -58,6 +60,38 @@ export function callsOfSpares(scenario: Scenario, result: Result): SettingChange
           `services.${from}.calls.${to}.whenFailed={call: ${spare}}`,
         ]),
         condition: `${spare} can do the same as ${to}`,
+      },
+    ];
+  });
+}
+
+/** The parts that services call when calls to this part fail. */
+export const standbysOf = ({ services = {} }: Scenario, part: string): string[] =>
+  Object.values(services).flatMap(({ calls }) => {
+    const { whenFailed } = calls[part] ?? {};
+    return typeof whenFailed === "object" && "call" in whenFailed ? [serviceOf(whenFailed.call)] : [];
+  });
+
+/** A standby gets a limit of this many times the calls in its busiest window. */
+const HEADROOM = 2;
+
+/** A higher rate limit for partners that stand in for a failed part, and cannot take its calls. */
+export function standbyLimits(scenario: Scenario, result: Result): SettingChange[] {
+  const full = partsWithoutHeadroom(result, "partners");
+  const standbys = new Set([...partsHit(scenario)].flatMap((part) => standbysOf(scenario, part)));
+  return [...standbys].flatMap((name): SettingChange[] => {
+    const { limit = NO_LIMIT } = scenario.partners?.[name] ?? {};
+    const calls = Object.entries(result.series.parts.calls ?? {}).filter(([call]) =>
+      call.endsWith(` > ${name}`),
+    );
+    const peak = sum(calls, ([, { callsRps = [] }]) => max(callsRps, Number));
+    const enough = Math.ceil(HEADROOM * peak);
+    if (!full.has(name) || enough <= limit) return [];
+    return [
+      {
+        what: `a limit of ${wholeText(enough)} calls a second at ${name} instead of ${wholeText(limit)}`,
+        sets: [`partners.${name}.limit=${enough}/s`],
+        condition: `${name} agrees`,
       },
     ];
   });

@@ -93,7 +93,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
   const full = partsWithoutHeadroom(result, "queues");
   const poisoned = queuesWithPoison(scenario, result).flatMap(([name, { retries }]) =>
     GIVEN_UP.filter((fewer) => fewer < retries).map((fewer) => ({
-      what: `${name} messages that are put aside after ${fewer === 0 ? "the first failure" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)} attempts`,
+      what: `giving up a message of ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)}`,
       sets: [`queues.${name}.retries=${fewer}`],
     })),
   );

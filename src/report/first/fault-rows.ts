@@ -15,10 +15,13 @@ import {
   minus,
   msg,
   type SourcedNumber,
+  sumAt,
   withText,
 } from "../../result/message.ts";
+import { durationText } from "../../result/number-text.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { hasPackets } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
@@ -60,8 +63,6 @@ export function faultRows(
     return { fault, finding, harm, rates: ratesOf(columns, fault, isMinor ? [] : (harm?.over ?? [])) };
   });
   const most = Math.max(...all.flatMap(({ rates }) => rates), 1e-9);
-  // Requests time out in bursts, so a single second may have more than are offered on average.
-  const isBySecond = columns.columnMs <= 1000;
   const byHarm = all.toSorted(
     (a, b) =>
       Number(b.finding?.kind === "cause") - Number(a.finding?.kind === "cause") ||
@@ -76,7 +77,9 @@ export function faultRows(
       const heightPx = Math.ceil(Math.max(0, ...heights));
       const area = heightPx === 0 ? null : steps(heights, lookOf(harm), BAR_PX, heightPx, false);
       const label =
-        heightPx > 0 && rates.includes(most) ? rateLabel(heights, most, heightPx, isBySecond) : undefined;
+        heightPx > 0 && rates.includes(most)
+          ? rateLabel(heights, most, heightPx, columns.columnMs)
+          : undefined;
       const did = reactions.filter((reaction) => reaction.fault === fault);
       return timeRow(
         html`${badges(faults, [fault])}${nameOf(fault)}`,
@@ -91,12 +94,12 @@ const [LABEL_LEFT_MIN, LABEL_RIGHT_MAX] = [0.36, 0.7];
 /** Height of the figure below an area. */
 const LABEL_PX = 17;
 
-/** The figure of the highest bar of all faults, beside its area: "up to 23,000 a second". */
+/** The figure of the highest bar of all faults, beside its area: "23,000 in the worst 10 s". */
 function rateLabel(
   heights: readonly number[],
   most: number,
   heightPx: number,
-  isBySecond: boolean,
+  columnMs: number,
 ): { readonly markup: Markup; readonly belowPx: number } {
   const [first, last] = [heights.findIndex((px) => px > 0), heights.findLastIndex((px) => px > 0) + 1];
   const isRight = last <= LABEL_RIGHT_MAX * heights.length;
@@ -104,8 +107,12 @@ function rateLabel(
   const x = percent((isRight ? last : first) / heights.length);
   const belowPx = isRight || isLeft ? 0 : LABEL_PX;
   const y = BAR_PX + (belowPx > 0 ? heightPx + LABEL_PX - 4 : Math.min(heightPx, 16));
-  const rate = perSecond(constant(most));
-  const text = isBySecond ? msg`${rate} in the worst second` : msg`up to ${rate} a second`;
+  // A rate would be read as the highest one, but is the mean of a column.
+  const ms = Math.max(1000, columnMs);
+  const time = withText(constant(ms), () =>
+    ms === 1000 ? "second" : ms === 60_000 ? "minute" : durationText(ms),
+  );
+  const text = msg`${perSecond(constant((most * ms) / 1000))} in the worst ${time}`;
   const markup = html`<text class="rate" x="${x}" y="${y}" dx="${isRight ? 6 : isLeft ? -6 : 0}" text-anchor="${isLeft ? "end" : "start"}">${svgSentence(text)}</text>`;
   return { markup, belowPx };
 }
@@ -183,6 +190,7 @@ const isSameHarm = (saved: SourcedNumber, harm: HarmAtTime | undefined): boolean
 
 /** Whether slow or degraded answers may be a fault's harm. */
 const isHarmUncounted = (result: Result): boolean =>
+  (!hasPackets(result) && sumAt(result, "totals", "*", "answered", "degraded").value > 0) ||
   result.goals?.some(
     (goal) => goal.isKept === false && (goal.unit === "ms" || budgetOf(result, goal)?.answers === "full"),
   ) === true;

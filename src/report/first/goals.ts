@@ -1,6 +1,7 @@
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { withoutText } from "../../result/findings/change-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
+import { atScaleText } from "../../result/findings/finding-text.ts";
 import { aloneText } from "../../result/first/alone-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import {
@@ -81,9 +82,9 @@ function heading(result: Result, missed: number, all: number): Sentence {
   if (isJudged && result.goals?.every((goal) => isClaim(result, goal)))
     return [missed === 0 ? "The system fails, as the scenario expects" : "The scenario expects a failure"];
   if (missed > 0 && all === 1)
-    return msg`${withText(count, () => "Goal")} missed: ${{ name: result.goals?.[0]?.id ?? "" }}`;
+    return msg`${withText(count, () => "Goal")} missed${atScaleText(result)}: ${{ name: result.goals?.[0]?.id ?? "" }}`;
   if (missed > 0)
-    return msg`${withText(countAt(result, ["goals", "*", "isKept"], ["<", 0.5]), countText)} of ${count} goals missed`;
+    return msg`${withText(countAt(result, ["goals", "*", "isKept"], ["<", 0.5]), countText)} of ${count} goals missed${atScaleText(result)}`;
   if (kept.value === 0) return [all === 1 ? "No verdict on the goal" : "No verdict on the goals"];
   if (kept.value < all)
     return msg`${withText(kept, countText)} of ${count} goals met, no verdict on the other${all - kept.value === 1 ? "" : "s"}`;
@@ -124,7 +125,7 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><span>${sentence(capitaliseSentence(text), 160)}${goal.unsettled === undefined ? null : html`<small>A longer run may differ: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><span>${sentence(capitaliseSentence(text), 160)}${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>No verdict, because <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
 }
 

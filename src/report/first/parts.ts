@@ -1,6 +1,7 @@
 import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
 import { numberWord } from "../../result/first/people-text.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
+import { judgementOf } from "../../result/judgement.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, constant, msg, type Sentence, sumAt, times, withText } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
@@ -44,7 +45,8 @@ export function parts(view: View): Markup | null {
     first === undefined
       ? ["What was used"]
       : full.length === 0
-        ? msg`The next to fill up: ${names([first])}`
+        ? // Requests may fail, and messages be late, although no part is full.
+          msg`${judgementOf(result).tone === "bad" ? "The busiest part" : "The next to fill up"}: ${names([first])}`
         : full.length <= NAMED_MAX
           ? msg`Full at times: ${names(full)}`
           : msg`${withText(constant(full.length), (count) => capitalised(numberWord(count)))} kinds of parts were full at times`;

@@ -2,6 +2,8 @@ import {
   conditionsText,
   contextText,
   doubtText,
+  lastingText,
+  overText,
   withoutText,
   worseText,
 } from "../../result/findings/change-text.ts";
@@ -13,6 +15,7 @@ import { verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { askCommand } from "../../result/first/next-question.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
+import { requestNoun } from "../../result/first/words.ts";
 import {
   capitaliseSentence,
   constant,
@@ -40,11 +43,10 @@ const REST_MAX = 500;
 const LONGEST = 0.8;
 
 /** Titles of the column that all runs are compared by. */
-const MEASURES: Readonly<Record<Exclude<Measure, "late">, string>> = {
+const MEASURES: Readonly<Record<Exclude<Measure, "late" | "slow">, string>> = {
   unanswered: "Requests unanswered",
   answered: "Requests answered",
-  missing: "Messages lost",
-  slow: "Answers after over 10 s",
+  missing: "Messages missing at the end",
 };
 
 /** A run with one change, as a row. */
@@ -93,6 +95,9 @@ export function why(
     // No run confirms a standby.
     .sort((a, b) => Number(b.question === "sure") - Number(a.question === "sure"))
     .map((finding) => findingText(result, finding));
+  const lasting = findings.flatMap((finding) =>
+    finding.kind === "cause" ? lastingText(result, finding) : [],
+  );
   const open = (["why", "cure"] as const).filter(
     (question) => !answers.some((of) => of.question === question),
   );
@@ -107,7 +112,7 @@ ${tableMarkup({
   ],
   rows: [
     [
-      "As it was",
+      html`As it was${lasting.length === 0 ? null : html`<small>${sentence(joined(lasting, " "), TEXT_MAX)}</small>`}`,
       html`${barOf(LONGEST, "cost")}${sentence(msg`${withText(before, roundedCountText)}${isMixed ? msg` ${unitOf(whole)}` : []}`)}`,
       ...(missed.value > 0 ? [[withText(missed, goalsText)]] : []),
     ],
@@ -136,7 +141,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     switch (finding.kind) {
       case "cause":
         return {
-          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(result, finding))}`,
+          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(finding))}`,
           ...{ comparison: finding.without, goals: finding.goals },
         };
       case "harmless":
@@ -215,9 +220,11 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   /** "requests unanswered", "pay requests unanswered" */
-  function unitOf({ measure, only }: Comparison): Sentence {
+  function unitOf({ measure, only, limit }: Comparison): Sentence {
+    if (measure === "slow")
+      return msg`${limit === undefined ? ["answers"] : requestNoun(result, limit.step)} that took ${overText(limit ? { limit } : {})}`;
     if (measure === "late") return [`messages ${lateWords(result)}`];
-    return only === undefined || measure === "missing" || measure === "slow"
+    return only === undefined || measure === "missing"
       ? [MEASURES[measure].toLowerCase()]
       : msg`${kinds(result, only)} ${measure}`;
   }

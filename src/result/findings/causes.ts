@@ -31,7 +31,7 @@ const NAMED_MAX = 5;
 /** Without a cause that explains all harm, at most this share of it is left. */
 const LEFT = 0.05;
 
-/** Sizes help about equally if each saves this share of what the best one saves. */
+/** Changes help about equally if each saves this share of what the best one saves. */
 const ALIKE = 0.95;
 
 /** A rerun without some faults or another change, or with ten times a size. */
@@ -66,7 +66,7 @@ export function causes(result: Result): Finding[] {
   const proven = [
     ...withContext(
       result,
-      changes.map((change) => causeOf(result, change, tried)),
+      changes.map((change) => causeOf(result, change, tried, changes.length === 1)),
     ),
     // A larger size may spare all requests, whatever caused the load. So it comes in only if changes explain little.
     ...(changes.every(({ comparison, goals }) => isMinor(comparison, goals))
@@ -175,10 +175,21 @@ export const isWithin = (a: Pick<Comparison, "set">, b: Pick<Comparison, "set">)
 
 /** The changes that explain the harm, and the smallest ones that meet goals which these do not meet. */
 function withAllGoals(all: readonly Tried[]): Tried[] {
-  const changes = withoutParts(all);
+  const changes = withoutParts(all.filter((one) => !isPutBack(one, all)));
   for (const one of all.toSorted((a, b) => a.rerun.set.length - b.rerun.set.length))
     if (one.goals.some((goal) => !changes.some(({ goals }) => goals.includes(goal)))) changes.push(one);
   return changes;
+}
+
+/** Whether a run only puts one of several changes back, which does harm. Such runs overlap, so they are no causes of their own. */
+function isPutBack(one: Tried, all: readonly Tried[]): boolean {
+  const overlaps = ({ rerun }: Tried) =>
+    rerun.set.some((set) => one.rerun.set.includes(set)) &&
+    ![isWithin(rerun, one.rerun), isWithin(one.rerun, rerun), rerun === one.rerun].includes(true);
+  const isBetter = ({ rerun, goals, comparison }: Tried) =>
+    isWithin(one.rerun, rerun) &&
+    (goals.length > one.goals.length || ALIKE * savedBy(comparison) > savedBy(one.comparison));
+  return all.some(overlaps) && all.some(isBetter);
 }
 
 /** Leaves out changes that are part of a larger one, or the larger one if its parts explain it. */
@@ -197,6 +208,7 @@ function causeOf(
   result: Result,
   { rerun, comparison, groups, goals }: Tried,
   tried: readonly Tried[],
+  isOnly: boolean,
 ): FindingOf<"cause"> {
   const places = groups.flatMap((group) => group.places);
   const names = faultNames(result, groups);
@@ -214,7 +226,11 @@ function causeOf(
     (change) => largest.filter((part) => !part.rerun.set.includes(change)).length === 1,
   );
   const rules = rerun.set.filter((change) => more === undefined && /\.(scaling|start)\./.test(change));
-  const isOfRequests = comparison.measure === "unanswered" || comparison.measure === "answered";
+  // If other causes explain the rest of the harm, no sentence has to say that goals are still missed.
+  const isSomeLeft =
+    !isOnly &&
+    (comparison.measure === "answered" ||
+      (comparison.measure === "unanswered" && comparison.after.value > 0));
   const isHarmBack = (part: Tried) =>
     !part.goals.some((goal) => goals.includes(goal)) &&
     (comparison.effect === "none" || savedLike(result, part.at, comparison) < ENOUGH * savedBy(comparison));
@@ -224,7 +240,7 @@ function causeOf(
     what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause }),
-    missed: isOfRequests || goals.length > 0 ? [] : stillMissed(result, rerun),
+    missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun),
     isEachEnough: isEachTried && largest.every(isHarmBack),
     isAmbiguous: (!isEachTried && (groups.length + rules.length > 1 || parts.length > 0)) || areActions,
     goals,

@@ -27,6 +27,10 @@ export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
     : more;
 }
 
+/** What makes an answer slow: "over 1 s at the servers". */
+export const overText = ({ limit }: Pick<Comparison, "limit">): Sentence =>
+  msg`over ${withText(limit?.limitMs ?? constant(LONG_MS), (ms) => durationText(ms))}${limit?.isAtServers ? " at the servers" : ""}`;
+
 /** What changed requests would have gone through: "1,200 requests would have gone unanswered instead of 11,000". */
 function outcome(result: Result, comparison: Comparison): Sentence {
   const { before, after, measure, only } = comparison;
@@ -49,8 +53,13 @@ function outcome(result: Result, comparison: Comparison): Sentence {
       return isNone
         ? msg`the ${was} missing messages would have arrived`
         : msg`${ofAll} would have been missing at the end instead of ${was}`;
-    case "slow":
-      return msg`${counted(["answers"])} would have taken over ${withText(constant(LONG_MS), durationText)}${isNone ? msg`, where ${was} did` : msg` instead of ${was}`}`;
+    case "slow": {
+      const { limit } = comparison;
+      const slow = counted(limit === undefined ? ["answers"] : requestNoun(result, limit.step));
+      // Only the limit of a goal has a sentence with its count before this one.
+      const instead = isNone && limit !== undefined ? [] : msg`${isNone ? "," : ""} instead of ${was}`;
+      return msg`${slow} would have taken ${overText(comparison)}${instead}`;
+    }
     case "unanswered":
       return isNone
         ? msg`all ${which} would have been answered`
@@ -111,22 +120,26 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
   return joined(
     [
       msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. ${otherwise}, ${then}`,
-      ...contextText(result, finding),
+      ...contextText(finding),
+      ...lastingText(result, finding),
     ],
     " ",
   );
 }
 
 /** What else the runs show about a cause. */
-export function contextText(result: Result, { partner, overMs, missed }: FindingOf<"cause">): Sentence[] {
+export function contextText({ partner, missed }: FindingOf<"cause">): Sentence[] {
   return [
     ...(missed.length === 0 ? [] : [msg`Even so, ${{ name: goalsText(missed) }} would have been missed.`]),
     ...(partner === undefined ? [] : [msg`It did this harm only together with ${partner}.`]),
-    ...(overMs === undefined
-      ? []
-      : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`]),
   ];
 }
+
+/** No sentence if the outage ended with its cause. */
+export const lastingText = (result: Result, { overMs }: FindingOf<"cause">): Sentence[] =>
+  overMs === undefined
+    ? []
+    : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`];
 
 const COUNTED = {
   unanswered: "unanswered requests",
@@ -190,7 +203,7 @@ export function conditionsText({
   const [some, all] = degraded === undefined ? [] : pairOf(degraded.count, degraded.of);
   return [
     ...(some && all ? [msg`${some} of ${all} requests would have got a degraded answer.`] : []),
-    ...(unsettled === undefined ? [] : [msg`It may not last: ${{ name: unsettled }}.`]),
+    ...(unsettled === undefined ? [] : [msg`However, ${{ name: unsettled }}.`]),
     ...(condition === undefined ? [] : [msg`Only if ${{ name: condition }}.`]),
     ...(cost === undefined
       ? []
@@ -239,8 +252,11 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       ? []
       : [msg`But with it, ${{ name: goalsText(finding.broken) }} would have been missed.`]),
   ];
+  // A change that sheds requests on purpose is told by their kind.
+  const harms =
+    changed.effect === "worse" && changed.worse.length > 0 ? worseText(result, changed) : counts("But");
   return joined(
-    changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...counts("But")],
+    changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...harms],
     " ",
   );
 }

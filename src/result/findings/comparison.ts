@@ -1,12 +1,13 @@
 import { isLatenessAllowed, lateMessageCount } from "../late-messages.ts";
-import { LONG_MS } from "../loss-windows.ts";
+import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { constant, dividedBy, type Key, minus, plus, type SourcedNumber, sumAt, times } from "../message.ts";
 import type { OtherSeed } from "../people.ts";
-import { slowerThan } from "../people-of.ts";
+import { type LatencyLimit, latencyLimits, slowerThan } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
 import { isSignificant } from "../significance.ts";
 import { stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { SLOW_WEIGHT, slowAnswers } from "./slow-answers.ts";
 
 /** A difference below this share of what a sentence is about is not worth a word. */
 const WORTH_SAYING = 0.01;
@@ -14,6 +15,8 @@ const WORTH_SAYING = 0.01;
 const ALIKE = 0.5;
 /** If a change is told by one kind of requests, other kinds are named that lose this share of its gain. */
 const UNDOING = 0.25;
+/** If a change is told by slow answers or by messages, kinds of requests are named that lose this share more. */
+const HIDDEN = 0.1;
 
 /** A count in the run as it was, and in a run with one change. */
 export interface Change {
@@ -38,6 +41,8 @@ declare const isCompared: unique symbol;
 export interface Comparison extends Change {
   readonly [isCompared]: true;
   readonly measure: Measure;
+  /** The missed goal whose limit makes an answer slow; without one, the limit is 10 s. */
+  readonly limit?: LatencyLimit;
   /** The change, as `--set` takes it. */
   readonly set: readonly string[];
   /** Ids of met goals that are so close to their limits that a single run cannot tell. */
@@ -67,6 +72,8 @@ interface Account {
   readonly unanswered: (step: Step) => SourcedNumber;
   readonly asked: ((step: Step) => SourcedNumber) | undefined;
   readonly waited: ((step: Step) => SourcedNumber) | undefined;
+  /** Answers that took longer than the budget with this id allows. */
+  readonly tooSlow: (id: string) => SourcedNumber | undefined;
   /** Late and missing messages. */
   readonly late: SourcedNumber | undefined;
   /** Missing messages alone; undefined for estimates. */
@@ -78,6 +85,7 @@ const ownAccount = (result: Result): Account => ({
   unanswered: (step) => unansweredRequests(result, step),
   asked: (step) => sumAt(result, "totals", step, "offered"),
   waited: (step) => slowerThan(result, step, LONG_MS),
+  tooSlow: (id) => latencyLimits(result).find((limit) => limit.id === id)?.count,
   late: lateMessageCount(result),
   missing: sumAt(result, "books", "*", "missing"),
   k: result.scale.k,
@@ -99,6 +107,8 @@ function accountAt(
     unanswered: read(names.unanswered),
     asked: countsAt(names.asked) === undefined ? undefined : read(names.asked),
     waited: countsAt(names.waited) === undefined ? undefined : read(names.waited),
+    tooSlow: (id) =>
+      Object.hasOwn(countsAt("tooSlow") ?? {}, id) ? sumAt(result, ...path, "tooSlow", id) : undefined,
     late:
       late === undefined
         ? undefined
@@ -149,9 +159,10 @@ export function savedLike(result: Result, at: number, like: Comparison): number 
 /** The count of a run that a comparison is about. */
 function countLike(
   result: Result,
-  { asked, unanswered, waited, late, missing }: Account,
-  { measure, only = stepsOf(result) }: Comparison,
+  { asked, unanswered, waited, tooSlow, late, missing }: Account,
+  { measure, limit, only = stepsOf(result) }: Comparison,
 ): SourcedNumber {
+  if (limit !== undefined) return tooSlow(limit.id) ?? constant(0);
   if (measure === "late") return late ?? constant(0);
   if (measure === "missing") return missing ?? constant(0);
   const lost = sumOf(measure === "slow" ? (waited ?? unanswered) : unanswered, only);
@@ -245,6 +256,10 @@ function asAtOwnScale(result: Result, was: Account, is: Account): Account {
   return {
     unanswered: (step) => estimated(own.unanswered(step), was.unanswered(step), is.unanswered(step)),
     ...{ asked: ofSteps("asked"), waited: ofSteps("waited"), k: is.k },
+    tooSlow: (id) => {
+      const [ours, before, after] = [own, was, is].map(({ tooSlow }) => tooSlow(id));
+      return ours && before && after && estimated(ours, before, after);
+    },
     late: own.late && was.late && is.late && estimated(own.late, was.late, is.late),
   };
 }
@@ -302,7 +317,15 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   const fewerMissing = missing.filter(
     ({ effect }) => effect === "better" && requests.effect === "none" && late[0]?.effect !== "better",
   );
-  const measures = [...fewerMissing, ...(isLateFirst ? late : []), requests, ...late, ...slow];
+  // A request without an answer is not slow, so a change that loses more requests is not told by slow answers.
+  const faster = (requests.effect === "worse" ? [] : slowAnswers(result))
+    .filter(({ step }) => steps.includes(step))
+    .flatMap((limit) => isOf(limit.count, after.tooSlow(limit.id), "slow").map((one) => ({ ...one, limit })))
+    .filter(({ effect }) => effect === "better");
+  const isSlowFirst =
+    (faster[0]?.limit.weight ?? 0) > Math.max(unanswered.before.value, before.late?.value ?? 0);
+  const first = [...fewerMissing, ...(isLateFirst ? late : []), ...(isSlowFirst ? faster : [])];
+  const measures = [...first, requests, ...late, ...faster, ...slow];
   // A change may help a kind of requests that is rare among all.
   const ofOneKind = (requests.measure === "unanswered" ? steps : [])
     .filter((step) => {
@@ -332,7 +355,12 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
         is.value - was.value >= ofStep.after.value - ofStep.before.value;
       // Among many unanswered requests, a loss may be within chance, and still undo what another kind gains.
       const isUndoing = "only" in told && ofStep.after.value - ofStep.before.value >= UNDOING * gain;
-      if ((ofStep.effect === "worse" || isUndoing) && !isMoreAnswered)
+      // A change that is praised for another count must not hide lost requests, even if they may be chance.
+      const more = ofStep.after.value - ofStep.before.value;
+      const isHidden =
+        told.measure !== requests.measure &&
+        more >= Math.max(REPORTED_MIN * after.k, HIDDEN * ofStep.before.value);
+      if ((ofStep.effect === "worse" || isUndoing || isHidden) && !isMoreAnswered)
         return [{ step, ...ofStep, how: "unanswered" }];
       if (before.waited === undefined || after.waited === undefined) return [];
       // A request that had no answer fares no worse with a late one.
@@ -373,15 +401,12 @@ export const savedBy = ({
 /** A cause is minor if it did less than this share of the harm. */
 const MINOR = 1 / 4;
 
-/** Whether a change meets no goal, and leaves most of the unanswered requests of every kind. */
+/** Whether a change meets no goal, and leaves most of the harm, and of the unanswered requests of every kind. */
 export const isMinor = (comparison: Comparison, goals: readonly string[]): boolean =>
   goals.length === 0 &&
-  comparison.measure === "unanswered" &&
+  comparison.measure !== "answered" &&
   !comparison.isMainForOneKind &&
   savedBy(comparison) < MINOR * comparison.before.value;
-
-/** A slow answer weighs this part of a missing one. */
-export const SLOW_WEIGHT = 0.1;
 
 /** The weight of a finding about this change. */
 export const weightOf = (comparison: Comparison): number =>

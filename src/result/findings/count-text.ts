@@ -40,7 +40,7 @@ const SPOKEN = [
 export const shareText = (share: SourcedNumber) =>
   withText(share, (part) =>
     part >= NEARLY_ALL
-      ? "nearly all"
+      ? `${part < 1 ? "nearly " : ""}all`
       : part === 0
         ? "no"
         : part < TENTH

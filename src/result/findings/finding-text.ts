@@ -17,12 +17,13 @@ import {
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { keysSentence, needsTold } from "../parts/needs.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
-import { cause, effectText, moreText, outcomeAndGoals, remedy, sameText } from "./change-text.ts";
+import { cause, effectText, moreText, outcomeAndGoals, overText, remedy, sameText } from "./change-text.ts";
 import { savedBy } from "./comparison.ts";
 import {
   count,
@@ -53,10 +54,10 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "unanswered":
       return unanswered(result, finding);
     case "slow": {
-      const limit = withText(finding.limitMs, (ms) => durationText(ms));
+      const isClosed = scenarioValue(result, "traffic", finding.step, "closed") !== undefined;
       const [slow, all] = pairOf(finding.count, finding.of);
       const answered = unansweredRequests(result, finding.step).value > 0 ? "answered " : "";
-      return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took over ${limit}${finding.isAtServers ? " at the servers" : ""}.`;
+      return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;
     }
     case "reduced":
       return msg`${count(finding.count)} of ${count(finding.of)} ${requestNoun(result, finding.step)} were answered ${missingFeatureText(result, finding.step)}.`;
@@ -190,15 +191,22 @@ const messages = (result: Result, queue: string): Sentence =>
   hasPackets(result) ? ["payments"] : msg`messages of ${{ name: partLabel(result, queue) }}`;
 
 function goals(result: Result, finding: FindingOf<"goals">): Sentence {
-  const { missed, undecided, areClaims, of, busiest, peak, partly } = finding;
+  const { missed, undecided, areClaims, of, busiest, peak, partly, whyOpen } = finding;
   const noun = areClaims ? "expectation" : "goal";
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
     return msg`${metText(of, noun)}, at up to ${perSecond(peak)} ${requestNoun(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
-  const state = missed.length > 0 ? "missed" : "undecided";
+  const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}.${missed.length > 0 && undecided.length > 0 ? msg` Undecided: ${{ name: listText(undecided) }}.` : []}`;
+  const others =
+    missed.length > 0 && undecided.length > 0 ? msg`. Undecided: ${{ name: listText(undecided) }}` : [];
+  const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
+  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${others}${reason}.`;
 }
+
+/** Follows "missed" if a finer scale may decide differently. */
+export const atScaleText = ({ scale: { k, decisive = k } }: Result): string =>
+  k > decisive ? " at this scale" : "";
 
 /** "All 15 goals were met" */
 export const metText = (of: SourcedNumber, noun: "goal" | "expectation") =>

@@ -1,5 +1,6 @@
 import type { FormattedNumber, Sentence, SourcedNumber } from "../message.ts";
 import type { Need } from "../parts/need.ts";
+import type { LatencyLimit } from "../people-of.ts";
 import type { FaultHarm, Step } from "../result.ts";
 import type { Span } from "../span.ts";
 import type { Comparison } from "./comparison.ts";
@@ -75,16 +76,11 @@ export type Finding = {
       readonly kind: "unfinished";
       readonly what: Sentence;
     }
-  | {
+  | (LatencyLimit & {
       /** Answers that took longer than a missed goal allows, and all answers. */
       readonly kind: "slow";
-      /** Whether the time leaves out the users' network. */
-      readonly isAtServers: boolean;
-      readonly step: Step;
-      readonly count: SourcedNumber;
       readonly of: SourcedNumber;
-      readonly limitMs: SourcedNumber;
-    }
+    })
   | {
       /** Answers without something that users expect. */
       readonly kind: "reduced";
@@ -101,6 +97,8 @@ export type Finding = {
       readonly of: SourcedNumber;
       /** A kind of requests that would miss a met goal alone. */
       readonly partly?: Sentence;
+      /** Why the undecided goals are, unless another finding says so. */
+      readonly whyOpen?: string;
       /** The kind with most requests, and its highest rate. */
       readonly busiest: Step;
       readonly peak: SourcedNumber;

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
+import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
-import { budgetOf, isClaim } from "../first/goal-words.ts";
+import { isClaim } from "../first/goal-words.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { peakOf } from "../first/peak.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
@@ -20,15 +21,14 @@ import {
 } from "../message.ts";
 import { conditionsOf } from "../parts/needs.ts";
 import { allowedLagMs } from "../parts/part-loads.ts";
-import { slowerThan } from "../people-of.ts";
-import type { Result, Step } from "../result.ts";
+import type { Goal, Result, Step } from "../result.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
-import { SLOW_WEIGHT } from "./comparison.ts";
 import { SHARE_MIN } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
+import { slowAnswers } from "./slow-answers.ts";
 import { type Spell, spellsOf } from "./spells.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -42,6 +42,8 @@ const STILL_BAD = 0.25;
 const NAMED_MIN = 0.02;
 /** Kinds of requests share a sentence if at least this part of the share that the most affected kind lost is lost of them, too. */
 const ALIKE = 0.5;
+/** An outage of another kind of requests is told, too, if it has this share of the losses. */
+const OTHER_OUTAGE = 0.2;
 /** Core requests are told alone if they have at least this share of the losses. */
 const CORE_MIN = 0.1;
 /** The weight of a finding that comes after all counted harms, but before "all requests were answered". */
@@ -52,7 +54,7 @@ export const harms = (result: Result): Finding[] => [
   ...noVerdict(result),
   ...requestFindings(result),
   ...ofMessages(result),
-  ...slow(result),
+  ...slowAnswers(result),
   ...reduced(result),
   ...goals(result),
   ...worst(result),
@@ -91,11 +93,36 @@ function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Fi
   const ofWholeRun = mostAffected(told, lostOf, (step) => result.totals[step].offered);
   // A kind with steady traffic has a small share in the whole run, even if it fares as badly during the outage.
   const { hardHit } = timesOf(result, ofWholeRun, lostSteps);
-  const ofMost = timesOf(result, [...new Set([...ofWholeRun, ...hardHit])]);
+  const ofWorst = timesOf(result, [...new Set([...ofWholeRun, ...hardHit])]);
+  // A frequent kind of requests may have had an outage at another time, which is a small share of its whole run.
+  const isElsewhere = (step: Step) =>
+    lostOf(step) - sum(ofWorst.spells, (spell) => lostIn(result, step, windowsOf(result, spell)).value) >
+    OTHER_OUTAGE * count.value;
+  const elsewhere = told.filter((step) => !ofWorst.steps.includes(step) && isElsewhere(step));
+  const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
   // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
   const { hardHit: _, ...times } = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
   return { question: "what", kind: "unanswered", weight: count.value, count, of, ...times };
 }
+
+type Times = ReturnType<typeof timesOf>;
+
+/** Adds the outage of other kinds of requests, unless there are too many times to name. */
+function withOutage(main: Times, other: Times): Times {
+  if (main.isOnAndOff || other.isOnAndOff) return main;
+  const spells = [...main.spells, ...other.spells].sort((a, b) => a.toMs.value - b.toMs.value);
+  return {
+    ...main,
+    spells,
+    steps: [...main.steps, ...other.steps],
+    isOpenEnded: main.isOpenEnded || other.isOpenEnded,
+  };
+}
+
+const windowsOf = (result: Result, { fromMs, toMs }: Record<"fromMs" | "toMs", SourcedNumber>): Spell => [
+  windowAt(result, fromMs.value),
+  windowAt(result, toMs.value),
+];
 
 /** The kind of requests with most losses, and those that fared about as badly. */
 function mostAffected(
@@ -228,43 +255,6 @@ function ofMessages(result: Result): Finding[] {
   ];
 }
 
-/** Unanswered requests are not among the slow ones: each request counts in one finding. */
-const slow = (result: Result): Finding[] =>
-  distinct(
-    (result.goals ?? []).flatMap((goal, place): FindingOf<"slow">[] => {
-      const budget = budgetOf(result, goal) ?? {};
-      const step = stepsOf(result).find((name) => name === budget.step);
-      if (goal.isKept !== false || goal.unit !== "ms" || goal.max === null || step === undefined) return [];
-      const clock = budget.clock === "service" ? "service" : "client";
-      const count = slowerThan(result, step, goal.max, clock);
-      const of = sumAt(result, "totals", step, "answered", "*");
-      const limitMs = sumAt(result, "goals", place, "max");
-      // A few slow answers do not explain a goal that unanswered requests have missed.
-      const areFew =
-        count.value < (1 - Number(budget.quantile)) * of.value &&
-        unansweredRequests(result, step).value > count.value;
-      return count.value === 0 || areFew
-        ? []
-        : [
-            {
-              question: "what",
-              kind: "slow",
-              isAtServers: clock === "service",
-              step,
-              count,
-              of,
-              limitMs,
-              weight: SLOW_WEIGHT * count.value,
-            },
-          ];
-    }),
-  );
-
-/** Several goals may have the same limit. */
-const distinct = (all: readonly FindingOf<"slow">[]) => [
-  ...new Map(all.map((one) => [`${one.step} ${one.limitMs.value} ${one.count.value}`, one])).values(),
-];
-
 function reduced(result: Result): Finding[] {
   const most = mostReduced(result);
   if (most === undefined) return [];
@@ -295,9 +285,11 @@ function goals(result: Result): Finding[] {
   const isGood = missed.length === 0 && !hasClaims && judgementOf(result).tone !== "bad";
   const weight = isGood ? Number.MAX_VALUE : 0;
   const alone = partlyMet(result);
+  const whyOpen = judgementOf(result).doubt === undefined ? whyUndecided(goals) : undefined;
   return [
     {
       ...{ question: "what", kind: "goals", missed, undecided, areClaims, of, busiest, peak, weight },
+      ...(whyOpen === undefined ? {} : { whyOpen }),
       ...(alone === undefined
         ? {}
         : {
@@ -305,6 +297,21 @@ function goals(result: Result): Finding[] {
           }),
     },
   ];
+}
+
+/** The reason that all undecided goals share. */
+function whyUndecided(goals: readonly Goal[]): string | undefined {
+  const reasons = goals.flatMap(({ isKept, unsettled, between, figure }) =>
+    isKept === null
+      ? [
+          unsettled ??
+            (between !== undefined || budgetFigure(figure)?.tells
+              ? "this run has too few requests to tell"
+              : undefined),
+        ]
+      : [],
+  );
+  return new Set(reasons).size === 1 ? reasons[0] : undefined;
 }
 
 /** Goals over the whole run may hide a bad minute. */

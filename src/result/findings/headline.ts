@@ -1,3 +1,4 @@
+import { partlyMet } from "../first/alone-text.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
@@ -16,6 +17,7 @@ import {
   type SourcedNumber,
   sumAt,
   withText,
+  withTimeText,
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
@@ -47,6 +49,10 @@ export function headline(result: Result): Sentence {
   const goals = findings.find(({ kind }) => kind === "goals") as FindingOf<"goals"> | undefined;
   const [first] = findings.filter(({ kind }) => kind !== "goals");
   if (first === undefined) return ["There were no requests"];
+  const alone =
+    goals?.missed.length === 0 && goals.undecided.length === 0 ? partlyMet(result)?.alone : undefined;
+  if (goals !== undefined && alone !== undefined && first.kind !== "noVerdict" && nearlyAll(result, findings))
+    return msg`${metText(goals.of, "goal")}, but not for ${{ name: alone.step }} requests alone`;
   // Goals with the weight of a harm were met.
   const isMet = goals !== undefined && goals.weight > 0 && goals.undecided.length === 0;
   const happened =
@@ -101,12 +107,18 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
         share.value < SHARE_MIN ||
         finding.count.value < REPORTED_MIN ||
         isAfterTraffic(result, finding) ||
+        // Calm times between several outages would dilute the share.
+        finding.isOnAndOff ||
         !areAlike(finding)
       )
         return [all];
       // Without its time, the share would be read as that of the whole run.
       const some = msg`${shareText(share)} ${kinds(result, steps)} went unanswered`;
       const lasted = spells.map(({ fromMs, toMs }) => minus(toMs, fromMs)).reduce(plus);
+      // A duration would say that it is over.
+      const [first, ...later] = spells;
+      if (finding.isOpenEnded && first !== undefined && later.length === 0)
+        return [msg`from ${withTimeText(result, first.fromMs)} on, ${some}`, all];
       return [msg`for ${withText(lasted, spokenDuration)}, ${some}`, all];
     }
     case "late": {
@@ -167,12 +179,13 @@ const measuresOf = ({ kind }: Finding): readonly Measure[] =>
 
 /** The main causes as the beginning of a headline: one, or two. With more of them, none is named. */
 function causesOf(result: Result, findings: readonly Finding[], happened: Finding): Sentence[] {
-  const measures = measuresOf(happened);
+  const isProof = ({ measure, limit }: Comparison) =>
+    measuresOf(happened).includes(measure) && (happened.kind !== "slow" || limit?.id === happened.id);
   const [small] = findings.flatMap((finding) => (finding.kind === "tooSmall" ? [finding] : []));
-  if (small !== undefined && measures.includes(small.enlarged.measure))
+  if (small !== undefined && isProof(small.enlarged))
     return becauseOf(small.what, savedBy(small.enlarged) / harmIn(small.enlarged));
   const all = findings.flatMap((finding) =>
-    finding.kind === "cause" && measures.includes(finding.without.measure) ? [finding] : [],
+    finding.kind === "cause" && isProof(finding.without) ? [finding] : [],
   );
   // A cause may be proven by one kind of requests only.
   const harm = ({ without }: FindingOf<"cause">) =>
@@ -198,7 +211,7 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
   return [
     ...(clauses.length === main.length ? [msg`${joined(clauses, " and ")}: `] : []),
     ...(areFaults && parts.length === 2 ? [troubleWith(parts)] : []),
-    ...(areFaults ? [msg`two faults: `] : []),
+    ...(areFaults ? [msg`${faultGroupsOf(result).length > 2 ? "mainly " : ""}two faults: `] : []),
   ];
 }
 

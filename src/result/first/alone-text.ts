@@ -15,6 +15,8 @@ export function aloneText(result: Result, goal: Goal): Sentence {
   const each = isJsonRecord(slices) ? Number(slices.each) : Number.NaN;
   const when = Number.isNaN(each) ? [] : msg` in their worst ${{ name: sliceText(each) }}`;
   const how = ended === undefined ? " were answered" : ended === "refused" ? " were refused" : " failed";
+  if (ended === undefined && goal.alone.value === 0)
+    return msg`no ${{ name: goal.alone.step }} request was answered${when}`;
   return msg`${ended === undefined ? "only " : ""}${share} of the ${{ name: goal.alone.step }} requests${how}${when}`;
 }
 

@@ -181,7 +181,7 @@ export const PART_KINDS: readonly PartKind[] = [
     metric: "utilisation",
     what: "busiest rows",
     larger: [
-      counted(["items.*.hot.count", "items.*.count"], "rows of * that everybody wants", BUSY_ROWS),
+      counted(["items.*.hot.count", "items.*.count"], "rows that share the demand for *", BUSY_ROWS),
       counted("items.*.count", "rows of *", BUSY_ROWS),
     ],
   },
@@ -210,7 +210,7 @@ export const PART_KINDS: readonly PartKind[] = [
   {
     ...SERVICE,
     metric: "limitUtilisation",
-    what: "limit",
+    what: "allowed load",
     how: "at its own limit",
     used: "used",
     lost: { metric: "limitedShare", how: "rejecting requests above its own limit" },

@@ -66,7 +66,7 @@ export function notesOnWorkers(scenario: Scenario, { access } = estimateLoad(sce
   const servers = accessServers(scenario);
   return [
     `access.workers: at the peak, requests need ${countText(Math.ceil(needed))} workers, but there are ${countText(workers)}: ` +
-      `set access.workers=${Math.ceil(withReserve(needed, scenario) / servers)}, or access.blocking=false if waiting requests take no worker`,
+      `set access.workers=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(servers)}, or access.blocking=false if waiting requests take no worker`,
   ];
 }
 

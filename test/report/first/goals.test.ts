@@ -22,8 +22,11 @@ test("goals that are missed even without a fault do not stand below the heading 
   expect(places).toEqual(places.toSorted((a, b) => a - b));
 });
 
-test("a missed goal whose figure had not settled may differ in a longer run, and need not get worse", () => {
-  const goal = { ...missed("slow"), unsettled: "9 more calls wait at node" };
-  const text = goals(viewOf({ ...fixtureResult(), goals: [goal] }), [], [])?.text.replace(/<[^>]*>/g, "");
-  expect(text).toContain("A longer run may differ: 9 more calls wait at node");
+test("a goal whose figure had not settled says so only if that leaves it without a verdict", () => {
+  const textOf = (isKept: false | null) => {
+    const goal = { ...missed("slow"), isKept, unsettled: "9 more calls wait at node" };
+    return goals(viewOf({ ...fixtureResult(), goals: [goal] }), [], [])?.text.replace(/<[^>]*>/g, "");
+  };
+  expect(textOf(null)).toContain("No verdict, because 9 more calls wait at node");
+  expect(textOf(false)).not.toContain("9 more calls");
 });

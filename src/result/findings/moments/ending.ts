@@ -157,5 +157,6 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
   const came = msg`${withText(late, approximateCountText)} came late`;
-  return moment(result, right, "end", msg`No message of ${name} is late any more`, came);
+  const when = right.value > result.clock.toMs ? "With the traffic over, no" : "No";
+  return moment(result, right, "end", msg`${when} message of ${name} is late any more`, came);
 }

@@ -15,7 +15,9 @@ export function leftOut(result: Result): Moment[] {
       (share, window) => (serversLeftOut[window] ?? 0) > 0 && (share ?? 0) > REPORTED_SHARE_MIN,
     );
     if (crowded < 0) return [];
-    const start = startOf(result, "partWindowMs", crowded);
+    // The checks failed when the servers went out, which may be long before the first rejection.
+    const since = serversLeftOut.slice(0, crowded).findLastIndex((servers) => !servers) + 1;
+    const start = startOf(result, "partWindowMs", since);
     const event = result.timeline.findIndex(({ kind, part }) => kind === "mask" && part === name);
     const first = eventAt(result, event);
     const isRestarted = scenarioValue(result, "services", name, "health", "restart") === true;
@@ -28,7 +30,7 @@ export function leftOut(result: Result): Moment[] {
           first.value > start.value ? first : start,
           "broke",
           msg`Servers of ${called} fail their health checks, and ${then}`,
-          msg`${called} rejects requests`,
+          since < crowded ? [] : msg`${called} rejects requests`,
           name,
         ),
         full: {

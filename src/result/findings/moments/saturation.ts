@@ -1,4 +1,4 @@
-import { max, range } from "d3-array";
+import { greatest, max, range } from "d3-array";
 import { databaseWords, partLabel } from "../../first/words.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
@@ -28,6 +28,7 @@ import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import { timesText } from "../../sizes-text.ts";
 import { mergedSpans, type Span } from "../../span.ts";
+import { hasPackets } from "../../steps.ts";
 import type { Moment } from "../finding.ts";
 import { moment, requests, sinceFault, startOf } from "./moment.ts";
 
@@ -183,7 +184,8 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const window = blockedFrom(result, saturated);
   const { series } = result;
   const { kind, part } = load;
-  const { family, one, many, what, used = "busy" } = kind;
+  const { family, one, what, used = "busy" } = kind;
+  const many = kind.many === "sets" && !hasPackets(result) ? "databases" : kind.many;
   const isRate = /^(commits|reads)| a second$/.test(what ?? "");
   const span = [window, window + Math.ceil(TOGETHER_MS / series.partWindowMs)] as const;
   const together = countAt(result, ["series", "parts", family, "*", metric, span], [">", above]);
@@ -193,8 +195,15 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const isInRegion =
     family === "services" && together.value === 1 && part !== load.name && partLabel(result, part) !== part;
   const name = { name: isInRegion ? partLabel(result, part) : pairText(isAlone ? load.name : part) };
-  const shards = fullShards(result, load) ?? shardsFullIn(result, load, span);
+  const shards = shardsFullIn(result, load, span);
   const value = sumAt(result, "series", "parts", family, part, metric, window);
+  const ofShards =
+    shards === undefined && family === "services" && !isInRegion
+      ? partLoads(result).filter((one) => one.kind === kind && one.name === load.name)
+      : [];
+  const rejectedOf = (one: PartLoad) =>
+    maxAt(result, "series", "parts", family, one.part, metric, [window, load.lost.length]);
+  const mostRejected = greatest(ofShards.map(rejectedOf), ({ value }) => value) ?? rejectedOf(load);
   const measure =
     load.late !== undefined
       ? whyLate(result, load, window)
@@ -202,7 +211,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
         ? msg`requests wait in line for its busiest rows`
         : metric === load.metric
           ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} in use` : `${what} ${used}`}`}${growth(result, load, window)}`
-          : msg`${withText(maxAt(result, "series", "parts", family, part, metric, [window, load.lost.length]), atMost)} of them${growth(result, load, window)}`;
+          : msg`${withText(mostRejected, atMost)} of them${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"
@@ -214,6 +223,9 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       return msg`${{ name: `${shards.full} of ${shards.of} shards` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${how}`;
     if (isAlone)
       return msg`${part === one || called === "database" ? "The " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `The ${one} `}${{ name: called }} is ${how}`;
+    // Only the gala's readers know of clusters.
+    if (together.value === all.value && family === "clusters" && !hasPackets(result))
+      return msg`All access servers are ${how}`;
     return together.value === all.value
       ? msg`${withText(all, (count) => (count === 2 ? "Both" : `All ${countText(count)}`))} ${many} are ${how}`
       : msg`${withText(together, countText)} of ${withText(all, countText)} ${many} are ${how}`;
@@ -259,13 +271,18 @@ function firstLoss(result: Result, window: number): SourcedNumber {
   return startOf(result, "stepWindowMs", first ?? window * each);
 }
 
-/** The number of a service's shards that were overloaded in a time, if the others were not. */
+/** The number of a service's shards that were overloaded, unless all of them were in a time. */
 function shardsFullIn(result: Result, load: PartLoad, span: readonly [number, number]) {
   const of = scenarioValue(result, "services", load.name, "shards");
-  const shards = partLoads(result).filter(({ kind, name }) => kind === load.kind && name === load.name);
-  if (load.kind.family !== "services" || shards.length !== of) return undefined;
-  const full = shards.filter((shard) => range(...span).some((window) => wasSaturated(shard, window))).length;
-  return full > 0 && full < of ? { full, of } : undefined;
+  const loads = partLoads(result).filter(
+    ({ kind, name }) => kind.family === "services" && name === load.name,
+  );
+  const countOf = (some: readonly PartLoad[]) => new Set(some.map(({ part }) => part)).size;
+  if (load.kind.family !== "services" || countOf(loads) !== of) return fullShards(result, load);
+  // One shard may lack threads, and another one cores.
+  const full = countOf(loads.filter((shard) => range(...span).some((window) => wasSaturated(shard, window))));
+  if (full === of) return undefined;
+  return fullShards(result, load) ?? (full > 0 ? { full, of } : undefined);
 }
 
 /** The windows at the start of a span in which a part stays saturated. */
@@ -274,7 +291,8 @@ function whileSaturated(load: PartLoad, [from, to]: readonly [number, number]): 
 }
 
 /** "up to 60 %", "nearly all" */
-const atMost = (share: number): string => lossShareText(share).replace("about", "up to");
+const atMost = (share: number): string =>
+  lossShareText(share).startsWith("about") ? `up to ${percentText(share, 2)}` : lossShareText(share);
 
 /** A part may reject a few requests long before its threads are blocked. The text is about the first window in which they are. */
 function blockedFrom(result: Result, { load, window, metric, above }: SaturatedPart): number {

@@ -1,3 +1,4 @@
+import { greatest } from "d3-array";
 import { requestNoun } from "../../first/words.ts";
 import { busyWindows, REPORTED_MIN, WINDOW_MS, type Window, windowsOf } from "../../loss-windows.ts";
 import { capitaliseSentence, dividedBy, msg, sumAt, withText } from "../../message.ts";
@@ -54,13 +55,18 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   const busy = busyWindows(windows);
   const first = busy.find((window) => ratio(window) >= RETRIES_MIN);
   if (first === undefined) return [];
-  const most = busy.reduce((a, b) => (ratio(b) > ratio(a) ? b : a));
+  // When few requests begin, the attempts of earlier ones exceed what each request may make.
+  const allowed = [["client"], ...stepsOf(result).map((step) => ["requests", step])].map((path) =>
+    Number(scenarioValue(result, ...path, "retries") ?? 0),
+  );
+  const isPlausible = (window: Window) => hasPackets(result) || ratio(window) <= 1 + Math.max(...allowed);
+  const most = greatest(busy.filter(isPlausible), ratio) ?? first;
   const highest = dividedBy(requests(result, most.span, "attempts"), requests(result, most.span, "offered"));
   // After long pauses, requests are sent again when few new ones begin.
   const mean = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
   const load = mean.value > highest.value ? mean : highest;
   const who = hasPackets(result) ? "Phones" : "Clients";
-  const many = msg`up to ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
+  const many = msg`at times, ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
   const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
   return [moment(result, at, "broke", [`${who} retry`], many)];
 }

@@ -14,6 +14,7 @@ import {
   lateOf,
   lostOf,
   msAt,
+  msIn,
   numberIn,
   ofBooks,
   offeredOf,
@@ -33,8 +34,7 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS =
-  "(gone unanswered|been answered|taken over 10 s|been late|been missing at the end)(?: or missing)?";
+const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
@@ -49,7 +49,8 @@ function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late") return lateOf;
   if (verb === "been missing at the end") return (run) => ofBooks(run, "missing");
   const kinds = /^answers?$/.test(who) ? undefined : kindsIn(own, who);
-  if (verb === "taken over 10 s") return (run) => slowOf(run, 10_000, kinds);
+  const [, limit, atServers] = /^taken over (.+?)( at the servers)?$/.exec(verb) ?? [];
+  if (limit !== undefined) return (run) => slowOf(run, msIn(limit), kinds, atServers ? "service" : "client");
   return (run) => (verb === "been answered" ? answeredOf : lostOf)(run, kinds);
 }
 
@@ -130,7 +131,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     ({ own, changed }) => lostOf(own) === lostOf(changed) || `${lostOf(changed)} are lost`,
   ],
   [
-    `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS} instead of ${COUNT}`,
+    `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS},? instead of ${COUNT}`,
     (compared, now, who, verb, was) => {
       const isBetter = (verb === "been answered") === numberIn(now) > numberIn(was);
       if (!isBetter && /^(Minor c|C)ause/.test(compared.text)) return "it is no better";
@@ -144,8 +145,11 @@ const OUTCOMES: readonly Form<Compared>[] = [
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
   ["the system (would .+)", areVerdicts],
   [
-    `no answers would have taken over 10 s, where ${COUNT} did`,
-    (compared, was) => areCounts(compared, (run) => slowOf(run, 10_000), "0", was),
+    "no (.+) would have (taken over [^,]+)",
+    (compared, who, verb) => {
+      const count = countOf(compared.own, who, verb);
+      return areCounts(compared, count, "0", String(count(compared.own)));
+    },
   ],
   [
     `${GOALS} would have been missed`,
@@ -333,7 +337,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
   [
-    "It may not last: (.+)",
+    "However, (.+)",
     ({ changed }, why) => changed.goals?.some((goal) => goal.unsettled === why) !== false || "no wait grows",
   ],
   // These sentences have no figures of the two runs.

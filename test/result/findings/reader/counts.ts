@@ -36,7 +36,7 @@ const MAGNITUDES = [
   "hundreds of millions",
 ];
 const PART = String.raw`((?:[Aa]bout )?[\d.,]+(?: (?:million|billion))?|\D+? out) of ${COUNT}`;
-const SHARE = String.raw`(nearly all|\d+ in [\d,]+)`;
+const SHARE = String.raw`((?:nearly )?all|\d+ in [\d,]+)`;
 const GOALS = "(?:Goal|Expectation)s?";
 
 /** Whether a text tells a part of a whole. An order of magnitude may stand only for a small share, counted at a coarse scale. */
@@ -173,6 +173,10 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    "Their clients sent no other requests meanwhile",
+    (own) => JSON.stringify(own.scenario.resolved).includes('"closed":'),
+  ],
+  [
     `Of these, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end)`,
     (own, count) =>
       Object.values(own.books ?? {}).some(({ missing = 0 }) => isNear(count, missing)) ||
@@ -204,8 +208,14 @@ export const COUNTS: readonly Form<Json>[] = [
       return isShare(said, share) || `the share is ${share}`;
     },
   ],
-  [String.raw`${GOALS} missed: (.+?)(?: \(\d+ of \d+\))?`, (own, list) => areGoals(own, list, false)],
-  [String.raw`(?:${GOALS} u|U)ndecided: (.+?)(?: \(\d+ of \d+\))?`, (own, list) => areGoals(own, list, null)],
+  [
+    String.raw`${GOALS} missed(?: at this scale)?: (.+?)(?: \(\d+ of \d+\))?`,
+    (own, list) => areGoals(own, list, false),
+  ],
+  [
+    String.raw`(?:${GOALS} u|U)ndecided: (.+?)(?: \(\d+ of \d+\))?(?:, because .+)?`,
+    (own, list) => areGoals(own, list, null),
+  ],
   [
     String.raw`(?:The (?:goal|expectation) was|(?:Both|All \d+) (?:goal|expectation)s were) met, at up to .+ a second`,
     (own) => own.goals?.every(({ isKept }) => isKept === true) || "not all were met",

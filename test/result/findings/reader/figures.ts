@@ -166,7 +166,7 @@ export function msAt({ clock }: Json, time: string): number {
 /** "9 in 10", "nearly all" */
 export function shareIn(text: string): number {
   const [, part, whole] = /^(\d+) in ([\d,]+)$/.exec(text) ?? [];
-  return whole === undefined ? (text === "nearly all" ? 1 : Number.NaN) : Number(part) / numberIn(whole);
+  return whole === undefined ? (text.endsWith("all") ? 1 : Number.NaN) : Number(part) / numberIn(whole);
 }
 
 const GALA: Entry = {

@@ -66,7 +66,7 @@ export const MOMENTS: readonly Form<Moment>[] = [
     },
   ],
   [
-    "(?:Clients|Phones) retry; .*up to ([\\d.]+) times as many attempts as new requests",
+    "(?:Clients|Phones) retry; .*at times, ([\\d.]+) times as many attempts as new requests",
     ({ own, atMs }, most) => {
       const from = windowOf(own, atMs + 999);
       const { attempts, offered } = between(own, from, from + WINDOW_MS);

@@ -1,0 +1,33 @@
+import { budgetIdOf, budgetOf } from "../first/goal-words.ts";
+import { sumAt } from "../message.ts";
+import { latencyLimits } from "../people-of.ts";
+import type { Goal, Result } from "../result.ts";
+import { unansweredRequests } from "../unanswered.ts";
+import type { FindingOf } from "./finding.ts";
+
+/** A slow answer weighs this part of a missing one. */
+export const SLOW_WEIGHT = 0.1;
+
+/** A run with few requests may leave a goal undecided, however far its figure is from the limit. */
+const isBeyond = ({ isKept, value, max }: Goal): boolean =>
+  isKept === false || (isKept === null && value !== null && max !== null && value > max);
+
+/** Answers that took longer than missed goals allow, most first. Unanswered requests are not among them: each request counts in one finding. */
+export function slowAnswers(result: Result): FindingOf<"slow">[] {
+  const all = latencyLimits(result).flatMap((limit): FindingOf<"slow">[] => {
+    const { id, step, count } = limit;
+    const goal = result.goals?.find((one) => isBeyond(one) && budgetIdOf(one) === id);
+    if (goal === undefined || count.value === 0) return [];
+    const of = sumAt(result, "totals", step, "answered", "*");
+    // A few slow answers do not explain a goal that unanswered requests have missed.
+    const areFew =
+      count.value < (1 - Number(budgetOf(result, goal)?.quantile)) * of.value &&
+      unansweredRequests(result, step).value > count.value;
+    return areFew
+      ? []
+      : [{ question: "what", kind: "slow", ...limit, of, weight: SLOW_WEIGHT * count.value }];
+  });
+  // Several goals may have the same limit.
+  const distinct = new Map(all.map((one) => [`${one.step} ${one.limitMs.value} ${one.count.value}`, one]));
+  return [...distinct.values()].sort((a, b) => b.weight - a.weight);
+}
