@@ -14,7 +14,7 @@ import { CureList, type CureSearch, type Found } from "./cures/cure-list.ts";
 import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
 import { findSizes } from "./cures/find-sizes.ts";
-import { harmsQuietDay } from "./cures/quiet-day.ts";
+import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
 import { ownOutcome } from "./losses.ts";
@@ -191,9 +191,12 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     const isSetting = ({ path }: NumberParameter) => !sizes.has(path);
     tuned = (await settings(trials, scenario, { isSetting, saving })).ranges;
     list.tried.add("other values of time-outs, retries, pools and breakers");
-    for (const range of tuned)
-      if (range.better !== undefined && !(await harmsQuietDay(search, range.better.sets, coarse)))
-        list.add(range.better.outcome, { what: tunedText(range) });
+    for (const range of tuned) {
+      if (range.better === undefined) continue;
+      if (await harmsQuietDay(search, range.better.sets, coarse))
+        list.tried.add(`${tunedText(range).replace(/ \(.*\)$/, "")} (${HARMFUL_OTHERWISE})`);
+      else list.add(range.better.outcome, { what: tunedText(range) });
+    }
   }
 }
 

@@ -30,6 +30,9 @@ const CLOSE = 0.03;
 /** If several goals are missed above the limit, the two loads are brought closer this many times at most, to find those that are missed first. */
 const HALVINGS = 2;
 
+/** Up to this load, the limit itself may be why seeds disagree at the current one. */
+const AMPLE = 1.15;
+
 /** The headroom of the load, as a multiple of the current one. */
 export interface Room {
   /** Between the largest load at which all goals are met and the smallest at which one is missed. */
@@ -120,6 +123,17 @@ export async function roomOf(
   const guess = await guessed(runsAt(k, seenAlike));
   const tested = runsAt(asked, limits);
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
+  const outcomeAt = async (x: number, seeds: number) =>
+    (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
+  const notIn = async (state: GoalState, goals: readonly string[], x: number, seeds = SEEDS) => {
+    const outcome = await outcomeAt(x, seeds);
+    return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
+  };
+  const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
+  // Headroom promises the current load, too, which only one seed may have run.
+  const hasHeadroom = found === "all hold" || (typeof found !== "string" && found.good > AMPLE);
+  const unclearNow = hasHeadroom ? await notIn("kept", easier, 1, own.seedsAtLimit) : [];
+  if (unclearNow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearNow]);
   if (typeof found === "string") {
     const first = tested.broken(1 / MOST).map(({ id }) => id);
     if (found === "all hold") return { ...known, limit: undefined, beyond: "most" };
@@ -140,13 +154,6 @@ export async function roomOf(
   const near = isOpen
     ? { ...bracket, at: sure, low: Math.min(bracket.low, sure), error: undefined }
     : bracket;
-  const outcomeAt = async (x: number, seeds: number) =>
-    (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
-  const notIn = async (state: GoalState, goals: readonly string[], x: number, seeds = SEEDS) => {
-    const outcome = await outcomeAt(x, seeds);
-    return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
-  };
-  const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
   const seedsAbove = near.error === undefined ? own.seedsAtLimit : SEEDS;
   const { limit, unclearBelow, unclear } = await testedLimit(
     { ...near, low: Math.max(1 / MOST, near.low) },

@@ -70,6 +70,11 @@ export class TrialOutcome {
     return readings === undefined ? "kept" : stateOf(readings);
   }
 
+  isOfLatency(id: string): boolean {
+    const { budgets = [] } = this.scenario as Partial<Scenario>;
+    return budgets.some((budget) => budget.id === budgetIdOf({ id }) && budget.figure === "latency");
+  }
+
   /** Whether `hongbao run` would call a goal undecided, because the first seed's figure is close to its limit. */
   isClose(id: string): boolean {
     return this.holdsInRun(id, isTooClose);
@@ -119,8 +124,8 @@ export class TrialOutcome {
     return this.people("unanswered") - sum(others, (step) => this.people("unanswered", step));
   }
 
-  /** Degraded answers, or kept units of items that sold out, with the first seed. */
-  totalOf(kind: "degraded" | "sold"): number {
+  /** Degraded answers, kept units of items that sold out, or repeated messages, with the first seed. */
+  totalOf(kind: "degraded" | "sold" | "twice"): number {
     return this.peopleBySeed[0]?.[kind] ?? 0;
   }
 

@@ -92,7 +92,11 @@ const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boole
 /** Where the goals are met, and where some are missed: by a precise estimate, or else by two loads that were run. */
 function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: string; missed: string } {
   const { about, safe, unsafe } = limit;
-  if (about === undefined) return { met: loadText(safe, hasGap ? "" : "up to "), missed: loadText(unsafe) };
+  if (about === undefined)
+    return {
+      met: loadText(safe, hasGap ? "" : "up to "),
+      missed: safe < 1 && unsafe > 1 && unsafe < 2 ? shareText(unsafe) : loadText(unsafe),
+    };
   if (hasGap) return { met: `just below ${percentText(about, 2)} of the current load`, missed: "above that" };
   const met =
     isAtOwn(limit) || about === 1
@@ -104,11 +108,14 @@ function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: 
 /** "at 91 % of the current load", "with 17 % more load", "at 2.4 times the current load" */
 function loadText(load: number, before = ""): string {
   if (load === 1) return `${before || "at "}the current load`;
-  if (load < 1) return `at ${before}${percentText(load, 2)} of the current load`;
+  if (load < 1) return shareText(load, before);
   return load < 2
     ? `with ${before}${percentText(load - 1, 2)} more load`
     : `at ${before}${factorText(load, 2)} times the current load`;
 }
+
+const shareText = (load: number, before = ""): string =>
+  `at ${before}${percentText(load, load < 1 ? 2 : 3)} of the current load`;
 
 const roomData = ({ limit, first = [], never }: Room) => ({
   ...{ factor: limit?.at ?? null, low: limit?.low ?? null, high: limit?.high ?? null },

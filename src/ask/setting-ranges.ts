@@ -168,6 +168,7 @@ export async function settings(
     const isGood = (outcome: TrialOutcome) =>
       wanted.every((goal) => outcome.stateOf(goal) === "kept") &&
       outcome.people("unanswered") <= lostMax &&
+      !outcome.losesMoreMessages(outcome.trial.k === screen.k ? screen.as : own) &&
       !brokenGoals(own, outcome).some((goal) => !isDecided(goal) && !outcome.isClose(goal));
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));
     if (good === undefined || good.length === factors.length) return undefined;

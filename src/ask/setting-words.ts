@@ -10,7 +10,7 @@ export function tunedText(range: Range): string {
   });
   const inWords = what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry");
   const isOnly = (range.from?.text ?? "0") === tried && range.to?.text === tried;
-  return `${inWords} instead of ${text}${isOnly ? "" : ` (${amountText(range)} helps, too)`}`;
+  return `${inWords} instead of ${text}${isOnly ? "" : ` (${amountText(range).replace("at most", "anything up to")} helps, too)`}`;
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [
@@ -31,6 +31,10 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.open$/,
     (amount, name, to) => `a circuit breaker from ${name} to ${to} that stays open for ${amount}`,
+  ],
+  [
+    /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.window$/,
+    (amount, name, to) => `a circuit breaker from ${name} to ${to} that counts failures over ${amount}`,
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.retryPause$/,

@@ -30,7 +30,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       .filter(({ isGood }) => isGood)
       .map((range): AnswerFinding => {
         const { path, text } = range.dial;
-        const holds = `if ${path} is ${amountText(range)} (now ${text})`;
+        const amount = amountText(range);
+        const holds = `if ${path} ${amount === text ? `stays at ${text}` : `is ${amount} (now ${text})`}`;
         const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
         return missed.length === 0
           ? { kind: "limit", holds: heldAt(holds, [own, ...ends], [...close, ...screen.unjudged]) }

@@ -39,6 +39,8 @@ export const cureSchema = z.strictObject({
   late: z.number().nonnegative().optional(),
   /** Number of messages in `late` that never arrive. */
   missing: z.number().nonnegative().optional(),
+  /** Number of messages that are still handled twice; absent if none are in either run. */
+  twice: z.number().nonnegative().optional(),
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** The change in words, if it is not a size: "keeping at least 20 servers of web". */

@@ -65,9 +65,7 @@ test("A change that meets a goal but leaves more requests unanswered is no cure.
   );
   expect([headline, ...told]).toEqual([
     "No fix was found for the goal “core”.",
-    expect.stringMatching(
-      /^Tried: a minimum of 20 servers of web instead of 5 \(helps, but does other harm\); /,
-    ),
+    expect.stringMatching(/^Tried: a minimum of 20 servers of web instead of 5 \(helps, but [^)]+\); /),
   ]);
   expect(cures).toEqual([]);
 });
@@ -235,7 +233,7 @@ test("A fix that saves no requests names the goals that it meets first, and then
   const unansweredBy = { shake: 10_000 };
   const cure = { goals: ["fast"], set: ["a=1"], unanswered: 10_000, unansweredBy, what: "less", more: [] };
   expect(textsOn("help", { ...result, cures: [cure] })).toEqual([
-    "What would help: less. This meets the goal “fast”. But 10,000 requests would have gone unanswered instead of 2.",
+    "What would help: less. This meets the goal “fast”. But more shakes would have gone unanswered: 10,000 instead of 2.",
   ]);
 });
 

@@ -27,7 +27,7 @@ test("If one kind of request misses a goal that all kinds together meet, the tex
   expect(goal).toMatchObject({ id: "core", isKept: true, alone: { step: "buy" } });
   expect(goal?.alone?.value).toBeLessThan(0.7);
   expect(textsOn("what", result).join(" ")).toMatch(
-    /But core: only \d\d(\.\d)? % of the buy requests .* 10 s/,
+    /But only \d\d(\.\d)? % of the buy requests .* 10 s\. Judged alone, .* “core”/,
   );
 });
 
@@ -44,5 +44,7 @@ test("Beside a missed goal, undecided ones are named.", async () => {
   const { alone: _, ...goal } = result.goals?.[0] ?? expect.fail("no goal");
   const near = { ...goal, id: "near", isKept: null, between: [0.9, 0.96] as [number, number] };
   const goals = [{ ...goal, isKept: false }, near];
-  expect(textsOn("what", { ...result, goals })).toContain("Goal missed: core (1 of 2). Undecided: near.");
+  expect(textsOn("what", { ...result, goals })).toContain(
+    "Goal missed: core (1 of 2). Undecided: near, because this run has too few requests to tell.",
+  );
 });

@@ -6,7 +6,8 @@ import { stepsOf } from "../../result/steps.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
-import { isRegression, type SettingFix } from "../setting-changes/fixes.ts";
+import type { SettingFix } from "../setting-changes/fixes.ts";
+import { isRegression } from "../setting-changes/regression.ts";
 import type { ResizeFix } from "../sizing.ts";
 import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
@@ -107,12 +108,14 @@ export class CureList {
 
   /** Refused requests publish no late messages. In an outage, slow answers that fail instead meet a goal on latency. */
   private gainsByAnsweringLess(outcome: TrialOutcome, goals: readonly string[]): boolean {
-    const { own, result } = this;
+    const { own } = this;
     const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
     if (added("unanswered") <= 0) return false;
     if (goals.length === 0 && added("unanswered") > -added("late")) return true;
-    const isOfLatency = (id: string) => result.goals?.find((goal) => goal.id === id)?.figure === "latency";
-    return own.people("unanswered") > LOSS_SHARES.many * own.people("asked") && goals.every(isOfLatency);
+    return (
+      own.people("unanswered") > LOSS_SHARES.many * own.people("asked") &&
+      goals.every((goal) => own.isOfLatency(goal))
+    );
   }
 }
 
@@ -129,6 +132,7 @@ export function cureRecord(
     waited = {},
     late = {},
     missing = 0,
+    twice = 0,
     tooSlow,
   } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
@@ -142,6 +146,7 @@ export function cureRecord(
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(tooSlow && { tooSlow }),
+    ...(own.totalOf("twice") + twice > 0 && { twice }),
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
     ...(own.people("late") + outcome.people("late") > 0 && {
       late: Math.round(sum(Object.values(late))),

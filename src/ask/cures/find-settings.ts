@@ -14,7 +14,7 @@ import {
   settingFixes,
 } from "../setting-changes/fixes.ts";
 import type { CureSearch } from "./cure-list.ts";
-import { degradesForGood, harmsQuietDay } from "./quiet-day.ts";
+import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./quiet-day.ts";
 
 /** A quick search tries changes without a price at a scale that allows this many runs, and uses this share of all runs for them. */
 const [FIRST_RUNS, FIRST_SHARE] = [6, 0.7];
@@ -52,7 +52,7 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
       if (kept.length < way.goals.length && !isLast) continue;
       if (degradesForGood(outcome, await trials.result()) || (await harmsQuietDay(search, sets, k))) {
-        for (const { what } of changes) list.noteOnTried(what, "harmful outside the fault");
+        for (const { what } of changes) list.noteOnTried(what, HARMFUL_OTHERWISE);
         continue;
       }
       const refuses = changes[0]?.refuses;

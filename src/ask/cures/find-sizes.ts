@@ -10,7 +10,8 @@ import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
 import { limitsExceededBy, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
-import { ALIKE, isRegression, OTHER_HARM } from "../setting-changes/fixes.ts";
+import { ALIKE } from "../setting-changes/fixes.ts";
+import { isRegression, regressionOf } from "../setting-changes/regression.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
   advisableSizes,
@@ -177,9 +178,10 @@ async function addCheapest(
     };
     if (condition === undefined) await addFewerServers(search, size, way, factor);
     if (list.add(outcome, how, { way: { ...way, factor }, others }) && condition === undefined) return;
-    if (isRegression(list.own, outcome))
+    const harm = regressionOf(list.own, outcome);
+    if (harm !== undefined)
       for (const lever of untrimmed.levers)
-        list.noteOnTried(triedText(scenario, lever, triedFactor), OTHER_HARM);
+        list.noteOnTried(triedText(scenario, lever, triedFactor), `helps, but ${harm}`);
   }
 }
 

@@ -8,6 +8,9 @@ import { withoutFaults } from "../suspects.ts";
 import { trafficUnderSuspicion } from "../traffic-suspects.ts";
 import type { CureSearch } from "./cure-list.ts";
 
+/** The note on a tried change that is not advised for this reason. */
+export const HARMFUL_OTHERWISE = "harmful outside the fault";
+
 /** Changes that apply only while the trouble lasts, or to the fault itself. */
 const OF_TROUBLE = /^(actions|switches|faults|traffic)\b/;
 

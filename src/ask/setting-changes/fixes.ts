@@ -1,13 +1,12 @@
 import { sum } from "d3-array";
-import { REPORTED_MIN } from "../../result/loss-windows.ts";
-import { isClearlyMore } from "../../result/significance.ts";
 import { coreStepsOf } from "../../result/steps.ts";
 import { fewest } from "../causes.ts";
-import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
+import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
 import type { SettingChange } from "./change.ts";
+import { isRegression, regressionOf } from "./regression.ts";
 
 /** A minimal group of free changes that meets goals. */
 export interface SettingFix {
@@ -57,7 +56,7 @@ export async function settingFixes(
     const note = isOnlyMoved
       ? "they miss a goal even without other traffic"
       : isHarmful
-        ? OTHER_HARM
+        ? `helps, but ${regressionOf(as, outcome, change.refuses)}`
         : undefined;
     triedChanges.add(note === undefined ? change.what : `${change.what} (${note})`);
     if (isOnlyMoved) continue;
@@ -89,9 +88,6 @@ export async function settingFixes(
     (a, b) => keptBy(b) - keptBy(a) || lostBy(a) - lostBy(b) || a.changes.length - b.changes.length,
   );
 }
-
-/** The note on a tried change that meets a goal, but is not advised. */
-export const OTHER_HARM = "helps, but does other harm";
 
 /** Whether a change only moves the harm to another time. */
 async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
@@ -167,40 +163,3 @@ export async function leastFirst(
   const more = Math.ceil(MORE * enough);
   return [...(enough < less.to ? [at(enough)] : []), ...(more < less.to ? [at(more)] : []), way];
 }
-
-/**
- * Whether a change leaves more requests unanswered or waiting for long, sells less, loses more messages, or breaks another goal.
- *
- * @param refuses requests that the change refuses on purpose
- */
-export function isRegression(
-  before: TrialOutcome,
-  after: TrialOutcome,
-  refuses: readonly string[] = [],
-): boolean {
-  if (brokenGoals(before, after).length > 0) return true;
-  // “Sold out” is an answer, too: a change that sells less would seem to help.
-  const sells = after.totalOf("sold");
-  if (sells > 0 && isClearlyMore(before.totalOf("sold"), sells, before.trial.k)) return true;
-  if (after.losesMoreMessages(before)) return true;
-  if (refuses.length > 0) return false;
-  // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
-  const spared = before.people("unanswered") - after.people("unanswered");
-  const waiting = after.people("waited") - before.people("waited");
-  const late = after.people("late") - before.people("late");
-  return (
-    reducedHarms(after, before).includes("unanswered") ||
-    // The reader is told the counts of the first seed.
-    (spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), before.trial.k)) ||
-    (late > Math.max(REPORTED_MIN * before.trial.k, LATE * spared) && !before.losesMoreMessages(after)) ||
-    waiting > Math.max(REPORTED_MIN * before.trial.k, WAITING * spared)
-  );
-}
-
-const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
-  sum(Object.values(first?.unanswered ?? {}));
-
-/** Each spared request may publish a late message, and delay another one. */
-const LATE = 2;
-/** Of the requests that a change spares, at most this share may wait for more than 10 s. */
-const WAITING = 0.2;

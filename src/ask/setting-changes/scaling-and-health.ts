@@ -123,7 +123,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
       ],
     });
     const most = Math.max(
-      stopped.includes(name) ? serverCount(service, scenario) : 0,
+      stopped.includes(name) ? Math.min(max, serverCount(service, scenario)) : 0,
       started.includes(name) ? Math.min(max, serversAtPeak(scenario, name, service)) : 0,
       losing.includes(name)
         ? Math.min(max, Math.max(min, serversAtPeak(scenario, name, service)) + lostServers(scenario, name))

@@ -9,6 +9,7 @@ import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { budgetOf } from "../../result/first/goal-words.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
 import type { Reaction } from "../../result/first/reactions.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import {
   capitaliseSentence,
   constant,
@@ -77,7 +78,7 @@ export function faultRows(
       const heightPx = Math.ceil(Math.max(0, ...heights));
       const area = heightPx === 0 ? null : steps(heights, lookOf(harm), BAR_PX, heightPx, false);
       const label =
-        heightPx > 0 && rates.includes(most)
+        heightPx > 0 && rates.includes(most) && most * columns.columnMs >= 1000 * REPORTED_MIN
           ? rateLabel(heights, most, heightPx, columns.columnMs)
           : undefined;
       const did = reactions.filter((reaction) => reaction.fault === fault);
@@ -94,7 +95,7 @@ const [LABEL_LEFT_MIN, LABEL_RIGHT_MAX] = [0.36, 0.7];
 /** Height of the figure below an area. */
 const LABEL_PX = 17;
 
-/** The figure of the highest bar of all faults, beside its area: "23,000 in the worst 10 s". */
+/** The figure of the highest bar of all faults, beside its area: "23,000 hit in the worst 10 s". */
 function rateLabel(
   heights: readonly number[],
   most: number,
@@ -112,7 +113,7 @@ function rateLabel(
   const time = withText(constant(ms), () =>
     ms === 1000 ? "second" : ms === 60_000 ? "minute" : durationText(ms),
   );
-  const text = msg`${perSecond(constant((most * ms) / 1000))} in the worst ${time}`;
+  const text = msg`${perSecond(constant((most * ms) / 1000))} hit in the worst ${time}`;
   const markup = html`<text class="rate" x="${x}" y="${y}" dx="${isRight ? 6 : isLeft ? -6 : 0}" text-anchor="${isLeft ? "end" : "start"}">${svgSentence(text)}</text>`;
   return { markup, belowPx };
 }
@@ -150,9 +151,11 @@ function harmMarkup(
       msg`${{ name: goalsText(finding.goals) }} missed because of it${otherCausesText(finding)}`,
       TEXT_MAX,
     );
-  // A small difference between two large counts is partly chance.
+  // A small difference between two large counts is partly chance, and so is a difference that another seed lacks.
   const isSmall =
-    finding?.kind === "cause" && savedWithout(finding).value < SMALL * finding.without.before.value;
+    finding?.kind === "cause" &&
+    (savedWithout(finding).value < SMALL * finding.without.before.value ||
+      finding.without.doubt !== undefined);
   // Faults that each do harm at their own times are not charged with all of it.
   const isApart =
     finding?.kind === "cause" &&
@@ -199,6 +202,7 @@ const COSTS = {
   unanswered: "requests unanswered",
   answered: "answers fewer",
   missing: "messages missing at the end",
+  twice: "messages handled twice",
   slow: "slow answers",
 };
 

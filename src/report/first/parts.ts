@@ -85,7 +85,7 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
     ? { name: partLabel(result, name), more: [one, what].filter(Boolean).join(", ") }
     : {
         name: general,
-        more: [partLabel(result, part).replace(`${general} `, "number "), what]
+        more: [partLabel(result, part).replace(`${general} `, ""), what]
           .filter((text) => text && text !== general)
           .join(", "),
       };

@@ -11,7 +11,7 @@ import type { Comparison, Measure } from "../../result/findings/comparison.ts";
 import { kinds, lateWords, pairOf } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { findingText } from "../../result/findings/finding-text.ts";
-import { verdictText } from "../../result/findings/verdict-text.ts";
+import { goalsText as namedGoals, verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { askCommand } from "../../result/first/next-question.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
@@ -47,6 +47,7 @@ const MEASURES: Readonly<Record<Exclude<Measure, "late" | "slow">, string>> = {
   unanswered: "Requests unanswered",
   answered: "Requests answered",
   missing: "Messages missing at the end",
+  twice: "Messages handled twice",
 };
 
 /** A run with one change, as a row. */
@@ -83,6 +84,7 @@ export function why(
     ({ comparison }) => comparison.measure !== measure || comparison.before.value !== before.value,
   );
   const missed = countAt(result, ["goals", "*", "isKept"], ["<", 0.5]);
+  const missedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === false ? [id] : []));
   const goalsText = (count: number) => (count === 0 ? "none" : countText(count));
   const isCoarse = (result.reruns ?? []).some(({ k }) => k > result.scale.k);
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
@@ -107,13 +109,15 @@ ${tableMarkup({
   caption: "",
   columns: [
     "",
-    isMixed ? "" : plainText(capitaliseSentence(unitOf(whole))),
+    isMixed || counted.length === 0 ? "" : plainText(capitaliseSentence(unitOf(whole))),
     ...(missed.value > 0 ? ["Goals missed"] : []),
   ],
   rows: [
     [
       html`As it was${lasting.length === 0 ? null : html`<small>${sentence(joined(lasting, " "), TEXT_MAX)}</small>`}`,
-      html`${barOf(LONGEST, "cost")}${sentence(msg`${withText(before, roundedCountText)}${isMixed ? msg` ${unitOf(whole)}` : []}`)}`,
+      counted.length === 0
+        ? html`<span class="by-goals">${sentence(msg`Misses ${{ name: namedGoals(missedIds) }}`, TEXT_MAX)}</span>`
+        : html`${barOf(LONGEST, "cost")}${sentence(msg`${withText(before, roundedCountText)}${isMixed ? msg` ${unitOf(whole)}` : []}`)}`,
       ...(missed.value > 0 ? [[withText(missed, goalsText)]] : []),
     ],
     ...rows.map((row): PageCell[] => [
@@ -184,8 +188,11 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       ({ id, isKept }) => isKept !== false && rerun?.missed.includes(id),
     );
     const left = minus(missed, constant(met.length - broken.length - spoiled.length));
-    return known === undefined ||
-      known.length + broken.length === left.value ||
+    const isOpen = missedIds.some(
+      (id) => rerun?.onEdge?.includes(id) || (rerun?.missed.includes(id) && rerun.closeGoals?.includes(id)),
+    );
+    return (known === undefined && !isOpen) ||
+      (known !== undefined && known.length + broken.length === left.value) ||
       (goals.length === 0 && comparison.effect === "none")
       ? [withText(left, goalsText)]
       : msg`at most ${withText(left, countText)}`;
@@ -224,7 +231,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     if (measure === "slow")
       return msg`${limit === undefined ? ["answers"] : requestNoun(result, limit.step)} that took ${overText(limit ? { limit } : {})}`;
     if (measure === "late") return [`messages ${lateWords(result)}`];
-    return only === undefined || measure === "missing"
+    return only === undefined || measure === "missing" || measure === "twice"
       ? [MEASURES[measure].toLowerCase()]
       : msg`${kinds(result, only)} ${measure}`;
   }

@@ -166,8 +166,11 @@ const stillMissed = ({ goals = [] }: Result, { missed, closeGoals = [] }: Rerun)
     (id) => !closeGoals.includes(id) && goals.some((goal) => goal.id === id && goal.isKept === false),
   );
 
-const isHelping = ({ comparison: { effect }, goals }: Tried): boolean =>
-  effect === "better" || (effect === "none" && goals.length > 0);
+function isHelping({ comparison: { effect, measure, worse }, goals }: Tried): boolean {
+  // Answers that fail instead of being slow are no gain.
+  const isTraded = measure === "slow" && worse.some(({ how }) => how === "unanswered");
+  return goals.length > 0 ? effect !== "worse" : effect === "better" && !isTraded;
+}
 
 /** Whether a run has some, but not all, of the changes of another one. */
 export const isWithin = (a: Pick<Comparison, "set">, b: Pick<Comparison, "set">): boolean =>
@@ -337,6 +340,7 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   );
   if (unblamed.length === 0 || proof === undefined) return [];
   const { before, after } = proof.comparison;
+  const { what } = proof.rerun;
   // Few losses are within chance even if all of them vanish.
   const isSame = after.value >= (1 - ENOUGH) * before.value;
   const missed = isSame && before.value > 0 ? [] : stillMissed(result, proof.rerun);
@@ -346,7 +350,11 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   return [
     {
       ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },
-      what: unblamed.map((group) => faultName(result, group)),
+      // The words of a rerun also name changes that are no faults.
+      what:
+        what === undefined
+          ? proof.groups.map((group) => faultName(result, group))
+          : [[{ name: what.replace(/^without /, "") }]],
       faults: unblamed.flatMap(({ places }) => places),
     },
   ];

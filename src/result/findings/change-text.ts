@@ -53,6 +53,8 @@ function outcome(result: Result, comparison: Comparison): Sentence {
       return isNone
         ? msg`the ${was} missing messages would have arrived`
         : msg`${ofAll} would have been missing at the end instead of ${was}`;
+    case "twice":
+      return msg`${messages} would have been handled twice${isNone ? [] : msg` instead of ${was}`}`;
     case "slow": {
       const { limit } = comparison;
       const slow = counted(limit === undefined ? ["answers"] : requestNoun(result, limit.step));
@@ -65,6 +67,13 @@ function outcome(result: Result, comparison: Comparison): Sentence {
         ? msg`all ${which} would have been answered`
         : msg`${counted(which)} would have gone unanswered instead of ${was}`;
   }
+}
+
+/** The requests that a change saves, if it is told by another count. A goal that it meets may be about them. */
+function alsoText(result: Result, { fewerLost, limit: _, ...comparison }: Comparison): Sentence[] {
+  return fewerLost === undefined
+    ? []
+    : [msg`Also, ${outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" })}.`];
 }
 
 /** The counts of two runs whose difference may be chance, or else the goals that both miss. */
@@ -97,6 +106,7 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
+      ...alsoText(result, comparison),
       ...meets,
       ...worseText(result, comparison),
       ...doubtText(comparison),
@@ -147,6 +157,7 @@ const COUNTED = {
   late: "late messages",
   missing: "missing messages",
   slow: "slow answers",
+  twice: "repeated messages",
 };
 
 /** The effect with another seed that did not confirm it; no sentence if there is none. */
@@ -156,6 +167,8 @@ export function doubtText(comparison: Comparison): Sentence[] {
   const { before, after } = doubt;
   const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
   const noun = inNumber(difference, [COUNTED[comparison.measure]]);
+  const isHarmless = comparison.measure !== "answered" && before.value <= TENTH * comparison.before.value;
+  if (isHarmless) return [["With other random numbers, there was hardly any harm to begin with."]];
   const effect =
     difference.value <= TENTH * Math.abs(savedBy(comparison))
       ? ["it made hardly any difference"]
@@ -236,7 +249,9 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
 export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
   const { changed, goals } = finding;
   const counts = (word: string) => [
-    ...(changed.effect === "none" ? [] : [msg`${word} ${outcome(result, changed)}.`]),
+    ...(changed.effect === "none"
+      ? []
+      : [msg`${word} ${outcome(result, changed)}.`, ...alsoText(result, changed)]),
     ...(changed.effect === "worse"
       ? []
       : worseText(result, changed, changed.effect === "none" ? word : "But")),
@@ -250,7 +265,9 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     ...verdict(verdictText("remedy", changed, goals, finding.missed, finding.undecided)),
     ...(finding.broken.length === 0
       ? []
-      : [msg`But with it, ${{ name: goalsText(finding.broken) }} would have been missed.`]),
+      : [
+          msg`${goals.length > 0 ? "But" : "And"} with it, ${{ name: goalsText(finding.broken) }} would have been missed.`,
+        ]),
   ];
   // A change that sheds requests on purpose is told by their kind.
   const harms =

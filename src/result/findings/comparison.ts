@@ -5,7 +5,7 @@ import type { OtherSeed } from "../people.ts";
 import { type LatencyLimit, latencyLimits, slowerThan } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
 import { isSignificant } from "../significance.ts";
-import { stepsOf } from "../steps.ts";
+import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { SLOW_WEIGHT, slowAnswers } from "./slow-answers.ts";
 
@@ -15,7 +15,7 @@ const WORTH_SAYING = 0.01;
 const ALIKE = 0.5;
 /** If a change is told by one kind of requests, other kinds are named that lose this share of its gain. */
 const UNDOING = 0.25;
-/** If a change is told by slow answers or by messages, kinds of requests are named that lose this share more. */
+/** If a change is told by another count, requests and messages are named of which this share more are lost. */
 const HIDDEN = 0.1;
 
 /** A count in the run as it was, and in a run with one change. */
@@ -27,10 +27,10 @@ export interface Change {
 }
 
 /**
- * What two runs are compared by: unanswered requests, answered ones, late messages, lost ones, or slow answers. Clients that wait for their answers send more
+ * What two runs are compared by: unanswered requests, answered ones, late messages, lost or repeated ones, or slow answers. Clients that wait for their answers send more
  * requests if more are answered, so answers count for them.
  */
-export type Measure = "unanswered" | "answered" | "late" | "missing" | "slow";
+export type Measure = "unanswered" | "answered" | "late" | "missing" | "twice" | "slow";
 
 declare const isCompared: unique symbol;
 
@@ -57,6 +57,8 @@ export interface Comparison extends Change {
   readonly unconfirmedGoals?: readonly string[];
   /** Late and missing messages, if the change leaves more of them, and is told by something else. */
   readonly moreLate?: Change;
+  /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
+  readonly fewerLost?: Change;
   /** Messages that never arrive, if the change leaves clearly more of them. */
   readonly moreLost?: Change;
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
@@ -78,6 +80,8 @@ interface Account {
   readonly late: SourcedNumber | undefined;
   /** Missing messages alone; undefined for estimates. */
   readonly missing?: SourcedNumber | undefined;
+  /** Messages that were handled twice; undefined for estimates. */
+  readonly twice?: SourcedNumber | undefined;
   readonly k: number;
 }
 
@@ -88,6 +92,10 @@ const ownAccount = (result: Result): Account => ({
   tooSlow: (id) => latencyLimits(result).find((limit) => limit.id === id)?.count,
   late: lateMessageCount(result),
   missing: sumAt(result, "books", "*", "missing"),
+  // The gala's reconciliation takes repeated payments back.
+  twice: hasPackets(result)
+    ? undefined
+    : plus(sumAt(result, "books", "*", "writtenTwice"), sumAt(result, "books", "*", "publishedTwice")),
   k: result.scale.k,
 });
 
@@ -116,6 +124,10 @@ function accountAt(
     missing:
       countsAt("missing") !== undefined || path.includes("others")
         ? sumAt(result, ...path, "missing")
+        : undefined,
+    twice:
+      countsAt("twice") !== undefined || countsAt("messages") !== undefined
+        ? sumAt(result, ...path, "twice")
         : undefined,
     k,
   };
@@ -159,11 +171,12 @@ export function savedLike(result: Result, at: number, like: Comparison): number 
 /** The count of a run that a comparison is about. */
 function countLike(
   result: Result,
-  { asked, unanswered, waited, tooSlow, late, missing }: Account,
+  { asked, unanswered, waited, tooSlow, late, missing, twice }: Account,
   { measure, limit, only = stepsOf(result) }: Comparison,
 ): SourcedNumber {
   if (limit !== undefined) return tooSlow(limit.id) ?? constant(0);
   if (measure === "late") return late ?? constant(0);
+  if (measure === "twice") return twice ?? constant(0);
   if (measure === "missing") return missing ?? constant(0);
   const lost = sumOf(measure === "slow" ? (waited ?? unanswered) : unanswered, only);
   return measure === "answered" && asked !== undefined ? minus(sumOf(asked, only), lost) : lost;
@@ -313,7 +326,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");
   // A late message is better than a lost one.
   const missing = isOf(before.missing, after.missing, "missing");
-  const moreLost = missing.find(({ effect }) => effect === "worse");
+  const moreLost = missing.find((one) => one.effect === "worse" || isNotablyMore(one, after.k));
   const fewerMissing = missing.filter(
     ({ effect }) => effect === "better" && requests.effect === "none" && late[0]?.effect !== "better",
   );
@@ -324,8 +337,23 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     .filter(({ effect }) => effect === "better");
   const isSlowFirst =
     (faster[0]?.limit.weight ?? 0) > Math.max(unanswered.before.value, before.late?.value ?? 0);
-  const first = [...fewerMissing, ...(isLateFirst ? late : []), ...(isSlowFirst ? faster : [])];
-  const measures = [...first, requests, ...late, ...faster, ...slow];
+  const twice = isOf(before.twice, after.twice, "twice").filter(
+    ({ effect }) => effect === "better" && requests.effect !== "worse",
+  );
+  const isTwiceFirst =
+    (before.twice?.value ?? 0) > Math.max(unanswered.before.value, before.late?.value ?? 0);
+  const first = [
+    ...fewerMissing,
+    ...(isTwiceFirst ? twice : []),
+    ...(isLateFirst ? late : []),
+    ...(isSlowFirst ? faster : []),
+  ];
+  // If as many requests are answered, fewer unanswered ones are a gain, however many were sent.
+  const fewerLost =
+    unanswered.effect === "better" && requests.effect === "none"
+      ? [{ ...unanswered, measure: "unanswered" }]
+      : [];
+  const measures = [...first, requests, ...fewerLost, ...late, ...twice, ...faster, ...slow];
   // A change may help a kind of requests that is rare among all.
   const ofOneKind = (requests.measure === "unanswered" ? steps : [])
     .filter((step) => {
@@ -345,6 +373,10 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     ...{ ...told, set },
     ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     ...(moreLost && { moreLost }),
+    ...(told.effect === "better" &&
+      !["unanswered", "answered"].includes(told.measure) &&
+      requests.measure === "unanswered" &&
+      requests.effect === "better" && { fewerLost: unanswered }),
     isMainForOneKind: ofOneKind.some((one) => 2 * one.after.value < one.before.value),
     worse: steps.flatMap((step) => {
       const ofStep = change(lostOf([step]), "fewer", WORTH_SAYING * gain);
@@ -356,10 +388,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
       // Among many unanswered requests, a loss may be within chance, and still undo what another kind gains.
       const isUndoing = "only" in told && ofStep.after.value - ofStep.before.value >= UNDOING * gain;
       // A change that is praised for another count must not hide lost requests, even if they may be chance.
-      const more = ofStep.after.value - ofStep.before.value;
-      const isHidden =
-        told.measure !== requests.measure &&
-        more >= Math.max(REPORTED_MIN * after.k, HIDDEN * ofStep.before.value);
+      const isHidden = told.measure !== requests.measure && isNotablyMore(ofStep, after.k);
       if ((ofStep.effect === "worse" || isUndoing || isHidden) && !isMoreAnswered)
         return [{ step, ...ofStep, how: "unanswered" }];
       if (before.waited === undefined || after.waited === undefined) return [];
@@ -377,6 +406,9 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     }),
   } as unknown as Comparison;
 }
+
+const isNotablyMore = ({ before, after }: Change, k: number): boolean =>
+  after.value - before.value >= Math.max(REPORTED_MIN * k, HIDDEN * before.value);
 
 /** Whether the number of all requests changed so much that the unanswered ones do not tell what a change is worth. */
 function countsAnswers(

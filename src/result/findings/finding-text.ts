@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { figureText } from "../figure-text.ts";
 import { missingFeatureText } from "../first/left-out.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
 import { listText } from "../listed.ts";
@@ -39,6 +40,7 @@ import {
 } from "./count-text.ts";
 import type { HarmAtTime } from "./fault-harm.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import { goalsText } from "./verdict-text.ts";
 
 /** Losses during this share of a run have no time of their own. */
 const WHOLE_RUN = 0.9;
@@ -201,7 +203,14 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const others =
     missed.length > 0 && undecided.length > 0 ? msg`. Undecided: ${{ name: listText(undecided) }}` : [];
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${others}${reason}.`;
+  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${others}${reason}.${measuredText(finding)}`;
+}
+
+function measuredText({ measured }: FindingOf<"goals">): Sentence {
+  if (measured === undefined) return [];
+  const text = (figure: SourcedNumber) =>
+    withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
+  return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.`;
 }
 
 /** Follows "missed" if a finer scale may decide differently. */

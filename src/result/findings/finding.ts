@@ -1,9 +1,9 @@
 import type { FormattedNumber, Sentence, SourcedNumber } from "../message.ts";
 import type { Need } from "../parts/need.ts";
-import type { LatencyLimit } from "../people-of.ts";
-import type { FaultHarm, Step } from "../result.ts";
+import type { FaultHarm, Goal, Step } from "../result.ts";
 import type { Span } from "../span.ts";
 import type { Comparison } from "./comparison.ts";
+import type { SlowAnswers } from "./slow-answers.ts";
 
 /** The questions that findings answer, in the order of every medium: what happened, why, what would help, how sure that is, and when each thing happened. */
 export const QUESTIONS = ["what", "why", "help", "sure", "when"] as const;
@@ -76,11 +76,7 @@ export type Finding = {
       readonly kind: "unfinished";
       readonly what: Sentence;
     }
-  | (LatencyLimit & {
-      /** Answers that took longer than a missed goal allows, and all answers. */
-      readonly kind: "slow";
-      readonly of: SourcedNumber;
-    })
+  | (SlowAnswers & { readonly kind: "slow" })
   | {
       /** Answers without something that users expect. */
       readonly kind: "reduced";
@@ -99,6 +95,13 @@ export type Finding = {
       readonly partly?: Sentence;
       /** Why the undecided goals are, unless another finding says so. */
       readonly whyOpen?: string;
+      /** A missed goal whose figure no other finding counts. */
+      readonly measured?: {
+        readonly id: string;
+        readonly unit: Goal["unit"];
+        readonly value: SourcedNumber;
+        readonly limit: SourcedNumber;
+      };
       /** The kind with most requests, and its highest rate. */
       readonly busiest: Step;
       readonly peak: SourcedNumber;

@@ -25,6 +25,7 @@ import type { Goal, Result, Step } from "../result.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
+import { blockedThreadsText } from "./blocked-threads.ts";
 import { SHARE_MIN } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
@@ -42,6 +43,8 @@ const STILL_BAD = 0.25;
 const NAMED_MIN = 0.02;
 /** Kinds of requests share a sentence if at least this part of the share that the most affected kind lost is lost of them, too. */
 const ALIKE = 0.5;
+/** If fewer than this share of the requests that began during an outage ended in it, the others waited. */
+const WAITED = 0.8;
 /** An outage of another kind of requests is told, too, if it has this share of the losses. */
 const OTHER_OUTAGE = 0.2;
 /** Core requests are told alone if they have at least this share of the losses. */
@@ -54,7 +57,8 @@ export const harms = (result: Result): Finding[] => [
   ...noVerdict(result),
   ...requestFindings(result),
   ...ofMessages(result),
-  ...slowAnswers(result),
+  ...blockedThreads(result),
+  ...slowAnswers(result).map((slow) => ({ question: "what", kind: "slow", ...slow }) as const),
   ...reduced(result),
   ...goals(result),
   ...worst(result),
@@ -169,6 +173,18 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
     (lostByWindow[last] ?? 0) > 0 &&
     shareIn([[to, last + 1]], steps).value >= STILL_BAD * shareIn(all.slice(-1), steps).value;
   const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad();
+  /** Requests that waited through an outage were answered after it, and count, too. */
+  const toldShare = (some: readonly Spell[], kinds: readonly Step[]) => {
+    const all = some.flatMap((spell) => kinds.map((step) => [step, spell] as const));
+    const lost = all.map(([step, spell]) => lostIn(result, step, spell)).reduce(plus);
+    const offered = all
+      .map(([step, spell]) => sumAt(result, "series", "steps", step, "offered", spell))
+      .reduce(plus);
+    const [ofEnded, ofOffered] = [shareIn(some, kinds), dividedBy(lost, offered)];
+    return !isOpenEnded && offered.value > 0 && ofOffered.value < WAITED * ofEnded.value
+      ? ofOffered
+      : ofEnded;
+  };
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
     ([first, end]): Spell => [
       first,
@@ -185,14 +201,14 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
   };
   return {
     hardHit: spells.flatMap((spell) => mostIn([spell], others)),
-    ...{ steps, isOnAndOff, isOpenEnded, share: shareIn(spells, steps) },
+    ...{ steps, isOnAndOff, isOpenEnded, share: toldShare(spells, steps) },
     spells: spells.map((whole) => {
       const kinds = spells.length === 1 ? steps : mostIn([whole], steps);
       const spell = kinds.length === steps.length ? whole : withLosses(result, whole, kinds);
       const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
       // After the traffic, only requests that were still waiting fail.
       const isCut = fromMs.value < trafficEnd.value && toMs.value > trafficEnd.value;
-      return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: shareIn([spell], kinds) };
+      return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: toldShare([spell], kinds) };
     }),
   };
 }
@@ -255,12 +271,21 @@ function ofMessages(result: Result): Finding[] {
   ];
 }
 
+/** While an outage goes on, blocked threads are a part of it. */
+function blockedThreads(result: Result): Finding[] {
+  const what = blockedThreadsText(result);
+  const isDown = () => requestFindings(result).some((one) => one.kind === "unanswered" && one.isOpenEnded);
+  return what === undefined || isDown()
+    ? []
+    : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];
+}
+
 function reduced(result: Result): Finding[] {
   const most = mostReduced(result);
   if (most === undefined) return [];
   const { step } = most;
   const count = sumAt(result, "totals", step, "answered", "degraded");
-  const of = sumAt(result, "totals", step, "answered", "*");
+  const of = sumAt(result, "totals", step, "offered");
   // Degraded answers are answers, so any other harm comes first. If most answers are degraded, they outweigh the good news.
   const weight = most.share.value > LOSS_SHARES.most ? BEFORE_GOOD_NEWS : 0;
   return [{ question: "what", kind: "reduced", step, count, of, weight }];
@@ -290,13 +315,33 @@ function goals(result: Result): Finding[] {
     {
       ...{ question: "what", kind: "goals", missed, undecided, areClaims, of, busiest, peak, weight },
       ...(whyOpen === undefined ? {} : { whyOpen }),
+      ...measuredGoal(result),
       ...(alone === undefined
         ? {}
         : {
-            partly: msg`${aloneText(result, alone)}, which alone would miss ${{ name: goalsText([alone.id]) }}`,
+            partly: msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`,
           }),
     },
   ];
+}
+
+/** Figures of goals of which no count of requests or messages gives an idea. */
+const UNCOUNTED = ["meanLatency", "goodput", "amplification", "utilisation", "lag", "staleAge", "staleReads"];
+
+function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
+  const { goals = [] } = result;
+  const place = goals.findIndex(
+    (goal) =>
+      goal.isKept === false &&
+      goal.value !== null &&
+      UNCOUNTED.includes(goal.figure ?? "") &&
+      !isClaim(result, goal),
+  );
+  const goal = goals[place];
+  if (goal === undefined) return {};
+  const side = goal.max !== null && (goal.value ?? 0) > goal.max ? "max" : "min";
+  const [value, limit] = [sumAt(result, "goals", place, "value"), sumAt(result, "goals", place, side)];
+  return { measured: { id: goal.id, unit: goal.unit, value, limit } };
 }
 
 /** The reason that all undecided goals share. */

@@ -1,4 +1,4 @@
-import { partlyMet } from "../first/alone-text.ts";
+import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
@@ -29,6 +29,7 @@ import { count, kinds, lateWords, SHARE_MIN, several, shareText } from "./count-
 import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, isAfterTraffic, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
+import { goalsText } from "./verdict-text.ts";
 
 /** A headline that a person would say aloud has at most this many words. */
 const WORDS_MAX = 14;
@@ -49,10 +50,6 @@ export function headline(result: Result): Sentence {
   const goals = findings.find(({ kind }) => kind === "goals") as FindingOf<"goals"> | undefined;
   const [first] = findings.filter(({ kind }) => kind !== "goals");
   if (first === undefined) return ["There were no requests"];
-  const alone =
-    goals?.missed.length === 0 && goals.undecided.length === 0 ? partlyMet(result)?.alone : undefined;
-  if (goals !== undefined && alone !== undefined && first.kind !== "noVerdict" && nearlyAll(result, findings))
-    return msg`${metText(goals.of, "goal")}, but not for ${{ name: alone.step }} requests alone`;
   // Goals with the weight of a harm were met.
   const isMet = goals !== undefined && goals.weight > 0 && goals.undecided.length === 0;
   const happened =
@@ -81,12 +78,24 @@ function nearlyAll(result: Result, findings: readonly Finding[]): Sentence[] | u
     unansweredRequests(result).value > 0,
   );
   const other = findings.find(({ kind }) => kind === "late" || kind === "twice" || kind === "slow");
-  const harm = other === undefined ? [] : happenedIn(result, other);
+  const harm = other === undefined ? otherHarm(result, findings) : happenedIn(result, other);
   return [
     ...harm.map((one) => msg`${all}, but ${one}`),
     ...harm.map((one) => msg`nearly all requests were answered, but ${one}`),
     all,
   ];
+}
+
+/** A missed goal, or a kind of requests that would miss one, in versions from exact to short. Without it, good news would read as a pass. */
+function otherHarm(result: Result, findings: readonly Finding[]): Sentence[] {
+  const { missed = [], areClaims } = findings.find((finding) => finding.kind === "goals") ?? {};
+  if (areClaims) return [];
+  if (missed.length > 0) {
+    const were = missed.length === 1 ? "was" : "were";
+    return [msg`${{ name: goalsText(missed) }} ${were} missed`, msg`not all goals were met`];
+  }
+  const alone = partlyMet(result);
+  return alone === undefined ? [] : [aloneText(result, alone)];
 }
 
 const requestsAnswered = (of: SourcedNumber, isNearly: boolean): Sentence[] => [
@@ -169,13 +178,11 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
 
 /** Measures by which a cause of this harm is proven. */
 const measuresOf = ({ kind }: Finding): readonly Measure[] =>
-  kind === "late"
-    ? ["late"]
-    : kind === "slow"
-      ? ["slow"]
-      : kind === "unanswered"
-        ? ["unanswered", "answered"]
-        : [];
+  kind === "late" || kind === "slow" || kind === "twice"
+    ? [kind]
+    : kind === "unanswered"
+      ? ["unanswered", "answered"]
+      : [];
 
 /** The main causes as the beginning of a headline: one, or two. With more of them, none is named. */
 function causesOf(result: Result, findings: readonly Finding[], happened: Finding): Sentence[] {

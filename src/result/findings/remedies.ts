@@ -75,7 +75,7 @@ function found(result: Result): Finding[] {
           isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],
         ),
         broken: (cure.missed ?? []).filter((id) => stateOf(id) === true || stateOf(id) === null),
-        ...(cure.unsettled !== undefined && { unsettled: cure.unsettled }),
+        ...(cure.unsettled !== undefined && !isTold(result, cure.unsettled) && { unsettled: cure.unsettled }),
         command: changedCommand(plainCommand(result), set),
         ...(condition === undefined ? {} : { condition }),
         ...(cost === undefined || unit === undefined
@@ -85,6 +85,12 @@ function found(result: Result): Finding[] {
     ];
   });
 }
+
+/** Whether a doubt is about a goal that the run itself leaves undecided, which its own sentence says. */
+const isTold = ({ goals = [] }: Result, doubt: string): boolean =>
+  goals.some(
+    ({ id, isKept, unsettled }) => isKept === null && unsettled !== undefined && doubt.startsWith(`“${id}”`),
+  );
 
 /** A change that operators should not make. Undefined if it does no harm in the run with the first seed. */
 export function harmful(result: Result, cure: Cure, hint?: string): FindingOf<"harmful"> | undefined {

@@ -5,6 +5,9 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 
+/** A part is blamed for what it lacks if it used at least this share of it. */
+const BUSY = 0.6;
+
 /** What was too small, by the override that enlarged it: "too few servers of rows", "a saturated shard of store". */
 export function shortageText(result: Result, override: string): string | undefined {
   const [path = ""] = override.split("=");
@@ -24,7 +27,10 @@ export function shortageText(result: Result, override: string): string | undefin
     const full = shards.full === 1 ? "a saturated shard" : `${shards.full} saturated shards`;
     return `${full} of ${partLabel(result, name)}`;
   }
-  const blamed = bottleneck?.load.kind.blamed ?? size.blamed;
+  // A part that rejects a burst may be idle on average.
+  const blamed =
+    (bottleneck !== undefined && bottleneck.full.value >= BUSY ? bottleneck.load.kind.blamed : undefined) ??
+    size.blamed;
   if (blamed !== undefined) return withPart(blamed);
   const isMany = size.isCounted || /^\w+s /.test(what);
   return `too ${isMany ? "few" : "little"} ${withPart(what)}`;

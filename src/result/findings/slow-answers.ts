@@ -1,9 +1,14 @@
 import { budgetIdOf, budgetOf } from "../first/goal-words.ts";
-import { sumAt } from "../message.ts";
-import { latencyLimits } from "../people-of.ts";
+import { type SourcedNumber, sumAt } from "../message.ts";
+import { type LatencyLimit, latencyLimits } from "../people-of.ts";
 import type { Goal, Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import type { FindingOf } from "./finding.ts";
+
+/** Answers that took longer than a goal allows, and all answers. */
+export interface SlowAnswers extends LatencyLimit {
+  readonly of: SourcedNumber;
+  readonly weight: number;
+}
 
 /** A slow answer weighs this part of a missing one. */
 export const SLOW_WEIGHT = 0.1;
@@ -13,8 +18,8 @@ const isBeyond = ({ isKept, value, max }: Goal): boolean =>
   isKept === false || (isKept === null && value !== null && max !== null && value > max);
 
 /** Answers that took longer than missed goals allow, most first. Unanswered requests are not among them: each request counts in one finding. */
-export function slowAnswers(result: Result): FindingOf<"slow">[] {
-  const all = latencyLimits(result).flatMap((limit): FindingOf<"slow">[] => {
+export function slowAnswers(result: Result): SlowAnswers[] {
+  const all = latencyLimits(result).flatMap((limit): SlowAnswers[] => {
     const { id, step, count } = limit;
     const goal = result.goals?.find((one) => isBeyond(one) && budgetIdOf(one) === id);
     if (goal === undefined || count.value === 0) return [];
@@ -23,9 +28,7 @@ export function slowAnswers(result: Result): FindingOf<"slow">[] {
     const areFew =
       count.value < (1 - Number(budgetOf(result, goal)?.quantile)) * of.value &&
       unansweredRequests(result, step).value > count.value;
-    return areFew
-      ? []
-      : [{ question: "what", kind: "slow", ...limit, of, weight: SLOW_WEIGHT * count.value }];
+    return areFew ? [] : [{ ...limit, of, weight: SLOW_WEIGHT * count.value }];
   });
   // Several goals may have the same limit.
   const distinct = new Map(all.map((one) => [`${one.step} ${one.limitMs.value} ${one.count.value}`, one]));

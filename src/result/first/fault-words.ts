@@ -192,7 +192,7 @@ function happensText(result: Result, incident: Incident): string {
   if (incident.kind === "degradeCalls" && !incident.text.startsWith("calls lost or"))
     return happens.replace(incident.text.startsWith("calls take") ? "get lost or " : " or come late", "");
   if (incident.text.startsWith("1 server ")) return happens.replace("servers of * are", "a server of * is");
-  // A part may be called "database 2".
+  // A part may be called "database set-01".
   return /^database\b/.test(partLabel(result, incident.part))
     ? happens.replace("the database of *", partLabel(result, incident.part) === "database" ? "the *" : "*")
     : happens;

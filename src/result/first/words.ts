@@ -41,14 +41,14 @@ const FAMILIES: Readonly<Record<string, readonly [string, string]>> = {
 export const familyWord = (result: Result, family: string): string | undefined =>
   FAMILIES[family]?.[hasPackets(result) ? 0 : 1];
 
-/** Replaces the gala's "set-00" by "database", with a number if there are several. */
+/** Replaces the gala's "set-00" by "database". Several keep their ids, by which the file names them. */
 export function databaseWords(result: Result, name: string): string {
   if (hasPackets(result)) return name;
   const isOne = scenarioValue(result, "sets", "count") === 1;
   return name
     .replace(/^set-\d+\/(?=\D)/, isOne ? "" : "$&")
     .replace(/\b(set-\d+)\/(\d+)\b/g, "copy $2 of $1")
-    .replace(/\bset-(\d+)\b/g, (_, place) => (isOne ? "database" : `database ${Number(place) + 1}`));
+    .replace(/(?<!database )\bset-\d+\b/g, (set) => (isOne ? "database" : `database ${set}`));
 }
 
 /** A region's name, or else its id. */

@@ -236,7 +236,7 @@ export const PART_KINDS: readonly PartKind[] = [
     how: "at its own limit",
     used: "used",
     blamed: "the rate limit of *",
-    larger: [amount("partners.*.limit", "rate limit of *")],
+    larger: [amount("partners.*.limit", "rate limit of *", { blamed: "the rate limit of *" })],
   },
   {
     ...BANK,

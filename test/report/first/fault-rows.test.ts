@@ -47,7 +47,7 @@ function rows(...incidents: Incident[]): string[] {
 test("each fault has a row that says how many people it hurt, or nobody", () => {
   expect(rows(cut(5, 890_000), cut(9, 0))).toEqual([
     expect.stringMatching(
-      /^1 .*line-5 is cut 890,000 in the worst 12 s 890,000 packets not seen or not answered at this time$/,
+      /^1 .*line-5 is cut 890,000 hit in the worst 12 s 890,000 packets not seen or not answered at this time$/,
     ),
     expect.stringMatching(/^2 .*line-9 is cut nobody$/),
   ]);

@@ -109,3 +109,43 @@ budgets: [{id: up, figure: availability, steps: [status], min: 99.9%}]
   );
   expect(all.join()).toContain("services.web.health.failures");
 });
+
+test("The cause of repeated messages counts them, as the first sentence does.", async () => {
+  const all = await sentencesOf(`
+traffic: {event: ${steady(20)}}
+requests: {event: {does: [publish: hooks]}}
+partners: {customer: {serviceTime: 50ms}}
+queues: {hooks: {consumers: 100, calls: customer, visibilityTimeout: 2s, unrecognised: 100%, retries: 3}}
+faults: [{kind: grayPartner, partner: customer, delay: 3s, at: 10s, for: 5s}]
+budgets: [{id: once, figure: wrongRecords, of: hooks, max: 0}]
+`);
+  expect(all).toContain("Cause: customer was slow. Otherwise, no messages would have been handled twice.");
+  expect(all).toContainEqual(matching(/^What would help: a visibility time-out of 8 s instead of 2 s /));
+});
+
+test("Threads that a fault has blocked for good are told, although the goal is met.", async () => {
+  const system = (calls: string) => `
+client: {retries: 0}
+traffic: {find: ${steady(20)}, lend: ${steady(2)}}
+requests: {find: {does: [call: web/find]}, lend: {does: [call: web/lend]}}
+services: {web: {servers: 1, threads: 30, does: {find: [logic: 5ms], lend: [call: tags]}, calls: {${calls}}}}
+partners: {tags: {serviceTime: 20ms}}
+faults: [{kind: grayPartner, partner: tags, silent: 100%, at: 10s, for: 6s}]
+budgets: [{id: finds, figure: availability, steps: [find], min: 99%}]
+`;
+  const blocked = matching(/^At the end, about \d+ % of the threads of web were still blocked on tags\.$/);
+  expect(await sentencesOf(system(""))).toContainEqual(blocked);
+  expect(await sentencesOf(system("tags: {timeout: 1s}"))).not.toContainEqual(blocked);
+});
+
+test("A missed goal on the mean latency is told with its figure.", async () => {
+  const all = await sentencesOf(`
+traffic: {get: ${steady(20)}}
+requests: {get: {does: [call: bank]}}
+partners: {bank: {serviceTime: 500ms}}
+budgets: [{id: mean, figure: meanLatency, step: get, max: 400ms, clock: service}]
+`);
+  expect(all).toContainEqual(
+    matching(/ The figure of the goal “mean” was 50\d ms, and its limit is 400 ms\.$/),
+  );
+});

@@ -235,7 +235,7 @@ partners: {provider: {serviceTime: 290ms, connections: 100}}
   };
   expect(warnings("workers: 9")).toEqual([
     expect.stringMatching(
-      /^access\.workers: .* need 30 workers, but there are 27: set access\.workers=13, or/,
+      /^access\.workers: .* need 30 workers, but there are 27: set access\.workers=13, the number for each of its 3 servers, or/,
     ),
   ]);
   expect(warnings("workers: 10")).toEqual([]);

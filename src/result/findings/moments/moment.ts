@@ -61,7 +61,7 @@ export function sinceFault(result: Result, at: SourcedNumber, windowMs: number):
   return struck < 0 ? at : eventAt(result, struck);
 }
 
-/** Replaces "set-03" by "database 4", or by "database" if there is only one. The gala keeps its sets. */
+/** Replaces "set-03" by "database set-03", or by "database" if there is only one. The gala keeps its sets. */
 function withDatabaseWords(result: Result, text: Sentence): Sentence {
   if (hasPackets(result)) return text;
   const words = text.map((part) =>
@@ -69,8 +69,8 @@ function withDatabaseWords(result: Result, text: Sentence): Sentence {
   );
   // "database: database down" repeats itself.
   if (/^database: database\b/.test(plainText(words))) return capitaliseSentence(words.slice(2));
-  // In "database 2: database 3 times as slow", the factor would read as a number.
-  const isNumbered = /^database \d+: database /.test(plainText(words));
+  // "database set-01: database 3 times as slow" repeats itself, too.
+  const isNumbered = /^database set-\d+: database /.test(plainText(words));
   return words.map((part, i) =>
     isNumbered && i === 2 && typeof part === "object" && "name" in part
       ? { name: part.name.replace(/^database /, "") }

@@ -34,7 +34,7 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
+const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
@@ -47,6 +47,8 @@ function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) =
 
 function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late") return lateOf;
+  if (verb === "been handled twice")
+    return (run) => ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
   if (verb === "been missing at the end") return (run) => ofBooks(run, "missing");
   const kinds = /^answers?$/.test(who) ? undefined : kindsIn(own, who);
   const [, limit, atServers] = /^taken over (.+?)( at the servers)?$/.exec(verb) ?? [];
@@ -145,7 +147,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
   ["the system (would .+)", areVerdicts],
   [
-    "no (.+) would have (taken over [^,]+)",
+    "no (.+) would have (taken over [^,]+|been handled twice)",
     (compared, who, verb) => {
       const count = countOf(compared.own, who, verb);
       return areCounts(compared, count, "0", String(count(compared.own)));
@@ -274,10 +276,10 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "(?:But with it|Even so), (.+) would have been missed",
+    "(?:(?:But|And) with it|Even so), (.+) would have been missed",
     (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => goal.isKept === false),
   ],
-  ["(?:Otherwise,|Then|But) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
+  ["(?:Otherwise,|Then|But|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
@@ -289,7 +291,16 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["This ((?:would|meets|only just|still|may still) .+)", areVerdicts],
   [
-    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow )?answers?|(?:late|missing) messages?))`,
+    "With other random numbers, there was hardly any harm to begin with",
+    async (compared) => {
+      const all = await withOtherSeeds(compared);
+      return (
+        all.some(({ before }) => before <= 0.11 * measureIn(compared)(compared.own)) || JSON.stringify(all)
+      );
+    },
+  ],
+  [
+    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow )?answers?|(?:late|missing|repeated) messages?))`,
     async (compared, difference) => {
       const all = await withOtherSeeds(compared);
       const count = measureIn(compared);

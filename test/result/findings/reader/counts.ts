@@ -76,7 +76,10 @@ function inTimes(own: Json, when: string, kinds?: string[], endMs = Number.POSIT
       between(own, from, from + tenth, kinds).lost === 0 || between(own, until - tenth, to, kinds).lost === 0
     );
   });
-  return { lost, share: lost / (lost + answered), shares: counts.map(({ share }) => share), isLoose };
+  // Requests may have waited until the outage was over.
+  const offered = when.endsWith("the end") ? 0 : sum(counts.map((one) => one.offered));
+  const all = 0.8 * offered > lost + answered ? offered : lost + answered;
+  return { lost, share: lost / all, shares: counts.map(({ share }) => share), isLoose };
 }
 
 const isShare = (said: string, share: number): boolean =>
@@ -174,7 +177,7 @@ export const COUNTS: readonly Form<Json>[] = [
   ],
   [
     "Their clients sent no other requests meanwhile",
-    (own) => JSON.stringify(own.scenario.resolved).includes('"closed":'),
+    (own) => JSON.stringify(own.scenario.resolved).includes('"closed":') || "no client waits",
   ],
   [
     `Of these, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end)`,
@@ -199,7 +202,7 @@ export const COUNTS: readonly Form<Json>[] = [
   [
     `${COUNT} of ${COUNT} (.+?) were answered .+`,
     (own, some, all, who) =>
-      isPart(own, [some, all], degradedOf(own, kindsIn(own, who)), answeredOf(own, kindsIn(own, who))),
+      isPart(own, [some, all], degradedOf(own, kindsIn(own, who)), offeredOf(own, kindsIn(own, who))),
   ],
   [
     `In the minute from ${TIME} on, ${SHARE} (.+) went unanswered`,
@@ -231,7 +234,7 @@ export const COUNTS: readonly Form<Json>[] = [
   ],
   // These sentences repeat members of the result, or tell what was tried.
   [
-    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But .+ which alone |Tried: ).+",
+    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |The figure of the goal |Tried: ).+",
     () => true,
   ],
   [String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes)?`, () => true],

@@ -46,6 +46,7 @@ export function times(value: string, factor: number): string {
 
 /** "if KEY is 2s to 5s (now 3s)": both ends, and values between them. A range without an end is tried ten times as far. */
 function settingsIn(text: string): Changes[] | undefined {
+  if (/^if \S+ stays at /.test(text)) return [[]];
   const [, key, range = "", now = ""] = /^if (\S+) is (.+) \(now (\S+)\)$/.exec(text) ?? [];
   if (key === undefined) return undefined;
   const [first = "", word, last = first] = range.split(" ");

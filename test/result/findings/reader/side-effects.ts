@@ -29,7 +29,11 @@ export async function hasNoSideEffect(compared: Compared): Promise<Verdict> {
   );
   // A file that reproduces an outage expects it.
   const expectsFailure = own.findings?.some(({ text }) => /xpectation/.test(text)) === true;
-  if (broken.length > 0 && !expectsFailure) return `it breaks ${broken.map(({ id }) => id).join()}`;
+  // A latency may have been good only because most requests had no answer. The sentence has to own up to it.
+  const isRescue = 2 * lostOf(own) > offeredOf(own) && 2 * lostOf(changed) < lostOf(own);
+  const isOwned = isRescue && broken.every(({ id }) => compared.text.includes(`“${id}”`));
+  if (broken.length > 0 && !expectsFailure && !isOwned)
+    return `it breaks ${broken.map(({ id }) => id).join()}`;
   // Requests that are answered publish more messages.
   const saved = Math.max(0, lostOf(own) - lostOf(changed));
   for (const name of ["missing", "writtenTwice"] as const)

@@ -1,0 +1,55 @@
+import { sum } from "d3-array";
+import { goalsText } from "../../result/findings/verdict-text.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { isClearlyMore } from "../../result/significance.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
+
+/**
+ * The harm for which a change is not advised, as text that fits after "it": "sells less". Undefined if it does none.
+ *
+ * @param refuses requests that the change refuses on purpose
+ */
+export function regressionOf(
+  before: TrialOutcome,
+  after: TrialOutcome,
+  refuses: readonly string[] = [],
+): string | undefined {
+  const { k } = before.trial;
+  const spared = before.people("unanswered") - after.people("unanswered");
+  const broken = brokenGoals(before, after).filter((goal) => !isMetByOutage(before, goal, spared));
+  if (broken.length > 0) return `misses ${goalsText(broken)}`;
+  // “Sold out” is an answer, too: a change that sells less would seem to help.
+  const sells = after.totalOf("sold");
+  if (sells > 0 && isClearlyMore(before.totalOf("sold"), sells, k)) return "sells less";
+  if (after.losesMoreMessages(before)) return "loses or repeats more messages";
+  if (refuses.length > 0) return undefined;
+  // The reader is told the counts of the first seed.
+  const isWorseFirst = spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), k);
+  if (isWorseFirst || reducedHarms(after, before).includes("unanswered"))
+    return "leaves more requests unanswered";
+  const late = after.people("late") - before.people("late");
+  if (late > Math.max(REPORTED_MIN * k, LATE * spared) && !before.losesMoreMessages(after))
+    return "makes more messages late";
+  // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
+  const waiting = after.people("waited") - before.people("waited");
+  return waiting > Math.max(REPORTED_MIN * k, WAITING * spared)
+    ? "makes more users wait for over 10 s"
+    : undefined;
+}
+
+export const isRegression = (...runs: Parameters<typeof regressionOf>): boolean =>
+  regressionOf(...runs) !== undefined;
+
+/** A goal on latency may be met only because most requests had no answer. It does not stand in the way of a change that answers most of them. */
+function isMetByOutage(before: TrialOutcome, goal: string, spared: number): boolean {
+  const lost = before.people("unanswered");
+  return before.isOfLatency(goal) && 2 * lost > before.people("asked") && 2 * spared > lost;
+}
+
+const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
+  sum(Object.values(first?.unanswered ?? {}));
+
+/** Each spared request may publish a late message, and delay another one. */
+const LATE = 2;
+/** Of the requests that a change spares, at most this share may wait for more than 10 s. */
+const WAITING = 0.2;
