@@ -85,7 +85,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const others = turning.slice(LISTED_MAX).map(({ dial }) => dial.path);
   const close = own.goalsThatAre("edge");
   return {
-    tone: turning.length + unsure.length === 0 ? "good" : "plain",
+    tone: turning.length + unsure.length + close.length === 0 ? "good" : "plain",
     findings: [
       ...listed.map(({ dial, text, goals, outcome }, i) => {
         const at = i === 0 ? `measure ${dial.path} first: if it` : `if ${dial.path}`;
@@ -100,14 +100,15 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         kind: "idle",
         tried: "with half or twice",
         all:
-          quiet.length === 0
+          // Without a goal that could be judged, nothing is known of any effect.
+          quiet.length === 0 || screen.goals.length === 0
             ? []
             : [`any one of the ${quiet.length}${quiet.length < all ? " other" : ""} assumed values`],
       },
+      { kind: "close", all: close },
       { kind: "fixed", all: ["traffic", "faults", "servers", "shards", "published values"] },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
-      { kind: "close", all: close },
     ],
     tries: [
       { what: "as it was", outcome: own },

@@ -10,7 +10,14 @@ export function tunedText(range: Range): string {
   });
   const inWords = what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry");
   const isOnly = (range.from?.text ?? "0") === tried && range.to?.text === tried;
-  return `${inWords} instead of ${text}${isOnly ? "" : ` (${amountText(range).replace("at most", "anything up to")} helps, too)`}`;
+  const amount = amountText(range);
+  const others =
+    amount === `at most ${tried}`
+      ? "less"
+      : amount === `${tried} or more`
+        ? "more"
+        : amount.replace("at most", "anything up to");
+  return `${inWords} instead of ${text}${isOnly ? "" : ` (${others} helps, too)`}`;
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [

@@ -62,7 +62,7 @@ export function impossibleCounts(text: string): string[] {
     ([, part, ofPart, whole, ofWhole]) => countOf(part, ofPart) > countOf(whole, ofWhole),
   );
   const [, mean] = /; ([\d.]+) tr(?:y|ies) each/.exec(plain) ?? [];
-  const most = [...plain.matchAll(/at times, ([\d.]+) times as many attempts as new requests/g)];
+  const most = [...plain.matchAll(/up to ([\d.]+) times as many attempts as new requests/g)];
   // Both numbers are rounded.
   const tooFew = most.filter(([, tries]) => Number(tries) < 0.98 * Number(mean ?? 0));
   return [...tooMany, ...tooFew].map(([phrase]) => phrase);

@@ -5,11 +5,11 @@ import { impossibleCounts } from "./expect-lawful.ts";
 import { scenarioOf } from "./small-night.ts";
 
 test("Parts above their whole, and maxima below the mean, are impossible counts.", () => {
-  const few = "at times, 2 times as many attempts as new requests";
+  const few = "up to 2 times as many attempts as new requests";
   const text = `600 of 500 requests. 1,200 of 1.1 k calls. ${few}. Answered: 3 %; 3 tries each`;
   expect(impossibleCounts(text)).toEqual(["600 of 500 requests", "1,200 of 1.1 k calls", few]);
   const possible =
-    "11,000 of 66,000 in all, 18,000 of 2.8 million. 40 of 12 %, 3 of 12 servers. at times, 3 times as many attempts as new requests";
+    "11,000 of 66,000 in all, 18,000 of 2.8 million. 40 of 12 %, 3 of 12 servers. up to 3 times as many attempts as new requests";
   expect(impossibleCounts(`${possible}. Answered: 3 %; 2.5 tries each`)).toEqual([]);
 });
 
@@ -26,6 +26,6 @@ services: {shop: {threads: 1, queue: 1, whenFull: drop, does: [wait: 1s]}}
 `),
   );
   const text = summary(result, { colour: false });
-  expect(text).toMatch(/at times, [\d.]+ times as many attempts as new requests/);
+  expect(text).toMatch(/up to [\d.]+ times as many attempts as new requests/);
   expect(impossibleCounts(text)).toEqual([]);
 });

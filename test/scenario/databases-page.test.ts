@@ -22,14 +22,14 @@ test("The shop on the page answers everybody, and its pools let as many pages pa
 async function withPools(set: readonly string[]) {
   const scenario = scenarioOf(SHOP, ["run.to=5s", ...set]);
   const { totals } = await run(scenario);
-  const notes = notesOn(scenario).filter((note) => note.includes("connections at their most"));
+  const notes = notesOn(scenario).filter((note) => note.includes(" open up to "));
   return { isAnswered: totals.page?.answered.full === totals.page?.offered, notes };
 }
 
 test("Large idle pools get a note, but harm nobody while every server has the connections that it needs.", async () => {
   const { isAnswered, notes } = await withPools(["services.web.calls.db.pool=30"]);
   expect(isAnswered).toBe(true);
-  expect(notes).toEqual([expect.stringContaining("open 120 connections at their most, db takes 97")]);
+  expect(notes).toEqual([expect.stringContaining("open up to 120 connections, but db takes 97")]);
 });
 
 test("Through the PgBouncer on the page, 40 servers share 20 connections, without a note.", async () => {

@@ -34,7 +34,9 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
       ...together(
         blocked.map((call): SettingChange => {
           const { text, sets } = timeoutFor(scenario, call);
-          return { what: `a time-out of ${text} for ${callsText(call)}`, sets };
+          const { timeout } = call.terms ?? {};
+          const instead = timeout === undefined ? "" : ` instead of ${durationText(timeout)}`;
+          return { what: `a time-out of ${text}${instead} for ${callsText(call)}`, sets };
         }),
       ),
       ...together(

@@ -204,6 +204,7 @@ const COSTS = {
   missing: "messages missing at the end",
   twice: "messages handled twice",
   slow: "slow answers",
+  degraded: "degraded answers",
 };
 
 function othersRow(

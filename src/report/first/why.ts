@@ -48,6 +48,7 @@ const MEASURES: Readonly<Record<Exclude<Measure, "late" | "slow">, string>> = {
   answered: "Requests answered",
   missing: "Messages missing at the end",
   twice: "Messages handled twice",
+  degraded: "Degraded answers",
 };
 
 /** A run with one change, as a row. */
@@ -231,7 +232,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     if (measure === "slow")
       return msg`${limit === undefined ? ["answers"] : requestNoun(result, limit.step)} that took ${overText(limit ? { limit } : {})}`;
     if (measure === "late") return [`messages ${lateWords(result)}`];
-    return only === undefined || measure === "missing" || measure === "twice"
+    return only === undefined || (measure !== "unanswered" && measure !== "answered")
       ? [MEASURES[measure].toLowerCase()]
       : msg`${kinds(result, only)} ${measure}`;
   }

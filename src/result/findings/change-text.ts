@@ -8,6 +8,7 @@ import {
   msg,
   plainText,
   type Sentence,
+  sumAt,
   withText,
   withTimeText,
 } from "../message.ts";
@@ -46,7 +47,9 @@ function outcome(result: Result, comparison: Comparison): Sentence {
     troubled.length > 1 && !hasPackets(result) && !isNone ? msg`${messages} of all queues` : messages;
   switch (measure) {
     case "answered":
-      return msg`${counted(which)} would have been answered instead of ${was}`;
+      return msg`${counted(which)} would have been answered instead of ${was}${after.value > sumAt(result, "totals", "*", "offered").value ? ", because clients would have sent more" : ""}`;
+    case "degraded":
+      return msg`${counted(["answers"])} would have been degraded instead of ${was}`;
     case "late":
       return msg`${ofAll} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
     case "missing":
@@ -91,11 +94,13 @@ const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ 
 export function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
   const { effect, measure, after, worse } = comparison;
   const met = verdictText("cause", comparison, goals);
-  const { clear, unconfirmed } = byCertainty(goals, comparison);
+  const { clear, close, unconfirmed } = byCertainty(goals, comparison);
   if (effect === "none" || (measure === "answered" && worse.length === 0 && goals.length > 0))
     return clear.length === goals.length
       ? msg`${{ name: goalsText(goals) }} would have been met.`
-      : msg`the system ${{ name: met }}.`;
+      : close.length === goals.length
+        ? msg`${{ name: goalsText(goals) }} would have been met, if only just.`
+        : msg`the system ${{ name: met }}.`;
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
   // Of several changes, some may be needed only for a goal on latency or on messages.
@@ -158,6 +163,7 @@ const COUNTED = {
   missing: "missing messages",
   slow: "slow answers",
   twice: "repeated messages",
+  degraded: "degraded answers",
 };
 
 /** The effect with another seed that did not confirm it; no sentence if there is none. */

@@ -1,3 +1,4 @@
+import { budgetOf } from "../first/goal-words.ts";
 import { isLatenessAllowed, lateMessageCount } from "../late-messages.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { constant, dividedBy, type Key, minus, plus, type SourcedNumber, sumAt, times } from "../message.ts";
@@ -27,10 +28,10 @@ export interface Change {
 }
 
 /**
- * What two runs are compared by: unanswered requests, answered ones, late messages, lost or repeated ones, or slow answers. Clients that wait for their answers send more
+ * What two runs are compared by: unanswered requests, answered ones, late messages, lost or repeated ones, or slow or degraded answers. Clients that wait for their answers send more
  * requests if more are answered, so answers count for them.
  */
-export type Measure = "unanswered" | "answered" | "late" | "missing" | "twice" | "slow";
+export type Measure = "unanswered" | "answered" | "late" | "missing" | "twice" | "slow" | "degraded";
 
 declare const isCompared: unique symbol;
 
@@ -82,6 +83,8 @@ interface Account {
   readonly missing?: SourcedNumber | undefined;
   /** Messages that were handled twice; undefined for estimates. */
   readonly twice?: SourcedNumber | undefined;
+  /** Degraded answers; undefined for estimates, and unless a missed goal demands full ones. */
+  readonly degraded?: SourcedNumber | undefined;
   readonly k: number;
 }
 
@@ -96,8 +99,14 @@ const ownAccount = (result: Result): Account => ({
   twice: hasPackets(result)
     ? undefined
     : plus(sumAt(result, "books", "*", "writtenTwice"), sumAt(result, "books", "*", "publishedTwice")),
+  degraded: countsDegraded(result) ? sumAt(result, "totals", "*", "answered", "degraded") : undefined,
   k: result.scale.k,
 });
+
+/** Reruns leave out a count of 0. Older results lack it even for the unchanged run. */
+const countsDegraded = (result: Result): boolean =>
+  result.reruns?.some(({ degraded }) => degraded !== undefined) === true &&
+  (result.goals ?? []).some((goal) => goal.isKept === false && budgetOf(result, goal)?.answers === "full");
 
 type Path = readonly [list: "reruns" | "cures", ...Key[]];
 
@@ -129,6 +138,7 @@ function accountAt(
       countsAt("twice") !== undefined || countsAt("messages") !== undefined
         ? sumAt(result, ...path, "twice")
         : undefined,
+    degraded: sumAt(result, ...path, "degraded"),
     k,
   };
 }
@@ -171,13 +181,12 @@ export function savedLike(result: Result, at: number, like: Comparison): number 
 /** The count of a run that a comparison is about. */
 function countLike(
   result: Result,
-  { asked, unanswered, waited, tooSlow, late, missing, twice }: Account,
+  { asked, unanswered, waited, tooSlow, late, missing, twice, degraded }: Account,
   { measure, limit, only = stepsOf(result) }: Comparison,
 ): SourcedNumber {
   if (limit !== undefined) return tooSlow(limit.id) ?? constant(0);
-  if (measure === "late") return late ?? constant(0);
-  if (measure === "twice") return twice ?? constant(0);
-  if (measure === "missing") return missing ?? constant(0);
+  if (measure === "late" || measure === "missing" || measure === "twice" || measure === "degraded")
+    return { late, missing, twice, degraded }[measure] ?? constant(0);
   const lost = sumOf(measure === "slow" ? (waited ?? unanswered) : unanswered, only);
   return measure === "answered" && asked !== undefined ? minus(sumOf(asked, only), lost) : lost;
 }
@@ -337,9 +346,11 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     .filter(({ effect }) => effect === "better");
   const isSlowFirst =
     (faster[0]?.limit.weight ?? 0) > Math.max(unanswered.before.value, before.late?.value ?? 0);
-  const twice = isOf(before.twice, after.twice, "twice").filter(
-    ({ effect }) => effect === "better" && requests.effect !== "worse",
-  );
+  const gainsIn = (measure: "twice" | "degraded") =>
+    isOf(before[measure], after[measure], measure).filter(
+      ({ effect }) => effect === "better" && requests.effect !== "worse",
+    );
+  const twice = gainsIn("twice");
   const isTwiceFirst =
     (before.twice?.value ?? 0) > Math.max(unanswered.before.value, before.late?.value ?? 0);
   const first = [
@@ -353,7 +364,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     unanswered.effect === "better" && requests.effect === "none"
       ? [{ ...unanswered, measure: "unanswered" }]
       : [];
-  const measures = [...first, requests, ...fewerLost, ...late, ...twice, ...faster, ...slow];
+  const measures = [...first, requests, ...fewerLost, ...late, ...twice, ...faster, ...gainsIn("degraded")];
   // A change may help a kind of requests that is rare among all.
   const ofOneKind = (requests.measure === "unanswered" ? steps : [])
     .filter((step) => {
@@ -366,7 +377,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     }))
     .filter(({ effect }) => effect === "better")
     .toSorted((a, b) => b.before.value - b.after.value - (a.before.value - a.after.value));
-  const told = [...measures, ...ofOneKind].find(({ effect }) => effect !== "none") ?? requests;
+  const told = [...measures, ...ofOneKind, ...slow].find(({ effect }) => effect !== "none") ?? requests;
   const gain = Math.abs(told.after.value - told.before.value);
   return {
     ...(steps.length < all.length ? { only: steps } : {}),

@@ -116,7 +116,8 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
       const part = { name: partLabel(result, finding.part) };
-      return msg`Each change that was tried helps too little, or does other harm. Consider a standby for ${part} (not simulated).`;
+      const hasRemedy = result.cures?.some(({ standby }) => standby === undefined);
+      return msg`${hasRemedy ? "No change that was tried is enough" : "Each change that was tried helps too little, or does other harm"}. Consider a standby for ${part} (not simulated).`;
     }
   }
 }

@@ -18,10 +18,11 @@ export function notesOnConnections(scenario: Scenario, flow: LoadEstimate): stri
       const most = first === undefined ? 0 : Math.floor(demand.limit / first.openEach);
       // Servers that only an update adds cannot be left out by starting fewer.
       const isOther = others.length > 0 || first?.isUpdated === true;
-      const servers = isOther || most === 0 ? [] : [`start at most ${countText(most)}`];
+      const servers = isOther || most === 0 ? [] : [`run at most ${serversText(most)}`];
       const cures = curesOf(demand, scenario);
       const isUpdated = demand.pools.some(({ from }) => updatedServices(scenario).includes(from));
-      const updates = isUpdated || !cures.some(isPool) ? "" : "; if you use rolling updates, a fifth less";
+      const updates =
+        isUpdated || !cures.some(isPool) ? "" : "; with rolling updates, lower these numbers by a fifth";
       return `${demandText(demand)}: ${listText([...servers, ...cures], 4, "or")}${updates}`;
     });
 }
@@ -44,13 +45,13 @@ const openIfFull = ({ pools }: ConnectionDemand): number =>
 const updatedServices = ({ faults }: Scenario): string[] =>
   faults.flatMap((fault) => (fault.kind === "restartServers" ? [fault.service] : []));
 
-/** "web's 12 servers open 120 connections at their most, db takes 97" */
+/** "web's 12 servers open up to 120 connections, but db takes 97" */
 export function demandText(demand: ConnectionDemand): string {
   const callers = demand.pools.map(
     ({ from, servers }) => `${from}'${from.endsWith("s") ? "" : "s"} ${serversText(servers)}`,
   );
   const when = demand.pools.some(({ isUpdated }) => isUpdated) ? "during a rolling update, " : "";
-  return `${when}${listText(callers)} open ${countText(demand.open)} connections at their most, ${takesText(demand)}`;
+  return `${when}${listText(callers)} open up to ${countText(demand.open)} connections, but ${takesText(demand)}`;
 }
 
 /** In a rolling update, Kubernetes starts up to a quarter more servers before it stops the old ones. */

@@ -49,7 +49,7 @@ test("an overload is described step by step: saturated servers, retries, no answ
   result.series.parts = { clusters: { "sh-1/mobile": part, "sh-2/mobile": part } };
   expect(eventsIn(result)).toEqual([
     "30 Both access clusters are saturated; sh-1/mobile first, nearly all of its servers busy",
-    "90 Phones retry; at times, 4 times as many attempts as new requests",
+    "90 Phones retry; up to 4 times as many attempts as new requests",
     "120 Fewer than 1 in 100 requests are answered; 0 answers to 10 M requests in ten seconds",
     "300 The traffic ends while requests still fail",
   ]);

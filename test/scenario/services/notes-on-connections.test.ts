@@ -25,7 +25,7 @@ test("Pools that fit, also during a rolling update, get no note.", () => {
 
 test("Servers times pool is compared with the connections that the database takes, and the largest pool that fits is named.", () => {
   expect(notes("services.web.servers=9")).toEqual([
-    "web's 9 servers open 72 connections at their most, db takes 60: start at most 7 or set services.web.calls.db.pool=6; if you use rolling updates, a fifth less",
+    "web's 9 servers open up to 72 connections, but db takes 60: run at most 7 servers or set services.web.calls.db.pool=6; with rolling updates, lower these numbers by a fifth",
   ]);
   expect(notes("services.web.servers=9", "services.db.maxConnections=72")).toEqual([
     expect.stringMatching(/^a rolling update of web/),
@@ -40,7 +40,7 @@ test("Servers that operators add count.", () => {
 
 test("The autoscaler's maximum counts.", () => {
   expect(notes("services.web.scaling={min: 2, max: 12}")).toEqual([
-    "web's 12 servers open 96 connections at their most, db takes 60: start at most 7 or set services.web.calls.db.pool=5; if you use rolling updates, a fifth less",
+    "web's 12 servers open up to 96 connections, but db takes 60: run at most 7 servers or set services.web.calls.db.pool=5; with rolling updates, lower these numbers by a fifth",
   ]);
 });
 
@@ -68,7 +68,7 @@ test("In a rolling update of the scenario, new servers and those that are ending
 
 test("If only a rolling update opens too many connections, the note says so, and names a smaller pool instead of fewer servers.", () => {
   expect(notes("faults=[{kind: restartServers, service: web, at: 10s, maxSurge: 100%}]")).toEqual([
-    "during a rolling update, web's 12 servers open 96 connections at their most, db takes 60: set services.web.calls.db.pool=5",
+    "during a rolling update, web's 12 servers open up to 96 connections, but db takes 60: set services.web.calls.db.pool=5",
   ]);
 });
 
@@ -76,7 +76,7 @@ test("All callers count together, and their pools shrink alike.", () => {
   const jobs =
     "services.jobs={servers: 4, threads: 5, does: [call: db], calls: {db: {pool: 10, whenFull: wait}}}";
   expect(notes(jobs)).toEqual([
-    "web's 6 servers and jobs' 4 servers open 88 connections at their most, db takes 60: set services.web.calls.db.pool=5 and services.jobs.calls.db.pool=6; if you use rolling updates, a fifth less",
+    "web's 6 servers and jobs' 4 servers open up to 88 connections, but db takes 60: set services.web.calls.db.pool=5 and services.jobs.calls.db.pool=6; with rolling updates, lower these numbers by a fifth",
   ]);
 });
 

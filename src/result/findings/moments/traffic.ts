@@ -1,7 +1,7 @@
 import { greatest } from "d3-array";
 import { requestNoun } from "../../first/words.ts";
 import { busyWindows, REPORTED_MIN, WINDOW_MS, type Window, windowsOf } from "../../loss-windows.ts";
-import { capitaliseSentence, dividedBy, msg, sumAt, withText } from "../../message.ts";
+import { capitaliseSentence, constant, dividedBy, msg, sumAt, withText } from "../../message.ts";
 import { factorText } from "../../number-text.ts";
 import { scenarioList, scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
@@ -55,18 +55,21 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   const busy = busyWindows(windows);
   const first = busy.find((window) => ratio(window) >= RETRIES_MIN);
   if (first === undefined) return [];
-  // When few requests begin, the attempts of earlier ones exceed what each request may make.
-  const allowed = [["client"], ...stepsOf(result).map((step) => ["requests", step])].map((path) =>
-    Number(scenarioValue(result, ...path, "retries") ?? 0),
-  );
-  const isPlausible = (window: Window) => hasPackets(result) || ratio(window) <= 1 + Math.max(...allowed);
-  const most = greatest(busy.filter(isPlausible), ratio) ?? first;
+  const most = greatest(busy, ratio) ?? first;
   const highest = dividedBy(requests(result, most.span, "attempts"), requests(result, most.span, "offered"));
   // After long pauses, requests are sent again when few new ones begin.
   const mean = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
   const load = mean.value > highest.value ? mean : highest;
   const who = hasPackets(result) ? "Phones" : "Clients";
-  const many = msg`at times, ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
+  const allowed = [["client"], ...stepsOf(result).map((step) => ["requests", step])].map((path) =>
+    Number(scenarioValue(result, ...path, "retries") ?? 0),
+  );
+  const triesMax = 1 + Math.max(...allowed);
+  // When few requests begin, the attempts of earlier ones exceed what each request may make, which would read as a fault.
+  const many =
+    !hasPackets(result) && triesMax > 1 && load.value > triesMax
+      ? msg`each makes up to ${withText(constant(triesMax), String)} attempts`
+      : msg`up to ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
   const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
   return [moment(result, at, "broke", [`${who} retry`], many)];
 }

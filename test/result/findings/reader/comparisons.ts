@@ -34,7 +34,7 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
+const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been degraded|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
@@ -47,6 +47,7 @@ function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) =
 
 function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late") return lateOf;
+  if (verb === "been degraded") return (run) => degradedOf(run);
   if (verb === "been handled twice")
     return (run) => ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
   if (verb === "been missing at the end") return (run) => ofBooks(run, "missing");
@@ -133,7 +134,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     ({ own, changed }) => lostOf(own) === lostOf(changed) || `${lostOf(changed)} are lost`,
   ],
   [
-    `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS},? instead of ${COUNT}`,
+    `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS},? instead of ${COUNT}(?:, because clients would have sent more)?`,
     (compared, now, who, verb, was) => {
       const isBetter = (verb === "been answered") === numberIn(now) > numberIn(was);
       if (!isBetter && /^(Minor c|C)ause/.test(compared.text)) return "it is no better";
@@ -145,6 +146,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     (compared, was) => areCounts(compared, (run) => ofBooks(run, "missing"), "0", was),
   ],
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
+  [`${GOALS} would have been met, if only just`, (compared, list) => areGoals(compared, list, isWithin)],
   ["the system (would .+)", areVerdicts],
   [
     "no (.+) would have (taken over [^,]+|been handled twice)",
@@ -197,7 +199,7 @@ async function isEachEnough(compared: Compared): Promise<Verdict> {
   );
   for (const group of new Set(set.map(groupOf))) {
     const alone = await simulate(set.filter((change) => groupOf(change) !== group));
-    const isEnough = / would have been met\.|, the system would /.test(compared.text)
+    const isEnough = / would have been met[.,]|, the system would /.test(compared.text)
       ? met.every(({ id }) => alone.goals?.find((goal) => goal.id === id)?.isKept !== true)
       : (count(alone) - count(changed)) / (count(own) - count(changed)) > 0.5;
     if (!isEnough) return `${group} is not enough`;
@@ -300,7 +302,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow )?answers?|(?:late|missing|repeated) messages?))`,
+    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow |degraded )?answers?|(?:late|missing|repeated) messages?))`,
     async (compared, difference) => {
       const all = await withOtherSeeds(compared);
       const count = measureIn(compared);

@@ -66,7 +66,7 @@ export const MOMENTS: readonly Form<Moment>[] = [
     },
   ],
   [
-    "(?:Clients|Phones) retry; .*at times, ([\\d.]+) times as many attempts as new requests",
+    "(?:Clients|Phones) retry; .*up to ([\\d.]+) times as many attempts as new requests",
     ({ own, atMs }, most) => {
       const from = windowOf(own, atMs + 999);
       const { attempts, offered } = between(own, from, from + WINDOW_MS);
@@ -74,6 +74,14 @@ export const MOMENTS: readonly Form<Moment>[] = [
         (attempts >= 1.5 * offered && attempts <= 1.05 * Number(most) * offered) ||
         `${attempts} for ${offered}`
       );
+    },
+  ],
+  [
+    String.raw`Clients retry; .*each makes up to \d+ attempts`,
+    ({ own, atMs }) => {
+      const from = windowOf(own, atMs + 999);
+      const { attempts, offered } = between(own, from, from + WINDOW_MS);
+      return attempts >= 1.5 * offered || `${attempts} for ${offered}`;
     },
   ],
   [String.raw`(\S+) is (?:still )?saturated.*`, (moment, name) => isAbove(moment, name, /tilisation$/, 0.98)],
