@@ -25,7 +25,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const fault = scenario.faults[place];
   if (fault === undefined) {
     const example = `--set 'faults=[${lockExample(scenario)}]'`;
-    const what = `fault whose duration could be varied${scenario.faults.some(({ kind }) => kind === "restartServers") ? ", except restarts, which are no gentler if they are shorter" : ""}`;
+    const what = `fault whose duration could be varied${scenario.faults.some(({ kind }) => kind === "restartServers") ? ", apart from restarts, which this question leaves out" : ""}`;
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
   const { one } = namedFault(fault);

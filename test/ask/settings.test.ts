@@ -101,7 +101,7 @@ test("A better time-out costs nothing, so this cure comes first.", async () => {
   });
   const { headline, told, settings } = await asked("cure", { trials, scenario });
   expect(headline).toMatch(
-    /^What would help: a time-out of 1\.3s for calls to acquirer instead of 5s \(at most 3\.\ds helps, too\)\. .*This meets the goal “core”, but still misses “never”\.$/,
+    /^What would help: a time-out of 1\.3s for calls to acquirer instead of 5s \(anything up to 3\.\ds helps, too\)\. .*This meets the goal “core”, but still misses “never”\.$/,
   );
   expect(told).toEqual(["No fix was found for the goal “never”.", expect.stringMatching(/^Tried: /)]);
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", from: null }]);

@@ -26,17 +26,23 @@ export async function harmsQuietDay(
   k: number,
 ): Promise<boolean> {
   const bursts = trafficUnderSuspicion(scenario, await trials.result()).filter(({ isBurst }) => isBurst);
+  const faultless = withoutFaults(scenario);
   const off = mergeOverrides(
-    withoutFaults(scenario),
+    faultless,
     bursts.flatMap(({ sets }) => sets),
   );
   if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
   const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
-  const after = await run(mergeOverrides(off, change));
-  // Most changes do no harm at all, which needs no second run.
-  if (after === undefined || !isWorse(after)) return false;
-  const before = await run(off);
-  return before === undefined || isWorse(after, before);
+  const harms = async (day: Overrides, isFair = (_before: TrialOutcome) => true) => {
+    const after = await run(mergeOverrides(day, change));
+    // Most changes do no harm at all, which needs no second run.
+    if (after === undefined || !isWorse(after)) return false;
+    const before = await run(day);
+    return before === undefined ? day === off : isFair(before) && isWorse(after, before);
+  };
+  // A burst that the system takes without any harm is part of an ordinary day.
+  const hasBoth = faultless.length > 0 && bursts.length > 0;
+  return (await harms(off)) || (hasBoth && harms(faultless, (before) => !isWorse(before)));
 }
 
 /** Share of the answers that a change may degrade beyond the share of the run that faults cover. */

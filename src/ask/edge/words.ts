@@ -20,7 +20,7 @@ export function troubleWords({ kind, faults, starts }: Disturbance): TroubleWord
     happens: `the ${noun} last`,
   });
   if (kind === "rush")
-    return starts === 1 ? { one: "this rush", happens: "the rush lasts" } : together(starts, "rushes");
+    return starts === 1 ? { one: "the rush", happens: "the rush lasts" } : together(starts, "rushes");
   const [first] = faults;
   const isOne = first !== undefined && faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
   return isOne && starts === 1 ? namedFault(first, faults) : together(faults.length, "faults");

@@ -1,8 +1,10 @@
 import { sum } from "d3-array";
+import { timeOfDay } from "../../result/clock-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
 import { callsOf } from "../../scenario/flow/operations.ts";
 import { isActiveFault } from "../../scenario/names.ts";
+import { faultTarget } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { serverCount, serviceOf } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
@@ -17,17 +19,29 @@ export const gentlerRollouts = (scenario: Scenario): SettingChange[] =>
   scenario.faults.flatMap((fault, place) => {
     if (!isActiveFault(fault)) return [];
     const key = `faults.${segmentOf(scenario, place)}`;
-    switch (fault.kind) {
-      case "restartServers":
-        return smallerBatches(scenario, fault, key);
-      case "grayService":
-        return oneServerFirst(scenario, fault, key);
-      case "lockTable":
-        return shorterLock(fault, key);
-      default:
-        return [];
-    }
+    const isRepeated = scenario.faults.some(
+      (other) =>
+        isActiveFault(other) &&
+        other.at !== fault.at &&
+        other.kind === fault.kind &&
+        faultTarget(other).part === faultTarget(fault).part,
+    );
+    const when = isRepeated ? ` (at ${timeOfDay(scenario.run.from, fault.at)})` : "";
+    return gentler(scenario, fault, key).map((change) => ({ ...change, what: `${change.what}${when}` }));
   });
+
+function gentler(scenario: Scenario, fault: Fault, key: string): SettingChange[] {
+  switch (fault.kind) {
+    case "restartServers":
+      return smallerBatches(scenario, fault, key);
+    case "grayService":
+      return oneServerFirst(scenario, fault, key);
+    case "lockTable":
+      return shorterLock(fault, key);
+    default:
+      return [];
+  }
+}
 
 type FaultOf<Kind> = Extract<Fault, { kind: Kind }>;
 
@@ -104,7 +118,8 @@ function oneServerFirst(scenario: Scenario, fault: FaultOf<"grayService">, key: 
   );
   if ((deploy === undefined && part === undefined) || serverCount(service, scenario) < 2) return [];
   const change = deploy?.name ?? fault.name;
-  const called = change === undefined ? "the change" : `“${change}”`;
+  const called =
+    change === undefined ? (deploy === undefined ? "the change" : "the new version") : `“${change}”`;
   return [
     {
       what: `trying ${called} on one server of ${name} first`,
@@ -120,8 +135,8 @@ const shorterLock = ({ service, for: lasts }: FaultOf<"lockTable">, key: string)
     ? []
     : [
         {
-          what: `a migration that locks ${service} only once, for ${durationText(LOCKED_MS)}`,
+          what: `a single lock of ${service} for only ${durationText(LOCKED_MS)}`,
           sets: [`${key}.for=${duration.print(LOCKED_MS)}`],
-          condition: "the rest of the migration needs no lock",
+          condition: "the rest of that work needs no lock",
         },
       ];

@@ -20,6 +20,9 @@ const ROWS_MAX = 6;
 /** The heading names up to this many full parts, and counts them if there are more. */
 const NAMED_MAX = 2;
 
+/** Parts that are less busy at their peak have no row. */
+const IDLE = 0.01;
+
 /** The utilisation of the busiest part of each kind. The busiest part is overloaded first if the load grows. */
 export function parts(view: View): Markup | null {
   const { result } = view;
@@ -33,7 +36,9 @@ export function parts(view: View): Markup | null {
       families.has(key) || (!isOwn && [...families.keys()].some((one) => one.startsWith(`${family}/`)));
     if (!isShown) families.set(key, room);
   }
-  const found = [...families.values()].slice(0, ROWS_MAX);
+  const found = [...families.values()]
+    .filter((room, i) => i === 0 || hasNoHeadroom(room) || room.full.value >= IDLE)
+    .slice(0, ROWS_MAX);
   const [first] = found;
   const open = usedWithoutLimit(result).slice(0, ROWS_MAX);
   if (first === undefined && open.length === 0) return null;

@@ -6,11 +6,13 @@ import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
 import { listText } from "../listed.ts";
 import { RECOVERY_MS, REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
+import { LOSS_SHARES } from "../losses.ts";
 import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
 import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
 import { scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Result } from "../result.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { type Comparison, compareRerun, isMinor, savedBy, savedLike, weightOf } from "./comparison.ts";
 import { harmAtTimeOf } from "./fault-harm.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
@@ -85,6 +87,7 @@ export function causes(result: Result): Finding[] {
   const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
+    ...lossesUnexplained(result, proven),
     // If a larger size helps, "no cause was found" would contradict the advice.
     ...(shown.length > 0 || runs.value === 0 || result.cures?.some(({ more }) => more.length > 0)
       ? []
@@ -93,6 +96,19 @@ export function causes(result: Result): Finding[] {
       .filter((group) => !tried.some((run) => run.groups.includes(group)))
       .flatMap((group) => during(result, group)),
   ];
+}
+
+/** Without it, a reader takes the cause of late messages for that of the requests in the first sentence. */
+function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[] {
+  const isMany =
+    unansweredRequests(result).value > LOSS_SHARES.some * sumAt(result, "totals", "*", "offered").value;
+  const isOfMessages = (cause: Finding) => {
+    const { measure = "", fewerLost } = comparisonOf(cause) ?? {};
+    return ["late", "missing", "twice"].includes(measure) && fewerLost === undefined;
+  };
+  return isMany && proven.length > 0 && proven.every(isOfMessages)
+    ? [{ question: "why", kind: "lossesUnexplained", weight: 0 }]
+    : [];
 }
 
 /** Whether hardly any harm is left without a cause. */

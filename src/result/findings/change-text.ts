@@ -1,6 +1,7 @@
 import { amountText } from "../bill.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS } from "../loss-windows.ts";
+import { LOSS_SHARES } from "../losses.ts";
 import {
   constant,
   joined,
@@ -215,7 +216,9 @@ export function conditionsText({
   changed,
   isForThisOnly,
   isGenerous,
+  goals,
   missed,
+  undecided,
   degraded,
   unsettled,
 }: FindingOf<"remedy">): Sentence[] {
@@ -235,8 +238,15 @@ export function conditionsText({
     changed.set.some((set) => set.includes(".servers="))
       ? [["The command raises the limits of the scaling rule, too."]]
       : []),
-    ...(isGenerous && missed.length === 0 ? [["A smaller increase may be enough."]] : []),
-    ...(isForThisOnly ? [["It helps less if the trouble is longer or worse."]] : []),
+    ...(isGenerous &&
+    missed.length + undecided.length === 0 &&
+    (goals.length > 0 || changed.after.value === 0)
+      ? [["A smaller increase may be enough."]]
+      : []),
+    // A shorter fault is the change itself.
+    ...(isForThisOnly && !changed.set.some((set) => /^faults\.[^.]+\.for=/.test(set))
+      ? [["It helps less if the trouble is longer or worse."]]
+      : []),
   ];
 }
 
@@ -250,6 +260,14 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
     ],
     " ",
   );
+
+/** A change that meets a goal, but leaves an outage as it is, has to say so. */
+function stillLostText(result: Result, { effect, measure, only, after }: Comparison): Sentence[] {
+  const isMany = after.value > LOSS_SHARES.some * sumAt(result, "totals", "*", "offered").value;
+  return effect === "none" && measure === "unanswered" && only === undefined && isMany
+    ? [msg`Even so, ${count(after)} ${inNumber(after, ["requests"])} would have gone unanswered.`]
+    : [];
+}
 
 /** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
 export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
@@ -279,7 +297,9 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
   const harms =
     changed.effect === "worse" && changed.worse.length > 0 ? worseText(result, changed) : counts("But");
   return joined(
-    changed.effect === "better" ? [...counts("Then"), ...verdicts] : [...verdicts, ...harms],
+    changed.effect === "better"
+      ? [...counts("Then"), ...verdicts]
+      : [...verdicts, ...harms, ...stillLostText(result, changed)],
     " ",
   );
 }

@@ -341,7 +341,7 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
   );
   // A request without an answer is not slow, so a change that loses more requests is not told by slow answers.
   const faster = (requests.effect === "worse" ? [] : slowAnswers(result))
-    .filter(({ step }) => steps.includes(step))
+    .filter(({ step }) => steps.includes(step) && !isNotablyMore(change(lostOf([step]), "fewer"), after.k))
     .flatMap((limit) => isOf(limit.count, after.tooSlow(limit.id), "slow").map((one) => ({ ...one, limit })))
     .filter(({ effect }) => effect === "better");
   const isSlowFirst =

@@ -106,6 +106,8 @@ export function findingText(result: Result, finding: Finding): Sentence {
       const runs = withText(finding.runs, (all) => (all === 1 ? "1 run" : `${all} runs`));
       return msg`No ${finding.question === "why" ? "cause" : "fix"} was found in ${runs} with changes.`;
     }
+    case "lossesUnexplained":
+      return ["No cause was found for the unanswered requests."];
     case "tried":
       return [{ name: triedText(finding.changes, NAMED_MAX) }];
     case "certainty":
@@ -207,8 +209,12 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${others}${reason}.${measuredText(finding)}`;
 }
 
-function measuredText({ measured }: FindingOf<"goals">): Sentence {
-  if (measured === undefined) return [];
+function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
+  // Beside another missed goal, the losses explain enough.
+  if (measured === undefined)
+    return byLosses.length === missed.length && missed.length > 0
+      ? [" Unanswered requests count as too slow."]
+      : [];
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.`;

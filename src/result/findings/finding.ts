@@ -95,6 +95,8 @@ export type Finding = {
       readonly partly?: Sentence;
       /** Why the undecided goals are, unless another finding says so. */
       readonly whyOpen?: string;
+      /** Goals on latency that unanswered requests have missed, so that the latency of the answers may look fine. */
+      readonly byLosses: readonly string[];
       /** A missed goal whose figure no other finding counts. */
       readonly measured?: {
         readonly id: string;
@@ -220,6 +222,8 @@ export type Finding = {
       /** Absent if more changes were tried than runs were counted, because the search for causes had done some runs. */
       readonly runs?: SourcedNumber;
     }
+  /** Causes were found, but only of other harm than the many unanswered requests. */
+  | { readonly kind: "lossesUnexplained" }
   | {
       /** Changes of which none was enough, in words. */
       readonly kind: "tried";

@@ -316,6 +316,10 @@ function goals(result: Result): Finding[] {
       ...{ question: "what", kind: "goals", missed, undecided, areClaims, of, busiest, peak, weight },
       ...(whyOpen === undefined ? {} : { whyOpen }),
       ...measuredGoal(result),
+      byLosses:
+        slowAnswers(result).length > 0
+          ? []
+          : goals.flatMap(({ id, isKept, inTime }) => (isKept === false && inTime !== undefined ? [id] : [])),
       ...(alone === undefined
         ? {}
         : {

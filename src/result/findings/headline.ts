@@ -165,8 +165,12 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
     const isNearly = unansweredRequests(result).value > 0;
     return requestsAnswered(sumAt(result, "totals", "*", "offered"), isNearly);
   }
+  const clause = clauseOf(result, first);
   if (groups.length === 1)
-    return [msg`${clauseOf(result, first) ?? [{ name: first.called }]}, but ${met}`, [met]];
+    return [
+      clause === undefined ? msg`despite ${{ name: first.called }}, ${met}` : msg`${clause}, but ${met}`,
+      [met],
+    ];
   const some = msg`${withText(constant(groups.length), numberWord)} faults`;
   const load = msg`${count(peak)} ${requestNoun(result, busiest)} a second`;
   return [

@@ -34,7 +34,7 @@ test("Servers times pool is compared with the connections that the database take
 
 test("Servers that operators add count.", () => {
   expect(notes('actions=[{set: services.web.servers, to: 9, at: "09:00:30"}]')).toEqual([
-    expect.stringMatching(/^web's 9 servers open 72 connections/),
+    expect.stringMatching(/^web's 9 servers open up to 72 connections/),
   ]);
 });
 
@@ -59,11 +59,11 @@ test("In a rolling update of the scenario, new servers and those that are ending
     notes(
       "services.web.start.takes=20s",
       `faults=[{kind: restartServers, service: web, at: 10s, ${update}}]`,
-    )[0]?.match(/web's (\d+) servers open (\d+)/)?.[0];
+    )[0]?.match(/web's (\d+) servers open up to (\d+)/)?.[0];
   expect(open("maxSurge: 1")).toBeUndefined();
-  expect(open("maxSurge: 25%")).toBe("web's 8 servers open 64");
-  expect(open("maxSurge: 1, drain: 10s")).toBe("web's 9 servers open 72");
-  expect(open("maxSurge: 1, drain: 30s")).toBe("web's 11 servers open 88");
+  expect(open("maxSurge: 25%")).toBe("web's 8 servers open up to 64");
+  expect(open("maxSurge: 1, drain: 10s")).toBe("web's 9 servers open up to 72");
+  expect(open("maxSurge: 1, drain: 30s")).toBe("web's 11 servers open up to 88");
 });
 
 test("If only a rolling update opens too many connections, the note says so, and names a smaller pool instead of fewer servers.", () => {
@@ -85,7 +85,7 @@ test("A pool that grows counts with the connections that the peak needs, or with
   expect(notes(...set)).toEqual([expect.stringMatching(/^if db gets slow, .* 72 connections/)]);
   // 1,800 queries a second of 10 ms are 18 at a time, 2 of each server: by chance up to 7.
   expect(notes(...set, "traffic.page.background.0.rate=1800/s")).toEqual([
-    expect.stringContaining("open 63 connections"),
+    expect.stringContaining("open up to 63 connections"),
   ]);
 });
 

@@ -5,8 +5,9 @@ import { REPORTED_MIN } from "../../loss-windows.ts";
 import { msg, sumAt, withText } from "../../message.ts";
 import { countText } from "../../number-text.ts";
 import type { Result } from "../../result.ts";
+import type { Span } from "../../span.ts";
 import type { Moment } from "../finding.ts";
-import { moment, sinceFault, startOf } from "./moment.ts";
+import { moment, sinceFault, startOf, windowAt } from "./moment.ts";
 
 /** Services that answered without a failed service, if enough users got a degraded answer. */
 export function answeredWithout(result: Result): Moment[] {
@@ -17,8 +18,16 @@ export function answeredWithout(result: Result): Moment[] {
     step.degraded.findIndex((count) => count > 0),
   );
   const noticed = startOf(result, "stepWindowMs", min(firsts.filter((window) => window >= 0)) ?? 0);
+  const hasDegraded = ({ fromMs: from, toMs: to }: Span) =>
+    sumAt(result, "series", "steps", "*", "degraded", [
+      windowAt(result, from),
+      windowAt(result, to + partWindowMs),
+    ]).value > 0;
   return optionalCalls(result).flatMap((call) => {
-    const [first] = failuresOf(result, call).sort((a, b) => a.fromMs - b.fromMs);
+    // A retry may have made up for a failed call.
+    const [first] = failuresOf(result, call)
+      .filter(hasDegraded)
+      .sort((a, b) => a.fromMs - b.fromMs);
     if (first === undefined) return [];
     const window = Math.round((first.fromMs - fromMs) / partWindowMs);
     const start = sinceFault(result, startOf(result, "partWindowMs", window), partWindowMs);

@@ -88,7 +88,8 @@ const NAMED_MAX = 3;
 
 /** "set-07", "set-00 and set-02", "24 sets". */
 export function partsText({ series }: Result, parts: readonly string[]): Sentence {
-  if (parts.length <= NAMED_MAX) return [{ name: parts.join(", ").replace(/, ([^,]*)$/, " and $1") }];
+  if (parts.length <= NAMED_MAX)
+    return [{ name: [...new Set(parts)].join(", ").replace(/, ([^,]*)$/, " and $1") }];
   const kind = PART_KINDS.find(({ family }) => parts.every((part) => part in (series.parts[family] ?? {})));
   return msg`${withText(constant(parts.length), countText)} ${kind?.many ?? "parts"}`;
 }

@@ -281,6 +281,10 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     "(?:(?:But|And) with it|Even so), (.+) would have been missed",
     (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => goal.isKept === false),
   ],
+  [
+    `Even so, ${COUNT} requests? would have gone unanswered`,
+    ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
+  ],
   ["(?:Otherwise,|Then|But|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,

@@ -180,6 +180,12 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => JSON.stringify(own.scenario.resolved).includes('"closed":') || "no client waits",
   ],
   [
+    "Unanswered requests count as too slow",
+    (own) =>
+      (own.goals?.some(({ isKept, max }) => isKept === false && max !== null) && lostOf(own) > 0) ||
+      "none is lost",
+  ],
+  [
     `Of these, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end)`,
     (own, count) =>
       Object.values(own.books ?? {}).some(({ missing = 0 }) => isNear(count, missing)) ||
@@ -237,6 +243,9 @@ export const COUNTS: readonly Form<Json>[] = [
     "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |The figure of the goal |Tried: ).+",
     () => true,
   ],
-  [String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes)?`, () => true],
+  [
+    String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes| for the unanswered requests)?`,
+    () => true,
+  ],
   ["Other random numbers (?:confirm (?:this|the cause)|were not tried)", () => true],
 ];
