@@ -77,8 +77,10 @@ export function faultRows(
       const heights = rates.map((rate) => (rate / most) * AREA_PX).map((px) => (px < SEEN_PX ? 0 : px));
       const heightPx = Math.ceil(Math.max(0, ...heights));
       const area = heightPx === 0 ? null : steps(heights, lookOf(harm), BAR_PX, heightPx, false);
+      // Slow answers over time are only a lower bound.
+      const isCounted = harm?.harm.kind !== "slow";
       const label =
-        heightPx > 0 && rates.includes(most) && most * columns.columnMs >= 1000 * REPORTED_MIN
+        isCounted && heightPx > 0 && rates.includes(most) && most * columns.columnMs >= 1000 * REPORTED_MIN
           ? rateLabel(heights, most, heightPx, columns.columnMs)
           : undefined;
       const did = reactions.filter((reaction) => reaction.fault === fault);
