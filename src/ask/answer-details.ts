@@ -43,10 +43,9 @@ export function trialRecord(
   commandOf: (set: readonly string[]) => string,
 ): Tried {
   const { trial, replications, readings } = outcome;
-  const closeGoals = [
-    ...outcome.closeGoals,
-    ...outcome.goalsThatAre("missed").filter((goal) => outcome.isClose(goal)),
-  ];
+  // A queue that still grows misses a goal here, but leaves it undecided in a single run.
+  const isUndecidedInRun = (goal: string) => trial.sets.length > 0 && !outcome.missedInRun.includes(goal);
+  const closeGoals = [...outcome.closeGoals, ...outcome.goalsThatAre("missed").filter(isUndecidedInRun)];
   const set = [...trial.sets];
   return {
     what,

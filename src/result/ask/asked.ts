@@ -20,7 +20,7 @@ const tried = z.strictObject({
   seeds: z.array(z.string()),
   /** Whether each goal was met, by id. `edge`: seeds disagree. `unseen`: too few requests to judge. */
   goals: z.record(z.string(), z.enum(GOAL_STATES)),
-  /** Met or missed goals that are so close to their limits that a single run cannot tell. */
+  /** Met or missed goals that a single run leaves undecided, mostly because they are close to their limits. */
   closeGoals: z.array(z.string()).optional(),
   /** How users fared, averaged over the seeds. */
   people: peopleSchema,

@@ -84,7 +84,7 @@ function alsoText(result: Result, { fewerLost, limit: _, ...comparison }: Compar
 export function sameText(result: Result, { without, missed }: FindingOf<"harmless">): Sentence {
   if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed`;
   return without.after.value === without.before.value
-    ? ["as many requests would have gone unanswered"]
+    ? [`as many requests would have ${without.measure === "answered" ? "been answered" : "gone unanswered"}`]
     : outcome(result, without);
 }
 

@@ -130,6 +130,10 @@ const OUTCOMES: readonly Form<Compared>[] = [
     (compared) => areCounts(compared, lateOf, "0", String(lateOf(compared.own))),
   ],
   [
+    "as many requests would have been answered",
+    ({ own, changed }) => answeredOf(own) === answeredOf(changed) || `${answeredOf(changed)} are answered`,
+  ],
+  [
     "as many requests would have gone unanswered",
     ({ own, changed }) => lostOf(own) === lostOf(changed) || `${lostOf(changed)} are lost`,
   ],
