@@ -23,7 +23,7 @@ import { mergeOverrides, pathOf } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, settings } from "./setting-ranges.ts";
-import { rangesData, tunedText } from "./setting-words.ts";
+import { betterValueText, rangesData, tunedText } from "./setting-words.ts";
 import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
 import { MOST_ANSWERED_GOAL } from "./spared.ts";
 import { switchesThrown } from "./switches.ts";
@@ -194,7 +194,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     for (const range of tuned) {
       if (range.better === undefined) continue;
       if (await harmsQuietDay(search, range.better.sets, coarse))
-        list.tried.add(`${tunedText(range).replace(/ \(.*\)$/, "")} (${HARMFUL_OTHERWISE})`);
+        list.tried.add(`${betterValueText(range)} (${HARMFUL_OTHERWISE})`);
       else list.add(range.better.outcome, { what: tunedText(range) });
     }
   }

@@ -95,7 +95,7 @@ function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: 
   if (about === undefined)
     return {
       met: loadText(safe, hasGap ? "" : "up to "),
-      missed: safe < 1 && unsafe > 1 && unsafe < 2 ? shareText(unsafe) : loadText(unsafe),
+      missed: safe < 1 && unsafe > 1 && unsafe < 2 ? shareOfLoadText(unsafe) : loadText(unsafe),
     };
   if (hasGap) return { met: `just below ${percentText(about, 2)} of the current load`, missed: "above that" };
   const met =
@@ -108,13 +108,13 @@ function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: 
 /** "at 91 % of the current load", "with 17 % more load", "at 2.4 times the current load" */
 function loadText(load: number, before = ""): string {
   if (load === 1) return `${before || "at "}the current load`;
-  if (load < 1) return shareText(load, before);
+  if (load < 1) return shareOfLoadText(load, before);
   return load < 2
     ? `with ${before}${percentText(load - 1, 2)} more load`
     : `at ${before}${factorText(load, 2)} times the current load`;
 }
 
-const shareText = (load: number, before = ""): string =>
+const shareOfLoadText = (load: number, before = ""): string =>
   `at ${before}${percentText(load, load < 1 ? 2 : 3)} of the current load`;
 
 const roomData = ({ limit, first = [], never }: Room) => ({

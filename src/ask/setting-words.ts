@@ -1,23 +1,26 @@
 import type { Range } from "./setting-ranges.ts";
 
-/** The value that was tried, and the range, in words: "a queue of 110 before each server of web instead of 20 (57 or more helps, too)" */
-export function tunedText(range: Range): string {
-  const { path, text } = range.dial;
-  const tried = range.better?.text ?? text;
+/** The value that was tried, in words: "a queue of 110 before each server of web instead of 20" */
+export function betterValueText({ dial: { path, text }, better }: Range): string {
+  const tried = better?.text ?? text;
   const [what = `${path} of ${tried}`] = WORDS.flatMap(([key, words]) => {
     const found = key.exec(path);
     return found === null ? [] : [words(tried, found[1] ?? "", found[2] ?? "")];
   });
-  const inWords = what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry");
+  return `${what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry")} instead of ${text}`;
+}
+
+/** The value that was tried, and its range: "... instead of 20 (57 or more helps, too)" */
+export function tunedText(range: Range): string {
+  const tried = range.better?.text ?? range.dial.text;
   const isOnly = (range.from?.text ?? "0") === tried && range.to?.text === tried;
+  return `${betterValueText(range)}${isOnly ? "" : ` (${otherValuesText(range, tried)} helps, too)`}`;
+}
+
+function otherValuesText(range: Range, tried: string): string {
   const amount = amountText(range);
-  const others =
-    amount === `at most ${tried}`
-      ? "less"
-      : amount === `${tried} or more`
-        ? "more"
-        : amount.replace("at most", "anything up to");
-  return `${inWords} instead of ${text}${isOnly ? "" : ` (${others} helps, too)`}`;
+  if (amount === `at most ${tried}`) return "less";
+  return amount === `${tried} or more` ? "more" : amount.replace("at most", "anything up to");
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [

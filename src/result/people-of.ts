@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { LONG_MS } from "./loss-windows.ts";
-import { pathText, type SourcedNumber, sumAt } from "./message.ts";
+import { pathText, plus, type SourcedNumber, sumAt } from "./message.ts";
 import type { People } from "./people.ts";
 import { scenarioList, textMember } from "./resolved.ts";
 import type { HistogramJson, Result, Step } from "./result.ts";
@@ -16,10 +16,7 @@ export function peopleOf(result: Result): People {
   const degraded = sumAt(result, "totals", "*", "answered", "degraded").value;
   const sold = sum(Object.values(items), ({ kept, noneLeft }) => (noneLeft > 0 ? kept : 0));
   const missing = sumAt(result, "books", "*", "missing").value;
-  const twice = sum(
-    Object.values(books),
-    ({ writtenTwice = 0, publishedTwice = 0 }) => writtenTwice + publishedTwice,
-  );
+  const twice = repeatedMessages(result).value;
   const messages = sumAt(result, "books", "*", "owed").value;
   const tooSlow = latencyLimits(result).map(({ id, count }) => [id, count.value] as const);
   return {
@@ -56,6 +53,10 @@ type Losses = Pick<People, "unanswered" | "missing" | "twice" | "messages">;
 
 const positive = (counts: readonly (readonly [string, number])[]): Record<string, number> =>
   Object.fromEntries(counts.filter(([, count]) => count > 0));
+
+/** Messages that were handled or published twice: of one queue, or of all. */
+export const repeatedMessages = (result: Result, queue = "*"): SourcedNumber =>
+  plus(sumAt(result, "books", queue, "writtenTwice"), sumAt(result, "books", queue, "publishedTwice"));
 
 /** A budget on a quantile of the latency of one kind of requests, with the answers of the whole run that took longer than its `max`. */
 export interface LatencyLimit {

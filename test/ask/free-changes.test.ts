@@ -65,7 +65,9 @@ test("A change that meets a goal but leaves more requests unanswered is no cure.
   );
   expect([headline, ...told]).toEqual([
     "No fix was found for the goal “core”.",
-    expect.stringMatching(/^Tried: a minimum of 20 servers of web instead of 5 \(helps, but [^)]+\); /),
+    expect.stringMatching(
+      /^Tried: a minimum of 20 servers of web instead of 5 \(helps, but leaves more requests unanswered\); /,
+    ),
   ]);
   expect(cures).toEqual([]);
 });

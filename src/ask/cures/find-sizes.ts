@@ -74,7 +74,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       if (all === slowed && !list.missed.some((goal) => list.unmet.includes(goal))) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers)
-        if (size.isPossible(lever, factor)) list.tried.add(triedText(scenario, lever, factor));
+        if (size.isPossible(lever, factor)) list.tried.add(triedSizeText(scenario, lever, factor));
       for (const ways of alternatives(list.maybe)) {
         if (ways.some((way) => way.goals.some((goal) => list.open.includes(goal))))
           await addCheapest(search, size, ways, k);
@@ -85,7 +85,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
 }
 
 /** "12 servers of web". Another number may do more, so the text has the one that was run. */
-function triedText(scenario: Scenario, lever: Lever, factor: number): string {
+function triedSizeText(scenario: Scenario, lever: Lever, factor: number): string {
   const size = plainText(sizesText([sizeOf(lever, factor)])).replace(/ instead of .*/, "");
   const exceeded = limitsExceededBy(scenario, lever, advisedAmount(lever, factor));
   return exceeded.length === 0
@@ -181,7 +181,7 @@ async function addCheapest(
     const harm = regressionOf(list.own, outcome);
     if (harm !== undefined)
       for (const lever of untrimmed.levers)
-        list.noteOnTried(triedText(scenario, lever, triedFactor), `helps, but ${harm}`);
+        list.noteOnTried(triedSizeText(scenario, lever, triedFactor), `helps, but ${harm}`);
   }
 }
 

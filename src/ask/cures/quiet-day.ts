@@ -33,16 +33,17 @@ export async function harmsQuietDay(
   );
   if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
   const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
-  const harms = async (day: Overrides, isFair = (_before: TrialOutcome) => true) => {
+  /** The runs of a day with and without the change. Most changes do no harm at all, which needs no second run. */
+  const troubledDay = async (day: Overrides) => {
     const after = await run(mergeOverrides(day, change));
-    // Most changes do no harm at all, which needs no second run.
-    if (after === undefined || !isWorse(after)) return false;
-    const before = await run(day);
-    return before === undefined ? day === off : isFair(before) && isWorse(after, before);
+    return after === undefined || !isWorse(after) ? undefined : { after, before: await run(day) };
   };
+  const quiet = await troubledDay(off);
+  if (quiet !== undefined && (quiet.before === undefined || isWorse(quiet.after, quiet.before))) return true;
+  if (faultless.length === 0 || bursts.length === 0) return false;
   // A burst that the system takes without any harm is part of an ordinary day.
-  const hasBoth = faultless.length > 0 && bursts.length > 0;
-  return (await harms(off)) || (hasBoth && harms(faultless, (before) => !isWorse(before)));
+  const busy = await troubledDay(faultless);
+  return busy?.before !== undefined && !isWorse(busy.before) && isWorse(busy.after, busy.before);
 }
 
 /** Share of the answers that a change may degrade beyond the share of the run that faults cover. */

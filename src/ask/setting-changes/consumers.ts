@@ -40,16 +40,20 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
 }
 
 /** A visibility time-out that is too short is tried this many times as long. */
-const LONGER = 4;
+const VISIBILITY_FACTOR = 4;
 
 /** For queues whose messages were handled twice: a longer visibility time-out, and consumers that recognise a message. */
 export const withoutRepeats = ({ queues }: Scenario, { books = {} }: Result): SettingChange[] =>
   [...queuesByName(queues)].flatMap(([name, { visibilityTimeout: ms, unrecognised }]): SettingChange[] => {
     if (unrecognised === 0 || (books[name]?.writtenTwice ?? 0) === 0) return [];
-    const longer = (ms === undefined ? [] : [ms]).map((now) => ({
-      what: `a visibility time-out of ${durationText(LONGER * now)} instead of ${durationText(now)} for the queue ${name}`,
-      sets: [`queues.${name}.visibilityTimeout=${duration.print(LONGER * now)}`],
-    }));
-    const what = `consumers of ${name} that recognise a message which they have handled`;
-    return [...longer, { what, sets: [`queues.${name}.unrecognised=0%`] }];
+    const recognising = {
+      what: `consumers of ${name} that recognise a message which they have handled`,
+      sets: [`queues.${name}.unrecognised=0%`],
+    };
+    if (ms === undefined) return [recognising];
+    const longer = {
+      what: `a visibility time-out of ${durationText(VISIBILITY_FACTOR * ms)} instead of ${durationText(ms)} for the queue ${name}`,
+      sets: [`queues.${name}.visibilityTimeout=${duration.print(VISIBILITY_FACTOR * ms)}`],
+    };
+    return [longer, recognising];
   });

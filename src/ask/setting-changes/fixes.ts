@@ -54,7 +54,7 @@ export async function settingFixes(
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
     const isHarmful = kept.length === 0 && goals.some((goal) => isKept(outcome, goal));
     const note = isOnlyMoved
-      ? "they miss a goal even without other traffic"
+      ? "these requests miss a goal even without other traffic"
       : isHarmful
         ? `helps, but ${regressionOf(as, outcome, change.refuses)}`
         : undefined;

@@ -226,7 +226,7 @@ function othersRow(
     worst === undefined
       ? harmMarkup(result, undefined, worst)
       : sentence(
-          msg`the worst of them: ${withText(worst.count, roundedCountText)} ${harmText(result, worst.harm, worst.count)}`,
+          msg`the worst fault: ${withText(worst.count, roundedCountText)} ${harmText(result, worst.harm, worst.count)}`,
           TEXT_MAX,
         ),
   );

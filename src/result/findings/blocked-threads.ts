@@ -4,21 +4,21 @@ import { msg, type Sentence, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
 import { endsOf } from "./moments/moment.ts";
 
-/** Threads are still blocked if this many windows after a fault have this share of them more than twice the usual one. */
+/** Minimum number of windows after a fault, and the share of threads by which each window must exceed twice the usual share. */
 const [WINDOWS_MIN, SHARE_MIN] = [3, 0.1];
 
 /** Threads that a fault has blocked for good, because their calls have no time-out. Requests may be fine, until the next fault takes the rest. */
 export function blockedThreadsText(result: Result): Sentence | undefined {
   const { series, clock, incidents = [] } = result;
-  const windowAt = (ms: number) => Math.floor((ms - series.fromMs) / series.partWindowMs);
-  const end = windowAt(clock.toMs);
+  const partWindowAt = (ms: number) => Math.floor((ms - series.fromMs) / series.partWindowMs);
+  const end = partWindowAt(clock.toMs);
   for (const [call, { threadsShare = [] }] of Object.entries(series.parts.calls ?? {})) {
     const [from = "", to = ""] = endsOf(call);
     const faults = incidents.filter(({ part }) => part === to || part === call);
     const overMs = max(faults, ({ untilMs }) => untilMs ?? clock.toMs);
     if (overMs === undefined) continue;
-    const before = threadsShare.slice(0, Math.max(0, windowAt(min(faults, ({ atMs }) => atMs) ?? 0)));
-    const after = threadsShare.slice(windowAt(overMs) + 1, end);
+    const before = threadsShare.slice(0, Math.max(0, partWindowAt(min(faults, ({ atMs }) => atMs) ?? 0)));
+    const after = threadsShare.slice(partWindowAt(overMs) + 1, end);
     const isBlocked = (min(after, Number) ?? 0) > SHARE_MIN + 2 * (max(before, Number) ?? 1);
     if (after.length < WINDOWS_MIN || !isBlocked) continue;
     const share = sumAt(result, "series", "parts", "calls", call, "threadsShare", end - 1);

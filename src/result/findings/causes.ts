@@ -6,7 +6,6 @@ import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
 import { listText } from "../listed.ts";
 import { RECOVERY_MS, REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
-import { LOSS_SHARES } from "../losses.ts";
 import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
 import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
@@ -14,6 +13,7 @@ import { scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { type Comparison, compareRerun, isMinor, savedBy, savedLike, weightOf } from "./comparison.ts";
+import { areManyRequests } from "./count-text.ts";
 import { harmAtTimeOf } from "./fault-harm.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { isAfterTraffic } from "./finding-text.ts";
@@ -98,10 +98,9 @@ export function causes(result: Result): Finding[] {
   ];
 }
 
-/** Without it, a reader takes the cause of late messages for that of the requests in the first sentence. */
+/** Without this finding, a reader takes the cause of late messages for that of the requests in the first sentence. */
 function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[] {
-  const isMany =
-    unansweredRequests(result).value > LOSS_SHARES.some * sumAt(result, "totals", "*", "offered").value;
+  const isMany = areManyRequests(result, unansweredRequests(result));
   const isOfMessages = (cause: Finding) => {
     const { measure = "", fewerLost } = comparisonOf(cause) ?? {};
     return ["late", "missing", "twice"].includes(measure) && fewerLost === undefined;
@@ -204,7 +203,9 @@ function withAllGoals(all: readonly Tried[]): Tried[] {
 function isPutBack(one: Tried, all: readonly Tried[]): boolean {
   const overlaps = ({ rerun }: Tried) =>
     rerun.set.some((set) => one.rerun.set.includes(set)) &&
-    ![isWithin(rerun, one.rerun), isWithin(one.rerun, rerun), rerun === one.rerun].includes(true);
+    rerun !== one.rerun &&
+    !isWithin(rerun, one.rerun) &&
+    !isWithin(one.rerun, rerun);
   const isBetter = ({ rerun, goals, comparison }: Tried) =>
     isWithin(one.rerun, rerun) &&
     (goals.length > one.goals.length || ALIKE * savedBy(comparison) > savedBy(one.comparison));

@@ -1,7 +1,6 @@
 import { amountText } from "../bill.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS } from "../loss-windows.ts";
-import { LOSS_SHARES } from "../losses.ts";
 import {
   constant,
   joined,
@@ -17,7 +16,7 @@ import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { type Change, type Comparison, isMinor, savedBy } from "./comparison.ts";
-import { count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
+import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 
@@ -263,7 +262,7 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
 
 /** A change that meets a goal, but leaves an outage as it is, has to say so. */
 function stillLostText(result: Result, { effect, measure, only, after }: Comparison): Sentence[] {
-  const isMany = after.value > LOSS_SHARES.some * sumAt(result, "totals", "*", "offered").value;
+  const isMany = areManyRequests(result, after);
   return effect === "none" && measure === "unanswered" && only === undefined && isMany
     ? [msg`Even so, ${count(after)} ${inNumber(after, ["requests"])} would have gone unanswered.`]
     : [];

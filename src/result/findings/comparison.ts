@@ -3,7 +3,7 @@ import { isLatenessAllowed, lateMessageCount } from "../late-messages.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { constant, dividedBy, type Key, minus, plus, type SourcedNumber, sumAt, times } from "../message.ts";
 import type { OtherSeed } from "../people.ts";
-import { type LatencyLimit, latencyLimits, slowerThan } from "../people-of.ts";
+import { type LatencyLimit, latencyLimits, repeatedMessages, slowerThan } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
 import { isSignificant } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
@@ -16,7 +16,7 @@ const WORTH_SAYING = 0.01;
 const ALIKE = 0.5;
 /** If a change is told by one kind of requests, other kinds are named that lose this share of its gain. */
 const UNDOING = 0.25;
-/** If a change is told by another count, requests and messages are named of which this share more are lost. */
+/** A sentence about another count also names lost requests or messages, if they grow by this share. */
 const HIDDEN = 0.1;
 
 /** A count in the run as it was, and in a run with one change. */
@@ -96,9 +96,7 @@ const ownAccount = (result: Result): Account => ({
   late: lateMessageCount(result),
   missing: sumAt(result, "books", "*", "missing"),
   // The gala's reconciliation takes repeated payments back.
-  twice: hasPackets(result)
-    ? undefined
-    : plus(sumAt(result, "books", "*", "writtenTwice"), sumAt(result, "books", "*", "publishedTwice")),
+  twice: hasPackets(result) ? undefined : repeatedMessages(result),
   degraded: countsDegraded(result) ? sumAt(result, "totals", "*", "answered", "degraded") : undefined,
   k: result.scale.k,
 });
@@ -344,15 +342,14 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     .filter(({ step }) => steps.includes(step) && !isNotablyMore(change(lostOf([step]), "fewer"), after.k))
     .flatMap((limit) => isOf(limit.count, after.tooSlow(limit.id), "slow").map((one) => ({ ...one, limit })))
     .filter(({ effect }) => effect === "better");
-  const isSlowFirst =
-    (faster[0]?.limit.weight ?? 0) > Math.max(unanswered.before.value, before.late?.value ?? 0);
+  const lostOrLate = Math.max(unanswered.before.value, before.late?.value ?? 0);
+  const isSlowFirst = (faster[0]?.limit.weight ?? 0) > lostOrLate;
   const gainsIn = (measure: "twice" | "degraded") =>
     isOf(before[measure], after[measure], measure).filter(
       ({ effect }) => effect === "better" && requests.effect !== "worse",
     );
   const twice = gainsIn("twice");
-  const isTwiceFirst =
-    (before.twice?.value ?? 0) > Math.max(unanswered.before.value, before.late?.value ?? 0);
+  const isTwiceFirst = (before.twice?.value ?? 0) > lostOrLate;
   const first = [
     ...fewerMissing,
     ...(isTwiceFirst ? twice : []),
@@ -360,11 +357,19 @@ function compare(result: Result, after: Account, set: readonly string[]): Compar
     ...(isSlowFirst ? faster : []),
   ];
   // If as many requests are answered, fewer unanswered ones are a gain, however many were sent.
-  const fewerLost =
+  const byUnanswered =
     unanswered.effect === "better" && requests.effect === "none"
       ? [{ ...unanswered, measure: "unanswered" }]
       : [];
-  const measures = [...first, requests, ...fewerLost, ...late, ...twice, ...faster, ...gainsIn("degraded")];
+  const measures = [
+    ...first,
+    requests,
+    ...byUnanswered,
+    ...late,
+    ...twice,
+    ...faster,
+    ...gainsIn("degraded"),
+  ];
   // A change may help a kind of requests that is rare among all.
   const ofOneKind = (requests.measure === "unanswered" ? steps : [])
     .filter((step) => {

@@ -1,5 +1,6 @@
 import { magnitudeText, roundedCountText } from "../first/people-text.ts";
 import { requestNoun } from "../first/words.ts";
+import { LOSS_SHARES } from "../losses.ts";
 import { joined, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
 import { countText, wholeText } from "../number-text.ts";
 import type { Result, Step } from "../result.ts";
@@ -125,3 +126,7 @@ export function pairOf(a: SourcedNumber, b: SourcedNumber) {
   const text = isSame ? (value: number) => wholeText(Math.round(value)) : roundedCountText;
   return [withText(a, text), withText(b, text)] as const;
 }
+
+/** Whether a count is a large enough share of all requests to need a sentence. */
+export const areManyRequests = (result: Result, { value }: SourcedNumber): boolean =>
+  value > LOSS_SHARES.some * sumAt(result, "totals", "*", "offered").value;

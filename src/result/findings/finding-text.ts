@@ -128,7 +128,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
 function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
   if (missing === undefined) return [];
   const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
-  return msg` Of these, ${count(missing)} ${missing.value === 1 ? "was" : "were"} ${how}.`;
+  return msg` Of these messages, ${count(missing)} ${missing.value === 1 ? "was" : "were"} ${how}.`;
 }
 
 /** Changes may contain commas. */
@@ -209,12 +209,8 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${others}${reason}.${measuredText(finding)}`;
 }
 
-function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
-  // Beside another missed goal, the losses explain enough.
-  if (measured === undefined)
-    return byLosses.length === missed.length && missed.length > 0
-      ? [" Unanswered requests count as too slow."]
-      : [];
+function measuredText({ measured, isByLosses }: FindingOf<"goals">): Sentence {
+  if (measured === undefined) return isByLosses ? [" Unanswered requests count as too slow."] : [];
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.`;

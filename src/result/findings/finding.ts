@@ -61,7 +61,7 @@ export type Finding = {
       readonly limitMs: SourcedNumber;
       /** Whether all these messages are missing. */
       readonly isNeverHandled: boolean;
-      /** The missing ones among them, if others were only late. */
+      /** The missing messages within `count`, if other messages were only late. */
       readonly missing?: SourcedNumber;
     }
   | {
@@ -93,10 +93,10 @@ export type Finding = {
       readonly of: SourcedNumber;
       /** A kind of requests that would miss a met goal alone. */
       readonly partly?: Sentence;
-      /** Why the undecided goals are, unless another finding says so. */
+      /** The reason why goals are undecided, unless another finding gives the reason. */
       readonly whyOpen?: string;
-      /** Goals on latency that unanswered requests have missed, so that the latency of the answers may look fine. */
-      readonly byLosses: readonly string[];
+      /** Whether all missed goals are on latency, and unanswered requests have missed them. The latency of the answers may look fine. */
+      readonly isByLosses: boolean;
       /** A missed goal whose figure no other finding counts. */
       readonly measured?: {
         readonly id: string;

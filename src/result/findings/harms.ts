@@ -21,6 +21,7 @@ import {
 } from "../message.ts";
 import { conditionsOf } from "../parts/needs.ts";
 import { allowedLagMs } from "../parts/part-loads.ts";
+import { repeatedMessages } from "../people-of.ts";
 import type { Goal, Result, Step } from "../result.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
@@ -100,7 +101,7 @@ function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Fi
   const ofWorst = timesOf(result, [...new Set([...ofWholeRun, ...hardHit])]);
   // A frequent kind of requests may have had an outage at another time, which is a small share of its whole run.
   const isElsewhere = (step: Step) =>
-    lostOf(step) - sum(ofWorst.spells, (spell) => lostIn(result, step, windowsOf(result, spell)).value) >
+    lostOf(step) - sum(ofWorst.spells, (spell) => lostIn(result, step, spellOf(result, spell)).value) >
     OTHER_OUTAGE * count.value;
   const elsewhere = told.filter((step) => !ofWorst.steps.includes(step) && isElsewhere(step));
   const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
@@ -123,7 +124,7 @@ function withOutage(main: Times, other: Times): Times {
   };
 }
 
-const windowsOf = (result: Result, { fromMs, toMs }: Record<"fromMs" | "toMs", SourcedNumber>): Spell => [
+const spellOf = (result: Result, { fromMs, toMs }: Record<"fromMs" | "toMs", SourcedNumber>): Spell => [
   windowAt(result, fromMs.value),
   windowAt(result, toMs.value),
 ];
@@ -246,10 +247,7 @@ function late(result: Result): FindingOf<"late">[] {
 /** Of the scenario's own queues. The gala's reconciliation takes repeated payments back. */
 const twice = (result: Result): Finding[] =>
   Object.keys(hasPackets(result) ? {} : (result.books ?? {})).flatMap((queue): Finding[] => {
-    const [count, of] = [
-      plus(sumAt(result, "books", queue, "writtenTwice"), sumAt(result, "books", queue, "publishedTwice")),
-      sumAt(result, "books", queue, "owed"),
-    ];
+    const [count, of] = [repeatedMessages(result, queue), sumAt(result, "books", queue, "owed")];
     return count.value < 2 || isFew(result, count)
       ? []
       : [{ question: "what", kind: "twice", queue, count, of, weight: count.value }];
@@ -310,16 +308,17 @@ function goals(result: Result): Finding[] {
   const isGood = missed.length === 0 && !hasClaims && judgementOf(result).tone !== "bad";
   const weight = isGood ? Number.MAX_VALUE : 0;
   const alone = partlyMet(result);
+  const isByLosses =
+    missed.length > 0 &&
+    goals.every(({ isKept, inTime }) => isKept !== false || inTime !== undefined) &&
+    slowAnswers(result).length === 0;
   const whyOpen = judgementOf(result).doubt === undefined ? whyUndecided(goals) : undefined;
   return [
     {
       ...{ question: "what", kind: "goals", missed, undecided, areClaims, of, busiest, peak, weight },
       ...(whyOpen === undefined ? {} : { whyOpen }),
       ...measuredGoal(result),
-      byLosses:
-        slowAnswers(result).length > 0
-          ? []
-          : goals.flatMap(({ id, isKept, inTime }) => (isKept === false && inTime !== undefined ? [id] : [])),
+      isByLosses,
       ...(alone === undefined
         ? {}
         : {

@@ -86,7 +86,7 @@ function nearlyAll(result: Result, findings: readonly Finding[]): Sentence[] | u
   ];
 }
 
-/** A missed goal, or a kind of requests that would miss one, in versions from exact to short. Without it, good news would read as a pass. */
+/** A missed goal, or a kind of requests that would miss one, in versions from exact to short. Otherwise, good news would read as a pass. */
 function otherHarm(result: Result, findings: readonly Finding[]): Sentence[] {
   const { missed = [], areClaims } = findings.find((finding) => finding.kind === "goals") ?? {};
   if (areClaims) return [];

@@ -58,7 +58,7 @@ test("if there are thirty faults, the six that affected most requests have a row
   const texts = rows(...many);
   expect(texts).toHaveLength(7);
   expect(texts[0]).toContain("line-25");
-  expect(texts[6]).toMatch(/^24 more .* the worst of them: 2.4 million packets not seen or not answered$/);
+  expect(texts[6]).toMatch(/^24 more .* the worst fault: 2.4 million packets not seen or not answered$/);
 });
 
 test("the areas of all faults have the same scale, and an area thinner than a pixel is left out", () => {

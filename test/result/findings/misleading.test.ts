@@ -276,7 +276,9 @@ queues: {crm: {consumers: {all: 8}, calls: sales, batch: {size: 10, wait: 1s}}}
 faults: [${gray("sales", "silent: 2%", 10, 5)}]
 `);
   expect(all).toContainEqual(
-    matching(/ of crm were not handled within 5 s\. Of these, \d+ were still not handled at the end\.$/),
+    matching(
+      / of crm were not handled within 5 s\. Of these messages, \d+ were still not handled at the end\.$/,
+    ),
   );
 });
 

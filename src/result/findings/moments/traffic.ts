@@ -68,7 +68,7 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   // When few requests begin, the attempts of earlier ones exceed what each request may make, which would read as a fault.
   const many =
     !hasPackets(result) && triesMax > 1 && load.value > triesMax
-      ? msg`each makes up to ${withText(constant(triesMax), String)} attempts`
+      ? msg`each request makes up to ${withText(constant(triesMax), String)} attempts`
       : msg`up to ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
   const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
   return [moment(result, at, "broke", [`${who} retry`], many)];

@@ -186,7 +186,7 @@ export const COUNTS: readonly Form<Json>[] = [
       "none is lost",
   ],
   [
-    `Of these, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end)`,
+    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end)`,
     (own, count) =>
       Object.values(own.books ?? {}).some(({ missing = 0 }) => isNear(count, missing)) ||
       "no queue lacks as many",

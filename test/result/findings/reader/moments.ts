@@ -77,7 +77,7 @@ export const MOMENTS: readonly Form<Moment>[] = [
     },
   ],
   [
-    String.raw`Clients retry; .*each makes up to \d+ attempts`,
+    String.raw`Clients retry; .*each request makes up to \d+ attempts`,
     ({ own, atMs }) => {
       const from = windowOf(own, atMs + 999);
       const { attempts, offered } = between(own, from, from + WINDOW_MS);

@@ -37,7 +37,7 @@ async function verdictsOn(
   if (question === "when")
     return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
   const [, standby] =
-    /^(?:Each|No) change that was tried [^.]+\. Consider a standby for (.+) \(not simulated\)\.$/.exec(
+    /^(?:Each change that was tried helps too little, or does other harm|No change that was tried is enough)\. Consider a standby for (.+) \(not simulated\)\.$/.exec(
       text,
     ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
