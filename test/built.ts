@@ -1,4 +1,6 @@
 import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import type { Plugin } from "vitest/config";
 
@@ -24,7 +26,11 @@ export function importBuilt(): Plugin {
 }
 
 /** Before the tests: builds anew where a source has changed since. */
-export default function build(): void {
+export default function build(): () => void {
   const { status } = spawnSync(process.execPath, [join(ROOT, "test/fresh.js")], { stdio: "inherit" });
   if (status !== 0) throw new Error("the build failed");
+  // The tests' processes inherit this folder, so that their temporary files are removed with it.
+  const folder = mkdtempSync(join(tmpdir(), "hb-"));
+  process.env.TMPDIR = folder;
+  return () => rmSync(folder, { recursive: true, force: true });
 }

@@ -261,7 +261,7 @@ function printDistribution(distribution: DistributionSpec, print: (value: number
   }
 }
 
-function percentile99({ median, sigma }: { median: number; sigma: number }): number {
+export function percentile99({ median, sigma }: { median: number; sigma: number }): number {
   return median * Math.exp(2.3263478740408408 * sigma);
 }
 

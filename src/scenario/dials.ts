@@ -1,9 +1,9 @@
 import type { DistributionSpec } from "../kernel/distribution.ts";
-import { eachValue } from "./assumptions.ts";
+import { eachValue, percentile99 } from "./assumptions.ts";
 import { effectsIn } from "./idle-keys.ts";
 import type { LeafRecord } from "./leaf.ts";
 import type { Scenario } from "./scenario.ts";
-import { share, type Unit, unitNamed, unitOfDistribution } from "./units/unit.ts";
+import { NO_LIMIT, share, type Unit, unitNamed, unitOfDistribution } from "./units/unit.ts";
 
 /** A number or a distribution in a scenario, which can be multiplied. */
 export interface NumberParameter {
@@ -49,7 +49,7 @@ export function numberParametersOf(scenario: Scenario): NumberParameter[] {
 function textOf(value: unknown, unit: string, factor: number): string | undefined {
   if (typeof value === "number") {
     const numberUnit = unitNamed(unit === "count or none" ? "count" : unit);
-    if (numberUnit === undefined || unit === "scale") return undefined;
+    if (numberUnit === undefined || unit === "scale" || value === NO_LIMIT) return undefined;
     // A count of 0 grows to 1, then to 2.
     if (value === 0)
       return unit === "count" && factor >= 1 ? numberUnit.print(Math.round(Math.log2(factor))) : undefined;
@@ -73,6 +73,8 @@ function timesAsMuch(value: number, unit: string, factor: number): number {
 /** Significant digits of a value that is tried, but not recommended. */
 const DIGITS = 2;
 const EXACT = 4;
+/** Below this sigma, the p99 of a lognormal distribution is less than twice its median. */
+const NARROW = 0.3;
 
 function printed(value: number, unit: Unit<number>, isExact: boolean): string {
   const exact = isExact ? unit.print(value) : "";
@@ -95,8 +97,17 @@ function distributionText(
       return `{uniform: {min: ${print(distribution.min)}, max: ${print(distribution.max)}}}`;
     case "normal":
       return `{normal: {mean: ${print(distribution.mean)}, sd: ${print(distribution.sd)}}}`;
-    case "lognormal":
-      return `{lognormal: {median: ${print(distribution.median)}, sigma: ${Number(distribution.sigma.toPrecision(EXACT))}}}`;
+    case "lognormal": {
+      const [median, p99] = [distribution.median, Number(percentile99(distribution).toPrecision(EXACT))].map(
+        print,
+      );
+      // People know a p99, but rounding would distort a narrow distribution.
+      const spread =
+        distribution.sigma < NARROW
+          ? `sigma: ${Number(distribution.sigma.toPrecision(EXACT))}`
+          : `p99: ${p99}`;
+      return `{lognormal: {median: ${median}, ${spread}}}`;
+    }
     case "pareto":
       return `{pareto: {xm: ${print(distribution.xm)}, alpha: ${distribution.alpha}}}`;
     case "erlang":

@@ -3,7 +3,7 @@ import type { Span } from "../result/span.ts";
 import { clustersOfCampus } from "./campus-weights.ts";
 import { changesNothing, faultText } from "./parts/faults.ts";
 import { queuesByName } from "./parts/queues.ts";
-import type { Fault, Scenario } from "./scenario.ts";
+import type { Action, Fault, Scenario } from "./scenario.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 
 /** Number of sets in all regions, including sets that join later. */
@@ -80,6 +80,9 @@ export const isRemembered = (scenario: Scenario, atMs: number, fromMs: number): 
   hasOnlyCustomRequests(scenario) && atMs < fromMs && atMs >= fromMs - AFTERMATH_MS;
 
 export const activeFaults = ({ faults }: Pick<Scenario, "faults">): Fault[] => faults.filter(isActiveFault);
+
+export const activeActions = ({ actions }: Pick<Scenario, "actions">): Action[] =>
+  actions.filter(({ off }) => off !== true);
 
 /** Whether all faults with this name are disabled, so that there is nothing to recover from. */
 export function isLeftOut(scenario: Scenario, fault: string): boolean {

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../kernel/compile-distribution.ts";
 import { power } from "../kernel/power.ts";
-import { meanMs, timesNeeded, type WorkTimes } from "./flow/times.ts";
+import { meanMs, quantileMs, timesNeeded, type WorkTimes } from "./flow/times.ts";
 import { clientSchema } from "./parts/client.ts";
 import { networkSchema } from "./parts/network.ts";
 import { queuesByName } from "./parts/queues.ts";
@@ -57,7 +57,7 @@ const isOmitted = ({ silent = [] }: Scenario, key: string): boolean => silent.in
 
 /** Default timeout of a call to a set [ms]: longer if the work takes long. */
 export function usualCallTimeout(scenario: Scenario): number {
-  const { ofWork } = timesNeeded(scenario, (law) => compileDistribution(law).quantile(0.99));
+  const { ofWork } = timesNeeded(scenario, quantileMs(0.99));
   const slowest = Object.values(scenario.requests ?? {}).map(({ does }) =>
     ofWork(does.filter(({ call }) => call === undefined)),
   );
@@ -79,7 +79,7 @@ export function drainMs(scenario: Scenario): number {
   if (!isOmitted(scenario, "run.drain")) return drain;
   const requests = Object.keys(scenario.requests ?? {}).map((step) => {
     const ms = triesForMs(scenario, step);
-    return Number.isFinite(ms) ? ms : usersTimeout(scenario, step).wifi;
+    return Number.isFinite(ms) ? Math.min(LONGEST_AGE_MS, ms) : usersTimeout(scenario, step).wifi;
   });
   const ages = allowedAges(scenario).map((ms) => Math.min(LONGEST_AGE_MS, ms + PART_WINDOW_MS));
   return Math.max(drain, ...requests, ...ages);
@@ -93,7 +93,7 @@ function allowedAges({ budgets, queues }: Scenario): number[] {
   ];
 }
 
-/** A run does not wait longer than a day for messages. */
+/** A run does not wait longer than a day for messages, or for users whose pauses keep doubling. */
 const LONGEST_AGE_MS = 86_400_000;
 /** Figures that are ages of messages. */
 const AGES: readonly Scenario["budgets"][number]["figure"][] = [

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
-const WHY = "desk receives 110/s and can serve 100/s: its queue grows without limit";
+const WHY = "desk receives 110/s and can serve 100/s, so its queue grows without limit";
 
 let folder = "";
 let desk = "";
@@ -100,6 +100,6 @@ test("A search never reports a limit at which a part is permanently overloaded."
   expect(Number(high)).toBeGreaterThan(99.9);
   expect(Number(high)).toBeLessThanOrEqual(100);
   expect(stdout).toMatch(
-    /Note: at 1\d\d(\.\d+)?\/s desk receives\s+1\d\d(\.\d+)?\/s\s+and\s+can\s+serve\s+100\/s:\s+its\s+queue\s+grows\s+without\s+limit\./,
+    /Note: at 1\d\d(\.\d+)?\/s desk receives\s+1\d\d(\.\d+)?\/s\s+and\s+can\s+serve\s+100\/s,\s+so\s+its\s+queue\s+grows\s+without\s+limit\./,
   );
 });

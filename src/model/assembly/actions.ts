@@ -1,3 +1,4 @@
+import { activeActions } from "../../scenario/names.ts";
 import { actionText, type NamedSetting, namedSetting } from "../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
@@ -131,7 +132,7 @@ export function scheduleActions(
   edges: readonly RegionEdge[],
   idcs: readonly IdcDistrict[],
 ) {
-  const actions = [...scenario.actions].sort((a, b) => a.at - b.at);
+  const actions = activeActions(scenario).sort((a, b) => a.at - b.at);
   if (actions.length === 0) return;
   for (const [i, district] of [...edges, ...idcs].entries()) {
     const schedule = new FaultSchedule(district.sim, i === 0 ? district.timeline.sink : undefined, "action");

@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
+import { activeActions } from "../../scenario/names.ts";
 import { retriesOf, timeoutOf, triesForMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ACCESS_TYPES, WIFI } from "../network/access-type.ts";
@@ -94,8 +95,11 @@ export function makeOpenLater(
  * Changes of the pause between two shakes, made by operators. A handset receives a change with its next answer, so the change applies one
  * old pause later.
  */
-export function shakeGaps({ actions, population }: Scenario): ShakeGap[] {
-  const own = actions.filter((action) => action.set === "population.shakeGap").sort((a, b) => a.at - b.at);
+export function shakeGaps(scenario: Scenario): ShakeGap[] {
+  const { population } = scenario;
+  const own = activeActions(scenario)
+    .filter((action) => action.set === "population.shakeGap")
+    .sort((a, b) => a.at - b.at);
   const turns = own.flatMap((action) => [
     action.at,
     ...(action.for === undefined ? [] : [action.at + action.for]),

@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import { activeActions } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { RungParams } from "../control/ladder.ts";
 import { growthRatio } from "../measure/part-series.ts";
@@ -134,7 +135,7 @@ export function takeRungsByHand(
 
 /** Rungs taken by hand, as set in the ladder or by operators' actions. */
 function rungsByHand({ actions, ladder }: Scenario): Scenario["ladder"]["byHand"] {
-  const taken = actions.flatMap((action) =>
+  const taken = activeActions({ actions }).flatMap((action) =>
     action.set === "ladder.byHand"
       ? [{ rung: action.to, at: action.at, for: action.for, regions: "all" as const }]
       : [],

@@ -360,7 +360,7 @@ export class RegionEdge {
       changes: program.changes,
       isAnyFree: !hasOnlyCustomRequests(this.params.scenario) || program.requests.some(({ isNew }) => isNew),
       visited: (slot, nowMs, degraded, order) => this.users.own?.visited(slot, nowMs, degraded, order),
-      refused: (slot, isSoldOut) => this.users.own?.refused(slot, isSoldOut),
+      refused: (slot, reply) => this.users.own?.refused(slot, reply),
     };
   }
 }

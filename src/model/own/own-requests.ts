@@ -1,10 +1,10 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { RandomStream } from "../../kernel/random.ts";
-import { DONE, FAILED_PARTNER, SOLD_OUT } from "../measure/step-counts.ts";
+import { DONE, FAILED_LAPSED, FAILED_PARTNER, SOLD_OUT } from "../measure/step-counts.ts";
 import type { CarrierEntry } from "../network/carrier.ts";
 import { FAILED, OK } from "../service/link.ts";
 import type { Services } from "../service/services.ts";
-import { NONE_LEFT } from "../service/tasks.ts";
+import { HOLD_EXPIRED, isFinal, NONE_LEFT } from "../service/tasks.ts";
 import type { AccessServer } from "../site/access-server.ts";
 import type { RequestTable } from "../site/request-table.ts";
 import type { OrderKeys, Ring } from "../site/ring.ts";
@@ -12,6 +12,7 @@ import type { Arrivals } from "../traffic/arrivals.ts";
 import { orderNumber, setOfOrder } from "../workflow/order-number.ts";
 import type { StepParts } from "../workflow/packet-step.ts";
 import { callService, serviceFailed } from "../workflow/service-calls.ts";
+import type { VisitReply } from "../workflow/set-calls.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import type { StepWorkflow } from "../workflow/step-workflow.ts";
 import { type ClientGroup, ClosedClients } from "./closed-clients.ts";
@@ -267,9 +268,10 @@ export class OwnRequests implements StepWorkflow {
     else options.calls.create(slot, options.sim.now);
   }
 
-  /** The set had nothing left, or did not answer. */
-  refused(slot: number, isSoldOut: boolean): void {
-    this.endVisit(slot, isSoldOut ? OK : FAILED, false, isSoldOut ? NONE_LEFT : NO_ORDER);
+  /** The set did not answer, had nothing left, or the hold had expired. */
+  refused(slot: number, reply: VisitReply): void {
+    const about = reply === "soldOut" ? NONE_LEFT : reply === "lapsed" ? HOLD_EXPIRED : NO_ORDER;
+    this.endVisit(slot, about === NO_ORDER ? FAILED : OK, false, about);
   }
 
   private endVisit(slot: number, ending: number, degraded: boolean, about: number): void {
@@ -285,9 +287,10 @@ export class OwnRequests implements StepWorkflow {
     const nowMs = options.sim.now;
     if (ending === OK) {
       if (degraded) requests.setDegraded(slot, true);
-      if (about === NONE_LEFT) {
+      if (isFinal(about)) {
         options.journey.catchUp();
-        options.journey.answer(slot, nowMs, nowMs, requests.isDegraded(slot), SOLD_OUT);
+        if (about === HOLD_EXPIRED) options.journey.fail(slot, nowMs, nowMs, FAILED_LAPSED);
+        else options.journey.answer(slot, nowMs, nowMs, requests.isDegraded(slot), SOLD_OUT);
         return;
       }
       requests.setOrder(slot, about);

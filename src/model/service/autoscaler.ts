@@ -77,12 +77,16 @@ export class Autoscaler {
     const wanted = isLimited ? (count > before ? this.limitGrowth(count) : Math.min(before, calm)) : calm;
     if (wanted === before) return;
     fleet.resize(wanted);
-    // The utilisation that the series show, without servers that are still starting.
-    const share = Math.round((100 * inUse * target) / (running || before));
     const more = wanted - before;
+    // The utilisation that the series show leaves out servers that are still starting, but these may be the reason to stop others.
+    const share = Math.round((100 * inUse * target) / ((more > 0 && running) || before));
     const change =
       more > 0 ? `starts ${more} more server${more > 1 ? "s" : ""}` : `stops ${-more} of ${before} servers`;
-    const text = `${change}: ${share} % of its ${terms.request === undefined ? "" : "requested "}${terms.by} in use`;
+    const isForced = wanted === (more > 0 ? min : max) && (more > 0 ? needed < min : needed > max);
+    const reason = isForced
+      ? `its ${more > 0 ? "minimum" : "maximum"} is ${wanted}`
+      : `${share} % of its ${terms.request === undefined ? "" : "requested "}${terms.by} in use`;
+    const text = `${change}: ${reason}`;
     sink?.({ atMs: sim.now, kind: "scale", part: name, text });
   }
 

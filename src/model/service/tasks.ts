@@ -6,9 +6,13 @@ export const OUTSIDE = -1;
 export const GONE = -2;
 export const CHECK = -3;
 
-/** A task is about no order or stock, or the stock is sold out. */
+/** A task is about no order or stock, the stock is sold out, or the hold on its unit has expired. */
 export const NO_ORDER = -1;
 export const NONE_LEFT = -2;
+export const HOLD_EXPIRED = -3;
+
+/** Whether a request ends with a reply that no further call can change. The services have not failed. */
+export const isFinal = (about: number): boolean => about <= NONE_LEFT;
 
 /** The task has a thread. */
 export const HOLDS = 1;

@@ -21,8 +21,8 @@ import {
   GONE,
   HOLDS,
   HURT,
+  isFinal,
   NO_ORDER,
-  NONE_LEFT,
   type Tasks,
 } from "./tasks.ts";
 
@@ -248,7 +248,7 @@ export class Work {
       tasks.rest(task);
     } else if ((flags & FROZEN) !== 0) this.options.frozen.keeps(task);
     else if (tasks.isCancelled(task, this.sim.now)) this.finish(task, server, TIMED_OUT);
-    else if ((flags & HURT) !== 0) this.finish(task, server, tasks.about[task] === NONE_LEFT ? OK : FAILED);
+    else if ((flags & HURT) !== 0) this.finish(task, server, isFinal(tasks.about[task]) ? OK : FAILED);
     else return false;
     return true;
   }
@@ -270,7 +270,7 @@ export class Work {
     else if (degraded) flags |= DEGRADED;
     if (ending === OK && about !== NO_ORDER) {
       tasks.about[task] = about;
-      if (about === NONE_LEFT) flags |= HURT;
+      if (isFinal(about)) flags |= HURT;
     }
     tasks.flags[task] = flags;
     const open = tasks.open[task] - 1;
@@ -278,11 +278,11 @@ export class Work {
     if (open === 0 && (flags & ACTIVE) === 0) this.step(task);
   }
 
-  /** Continues a task after its visit to a set, which says what the request is about now; `NONE_LEFT` ends the request. */
+  /** Continues a task after its visit to a set, which says what the request is about now; a final reply ends the request. */
   visited(task: number, ending: number, degraded: boolean, about: number): void {
     const { tasks } = this;
     if (ending === OK) tasks.about[task] = about;
-    const more = (ending !== OK || about === NONE_LEFT ? HURT : 0) | (degraded ? DEGRADED : 0);
+    const more = (ending !== OK || isFinal(about) ? HURT : 0) | (degraded ? DEGRADED : 0);
     tasks.flags[task] = tasks.flags[task] | more;
     this.step(task);
   }

@@ -79,9 +79,12 @@ export interface OwnVisits {
   /** Whether any request may use another set than that of its data. If not, masks are useless. */
   readonly isAnyFree: boolean;
   visited(slot: number, nowMs: number, degraded: boolean, order: number): void;
-  /** Called if a set has no answer for a service, or nothing left. */
-  refused(slot: number, isSoldOut: boolean): void;
+  /** Called if a set has not done the work of a service. */
+  refused(slot: number, reply: VisitReply): void;
 }
+
+/** Why a set has not done the work of a service. */
+export type VisitReply = "failed" | "soldOut" | "lapsed";
 
 /** By step: outcome for the user if the set's answer is OK. */
 const OUTCOME_WHEN_OK = [WON, SENT, GRANTED, OPENED, SHARED];
@@ -325,7 +328,7 @@ export class SetCalls {
     this.again.forget(slot);
     this.countForFaults(slot, END_ANSWERED, nowMs);
     if (this.requests.isOfService(slot)) {
-      this.own?.refused(slot, outcome === SOLD_OUT);
+      this.own?.refused(slot, outcome === SOLD_OUT ? "soldOut" : "failed");
       return;
     }
     const plain = this.rungs.degrades && this.requests.step(slot) === SHAKE;
@@ -350,14 +353,14 @@ export class SetCalls {
   private fail(slot: number, nowMs: number, why: number): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_FAILED, nowMs);
-    if (this.endsVisit(slot)) return;
+    if (this.endsVisit(slot, why === FAILED_LAPSED ? "lapsed" : "failed")) return;
     this.journey.fail(slot, nowMs, nowMs, why);
   }
 
   /** Whether a service made the call. If so, it continues without an answer. */
-  private endsVisit(slot: number): boolean {
+  private endsVisit(slot: number, reply: VisitReply = "failed"): boolean {
     if (!this.requests.isOfService(slot)) return false;
-    this.own?.refused(slot, false);
+    this.own?.refused(slot, reply);
     return true;
   }
 

@@ -234,7 +234,8 @@ type RecoveryBudget = Extract<Budget, { figure: "recovery" }>;
 
 /**
  * Time from the start of the fault, or the end of the round, to the end of the last bad second; 0 without a bad second. A second is bad if
- * a smaller share of its requests than `good` was answered. Seconds after the last arrivals do not count, nor does the outage of a
+ * a smaller share of its requests than `good` was answered. A single loss spoils no second if the time since the last bad one is good enough.
+ * Seconds after the last arrivals do not count, nor does the outage of a
  * later fault. There is no data if the run begins after the start of the fault.
  */
 export function observeRecovery(
@@ -253,6 +254,8 @@ export function observeRecovery(
   const bad: Span[] = [];
   let lastMs = fromMs;
   let samples = 0;
+  /** Requests since the last bad second. */
+  let calm = { answered: 0, offered: 0 };
   for (const second of slicesOf(span, STEP_WINDOW_MS)) {
     const { offered, full, degraded } = outcomesIn(counts, steps, second);
     if (offered > 0) {
@@ -260,11 +263,15 @@ export function observeRecovery(
       lastMs = second.toMs;
     }
     const answered = budget.answers === "full" ? full : full + degraded;
-    if (isBad(answered, offered, budget.good)) bad.push(second);
+    calm = { answered: calm.answered + answered, offered: calm.offered + offered };
+    const isStray = offered - answered <= 1 && !isBad(calm.answered, calm.offered, budget.good);
+    if (isStray || !isBad(answered, offered, budget.good)) continue;
+    bad.push(second);
+    calm = { answered: 0, offered: 0 };
   }
   const own = withoutLaterOutages(bad, fromMs, budget.fault, scenario);
   const lastBadMs = own.at(-1)?.toMs ?? fromMs;
-  const apart = own.length < bad.length ? `, ${LATER_FAULT_APART}` : "";
+  const apart = lastBadMs < (bad.at(-1)?.toMs ?? 0) ? `, ${LATER_FAULT_APART}` : "";
   const isOver = budget.fault !== undefined && isLeftOut(scenario, budget.fault);
   // If the last requests failed, the time until then can break a maximum, but not meet it.
   const isUnrecovered = !isOver && lastBadMs === lastMs && lastBadMs - fromMs <= (budget.max ?? -1);

@@ -31,7 +31,11 @@ export function threadsRunOut(
   const { service, what, atMs, blocked } = first;
   const call = blocked.at(-1)?.call ?? "";
   const [caller, called] = call.split(" > ");
-  return `${service} runs out of ${what} after ${durationText(atMs - startMs, 2)}: calls from ${caller} to ${called} that get no answer keep them. A timeout frees them: \`services.${caller}.calls.${called}.timeout\``;
+  const when =
+    blocked.length >= first.all
+      ? `has run out of ${what}`
+      : `runs out of ${what} after ${durationText(atMs - startMs, 2)}`;
+  return `${service} ${when}: calls from ${caller} to ${called} that get no answer keep them. A timeout frees them: \`services.${caller}.calls.${called}.timeout\``;
 }
 
 /** Whether health checks restart servers without free threads, and did so in this run. So its figures include the effect. */

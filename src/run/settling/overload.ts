@@ -11,6 +11,7 @@ import {
   type OfferedLoad,
   utilisationOf,
 } from "../../scenario/flow/flow.ts";
+import { activeActions } from "../../scenario/names.ts";
 import { namedSetting } from "../../scenario/parts/actions.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
@@ -25,7 +26,7 @@ export function overloadsOf(scenario: AnyScenario): string[] {
     .map(overloadText);
 }
 
-/** "desk receives 110/s and can serve 100/s: its queue grows without limit" */
+/** "desk receives 110/s and can serve 100/s, so its queue grows without limit" */
 export function overloadText({
   id,
   leastRps,
@@ -35,7 +36,7 @@ export function overloadText({
   const [asked, can] = ratesApart(leastRps, capacityRps);
   return isTemporary
     ? `at the end of the run, ${id} receives ${asked} and can serve ${can}: its queue is growing`
-    : `${id} receives ${asked} and can serve ${can}: its queue grows without limit`;
+    : `${id} receives ${asked} and can serve ${can}, so its queue grows without limit`;
 }
 
 /** Two rates as text, with enough digits to be different. */
@@ -103,8 +104,8 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
 }
 
 /** Whether an operator's action may relieve a part: by changing it, by admitting fewer requests, or by reducing their work. */
-function isHelped(id: string, { actions }: Scenario): boolean {
-  return actions.some(({ set }) => {
+function isHelped(id: string, scenario: Scenario): boolean {
+  return activeActions(scenario).some(({ set }) => {
     const setting = namedSetting(set);
     return setting === undefined || /admit|share/.test(setting.pattern) || setting.names.includes(id);
   });

@@ -2,6 +2,7 @@ import { group, sum } from "d3-array";
 import { STEPS } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { accessServers, coresOf } from "../campus-weights.ts";
+import { activeActions } from "../names.ts";
 import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
 import { retriesOf, triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
@@ -295,7 +296,8 @@ function moreTriesOf(scenario: Scenario, request: string): number {
 }
 
 /** The share of calls that are made, which actions may change: the largest value in the run, or the smallest with `isLeast`. */
-function sharesMade({ actions, switches = [] }: Scenario, isLeast: boolean) {
+function sharesMade(scenario: Scenario, isLeast: boolean) {
+  const [actions, switches] = [activeActions(scenario), scenario.switches ?? []];
   // Switches are optional, so they only count for the largest value.
   const changes = isLeast ? actions : [...actions, ...switches];
   const bySetting = group(changes, ({ set }): string => set);

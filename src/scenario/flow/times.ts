@@ -39,6 +39,10 @@ export function timesHeld(
 }
 
 export const meanMs: Law = (law) => compileDistribution(law).mean;
+export const quantileMs =
+  (share: number): Law =>
+  (law) =>
+    compileDistribution(law).quantile(share);
 
 function timesOf(
   scenario: Scenario,

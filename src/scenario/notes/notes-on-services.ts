@@ -45,6 +45,20 @@ export function notesOnUploads({ requests = {}, services = {} }: Scenario): Kind
   return worstFirst(found);
 }
 
+/** Notes on services that begin with more servers than their scaling rule allows. */
+export function notesOnScalingLimits(scenario: Scenario): string[] {
+  return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
+    const [servers, { max } = { max: Number.POSITIVE_INFINITY }] = [
+      serverCount(service, scenario),
+      service.scaling,
+    ];
+    return servers <= max
+      ? []
+      : `services.${name}.scaling.max: ${name} begins with ${servers} servers, but its scaling rule keeps at most ${max}. ` +
+          `Set services.${name}.scaling.max=${servers} to keep them`;
+  });
+}
+
 /** Notes on services that call themselves through a pool, as if a request needed a second connection of the first pool. */
 export function notesOnSecondConnections({ services = {} }: Scenario): string[] {
   return Object.entries(services).flatMap(([name, { calls }]) => {

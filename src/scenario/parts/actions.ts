@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type CustomNames, NO_NAMES } from "../custom-names.ts";
-import { enumLeaf, leaf, positive, quantity, reference, refersTo, text, whatIf } from "../leaf.ts";
+import { enumLeaf, flag, leaf, positive, quantity, reference, refersTo, text, whatIf } from "../leaf.ts";
 import { count, duration, rate, share } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 
@@ -142,7 +142,10 @@ type ChangeSchema<More> = {
 }[keyof Settings];
 type Change = z.output<ChangeSchema<unknown>>;
 
-const WHEN = { at: momentLeaf(whatIf("Time of the change")) };
+const WHEN = {
+  at: momentLeaf(whatIf("Time of the change")),
+  off: flag(whatIf("Disables the action")).optional(),
+};
 
 const HOW = {
   for: positive(

@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { callsOf } from "../flow/operations.ts";
 import { meanMs, timesNeeded } from "../flow/times.ts";
+import { activeActions } from "../names.ts";
 import { ofServers } from "../parts/faults.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { callsOfService, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
@@ -76,7 +77,7 @@ export const exceedsLimit = ({ open, limit, pools }: ConnectionDemand): boolean 
 
 /** Largest number of a service's servers outside rolling updates. */
 function usualServers(name: string, service: ServiceSpec, scenario: Scenario): number {
-  const byHand = scenario.actions.map(({ set, to }) =>
+  const byHand = activeActions(scenario).map(({ set, to }) =>
     set === `services.${name}.servers` && typeof to === "number" ? to : 0,
   );
   return Math.max(serverCount(service, scenario), service.scaling?.max ?? 0, ...byHand);

@@ -7,6 +7,7 @@ import { type CallGraph, callCycles, traverseCalls } from "../flow/call-graph.ts
 import { busyCores, busyPlaces, estimateLoad, type LoadEstimate, type WorkLoad } from "../flow/flow.ts";
 import { callsOf, callsOfOperation, type WorkStep, workParts } from "../flow/operations.ts";
 import { silencesIn } from "../flow/silence.ts";
+import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { triesOfUser } from "../patience.ts";
@@ -25,7 +26,7 @@ const ABOVE_MEAN = 2;
 
 /** Warnings about services that wait for each other, by kind, computed without a simulation. */
 export function notesOnWaiting(scenario: Scenario, flow = estimateLoad(scenario)): KindOfNote[] {
-  const { services = {}, actions, switches = [] } = scenario;
+  const { services = {}, switches = [] } = scenario;
   const context: Context = {
     scenario,
     flow,
@@ -36,7 +37,7 @@ export function notesOnWaiting(scenario: Scenario, flow = estimateLoad(scenario)
   return [
     ofAccess(context),
     ...ofServices(services, context),
-    notesOnGivenUp(scenario, [...actions, ...switches]),
+    notesOnGivenUp(scenario, [...activeActions(scenario), ...switches]),
   ];
 }
 
@@ -93,7 +94,7 @@ function ofAccess(context: Context): string[] {
     ];
     return (
       `${blockedText(to, "workers of the access servers", workers, blocked)}. ` +
-      `To prevent this, set ${cures.join(" or ")}, or access.blocking=false if waiting requests take no worker`
+      `To limit the harm, set ${cures.join(" or ")}, or access.blocking=false if waiting requests take no worker`
     );
   });
 }
@@ -306,8 +307,8 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   ];
   const prevention =
     cures.length === 0
-      ? "Only more threads prevent this"
-      : `To prevent this, set ${cures.join(", or ")}, in services.${name}.calls.${next}`;
+      ? `To limit the harm, limit the calls to ${to} with pool and whenFull: fail. For ordinary days, ${name} then needs more threads`
+      : `To limit the harm, set ${cures.join(", or ")}, in services.${name}.calls.${next}`;
   return {
     text: `${blockedText(to, `threads of ${name}`, count, blocked)}. ${prevention}`,
     weight: 1 / blockedAfterMs(count, blocked),

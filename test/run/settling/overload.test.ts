@@ -9,7 +9,7 @@ const DESK = "stations: [{id: desk, service: {exponential: 10ms}}]";
 const asked = (arrivals: string, more = "", parts = DESK) =>
   overloadsOf(lab(`sources: [{id: a, arrivals: {${arrivals}}, path: [desk]${more}}]\n${parts}`));
 
-const BELOW = "desk receives 110/s and can serve 100/s: its queue grows without limit";
+const BELOW = "desk receives 110/s and can serve 100/s, so its queue grows without limit";
 
 test.each([
   ["a Poisson process", "poisson: 110/s"],
@@ -59,7 +59,7 @@ test.each([
 
 test("A station is overloaded at exactly its capacity if arrivals or services are random.", () => {
   expect(asked("poisson: 100/s")).toEqual([
-    "desk receives 100/s and can serve 100/s: its queue grows without limit",
+    "desk receives 100/s and can serve 100/s, so its queue grows without limit",
   ]);
 });
 
@@ -108,7 +108,7 @@ test("Stations behind a hash ring are overloaded as soon as the station with the
 sources: [{id: a, arrivals: {poisson: 970/s}, path: [desk]}]
 stations: [{id: desk, copies: 10, choose: ring, service: {exponential: 10ms}}]`;
   expect(overloadsOf(lab(ring))).toEqual([
-    "desk receives 970/s and can serve 851/s: its queue grows without limit",
+    "desk receives 970/s and can serve 851/s, so its queue grows without limit",
   ]);
   expect(overloadsOf(lab(ring.replace("ring", "random")))).toEqual([]);
 });
@@ -118,7 +118,7 @@ test("The traffic of a station that is masked for the whole run goes to the othe
 sources: [{id: a, arrivals: {poisson: 180/s}, path: [{choose: random, of: [x, y]}]}]
 stations: [{id: x, service: 10ms}, {id: y, service: 10ms, masked: [{from: 0s, to: 10h}]}]`;
   expect(overloadsOf(lab(text))).toEqual([
-    "x receives 180/s and can serve 100/s: its queue grows without limit",
+    "x receives 180/s and can serve 100/s, so its queue grows without limit",
   ]);
   expect(overloadsOf(lab(text.replace("10h", "1s")))).toEqual([]);
 });

@@ -10,7 +10,7 @@ async function unsettled(text: string, run = "requests: 5k, warmup: 5k, replicat
   return budgets.map((figure) => figure.unsettled);
 }
 
-const WHY = "desk receives 110/s and can serve 100/s: its queue grows without limit";
+const WHY = "desk receives 110/s and can serve 100/s, so its queue grows without limit";
 
 test("If a station is overloaded, its waits and queue are marked as growing without end, and other figures as unsettled.", async () => {
   const found = await unsettled(
