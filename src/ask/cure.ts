@@ -53,7 +53,11 @@ export interface Cures {
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { own, result, cures, tuned, left, tried, untried, maybe } = await cure(trials, scenario);
   const missed = own.goalsThatAre("missed");
-  const never = left.filter((goal) => !maybe.some(({ goals }) => goals.includes(goal)));
+  const perhaps = [
+    ...maybe.flatMap(({ goals }) => goals),
+    ...cures.flatMap(({ cure }) => cure.unconfirmedGoals ?? []),
+  ];
+  const never = left.filter((goal) => !perhaps.includes(goal));
   const told = cures.map(({ cure }) => plainText(sizesText(cure.more)));
   const isUntold = (way: ResizeFix) => !told.includes(moreText(way));
   const findings: AnswerFinding[] = [
@@ -68,13 +72,17 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       } as const;
     }),
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
+    { kind: "undecided", all: own.goalsThatAre("edge") },
     { kind: "tried", all: tried },
     { kind: "untried", all: untried },
   ];
   return {
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    tries: [{ what: "as it was", outcome: own }, ...cures.map(tryOf)],
+    tries: [
+      { what: "as it was", outcome: own },
+      ...cures.filter(({ cure }) => cure.standby === undefined).map(tryOf),
+    ],
     more: {
       ...(untried.length === 0 ? {} : { untried: [...untried] }),
       ...(tuned.length === 0 ? {} : { settings: rangesData(tuned) }),

@@ -1,5 +1,5 @@
 import { timeOfDay } from "../result/clock-text.ts";
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, blockedIn } from "../result/findings/answer-text.ts";
 import { durationText } from "../result/number-text.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
@@ -8,6 +8,7 @@ import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.
 import { SEEDS } from "./base-run.ts";
 import { namedFault } from "./edge/words.ts";
 import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
+import { runAtAnyPhase } from "./limit/probe-phase.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { segmentOf } from "./suspects.ts";
 
@@ -37,8 +38,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
   );
-  const run = async (sets: readonly string[], seeds = SEEDS) =>
-    (await trials.run([{ sets, k: window.k, seeds }]))[0] as TrialOutcome;
+  const run = async (sets: readonly string[]) =>
+    (await trials.run([{ sets, k: window.k, seeds: SEEDS }]))[0] as TrialOutcome;
   const off = `${keyOf(place)}.off=true`;
   const without = await run([off]);
   const anyway = without.goalsThatAre("missed");
@@ -53,13 +54,15 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     close: quiet.goalsThatAre("edge"),
     // A goal for the time during or after the fault needs whole windows within the run.
     isValid: (ms) => trials.isValid(setsAt(ms)),
-    run: (ms, seeds) => run(setsAt(ms), seeds),
+    run: (ms, seeds) => runAtAnyPhase(trials, trials.scenarioAt(setsAt(ms)) as Scenario, setsAt(ms), seeds),
   });
   const [longestMs, missedMs] = [limit.kept?.ms ?? null, limit.missed?.ms ?? null];
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
+  const blocked =
+    longestMs === null ? [] : blockedIn(await trials.result(setsAt(longestMs)), longestMs, trouble);
   const isAllMet =
     (fault.for ?? 0) < (missedMs ?? Number.POSITIVE_INFINITY) &&
-    anyway.length + limit.close.length === 0 &&
+    anyway.length + limit.close.length + blocked.length === 0 &&
     limit.shorter === undefined;
   return {
     tone: longestMs === null ? "bad" : isAllMet ? "good" : "warn",
@@ -70,6 +73,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...(anyway.length > 0 && !isAlone && longestMs === null
         ? []
         : lastingFindings(trouble, limit, isAlone ? "without the other faults" : undefined)),
+      ...blocked,
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
     ],
     tries: [

@@ -4,6 +4,7 @@ import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { LOSS_SHARES } from "../result/losses.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
@@ -45,6 +46,8 @@ export interface Room {
   readonly close: readonly string[];
   /** A load below the limit that misses goals nevertheless, as with a scaling rule that stops too many servers. */
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
+  /** Queues without a goal whose messages are late or lost at a load that meets the goals. */
+  readonly uncovered?: readonly string[];
   /** The outcome at the lowest load, if it was run. */
   readonly least: TrialOutcome | undefined;
   /** Why there is no verdict at `unsafe`, if that is the reason. */
@@ -136,7 +139,13 @@ export async function roomOf(
   if (unclearNow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearNow]);
   if (typeof found === "string") {
     const first = tested.broken(1 / MOST).map(({ id }) => id);
-    if (found === "all hold") return { ...known, limit: undefined, beyond: "most" };
+    if (found === "all hold")
+      return {
+        ...known,
+        limit: undefined,
+        beyond: "most",
+        uncovered: uncoveredQueues(scenario, await outcomeAt(MOST, 1)),
+      };
     const [least] = await trials.run([trialAt(1 / MOST, asked, SEEDS)]);
     return { ...known, first, least, limit: undefined, beyond: "least" };
   }
@@ -155,15 +164,19 @@ export async function roomOf(
     ? { ...bracket, at: sure, low: Math.min(bracket.low, sure), error: undefined }
     : bracket;
   const seedsAbove = near.error === undefined ? own.seedsAtLimit : SEEDS;
-  const { limit, unclearBelow, unclear } = await testedLimit(
-    { ...near, low: Math.max(1 / MOST, near.low) },
-    found.bad,
-    {
-      unmet: (x) => notIn("kept", easier, x, own.seedsAtLimit),
-      unmissed: (x) => notIn("missed", brokenFirst, x, seedsAbove),
-    },
-  );
+  const {
+    limit: wide,
+    unclearBelow,
+    unclear,
+  } = await testedLimit({ ...near, low: Math.max(1 / MOST, near.low) }, found.bad, {
+    unmet: (x) => notIn("kept", easier, x, own.seedsAtLimit),
+    unmissed: (x) => notIn("missed", brokenFirst, x, seedsAbove),
+  });
   if (unclearBelow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearBelow]);
+  // A miss just above the current load would leave open what the user's own run has shown.
+  const isMissedNow =
+    wide.about === undefined && wide.safe < 1 && brokenFirst.every((goal) => missed.includes(goal));
+  const limit = isMissedNow ? { ...wide, unsafe: Math.min(1, wide.unsafe) } : wide;
   const why = whyOpen((await outcomeAt(limit.unsafe, seedsAbove)).replications);
   // The search has tried the loads from the current one upwards, but not those far below.
   const half = twoDigits(Math.min(1, limit.low) / 2);
@@ -172,8 +185,19 @@ export async function roomOf(
   const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];
   return {
     ...{ ...known, limit, first: brokenFirst, unclear, why, beyond: undefined },
+    uncovered: uncoveredQueues(scenario, await outcomeAt(limit.safe, 1)),
     ...(missedBelow.length > 0 && { gap: { load: half, missed: missedBelow } }),
   };
+}
+
+function uncoveredQueues({ budgets }: Scenario, outcome: TrialOutcome): string[] {
+  const { late = {}, messages = 0 } = outcome.peopleBySeed[0] ?? {};
+  return Object.entries(late).flatMap(([queue, count]) =>
+    count > Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages) &&
+    !budgets.some((budget) => Object.values(budget).includes(queue))
+      ? [queue]
+      : [],
+  );
 }
 
 const figureOf = (goal: string, { budgets }: Scenario) =>

@@ -85,14 +85,17 @@ export function readingsOf(
   );
 }
 
-/** A goal is undecided if it is closer to its limit than this many standard deviations between seeds, unless all miss it by a factor of 2 on average. */
+/** A goal is undecided if it is closer to its limit than this many standard deviations between seeds, unless all miss it by far. */
 const CLEAR = 1.5;
+/** Seeds miss a limit by far if each exceeds it by the first factor, or if they do so by the second on average. */
+const [EACH_FAR, FAR] = [1.15, 2];
 
 export function stateOf(readings: readonly Excess[]): GoalState {
   if (readings.length === 0 || !readings.every(hasFigure)) return "unseen";
   const isMissed = readings.map(({ plain }) => plain > 0);
   if (new Set(isMissed).size > 1) return "edge";
-  if (readings.every(({ log }) => log > 0) && (mean(readings, ({ log }) => log) ?? 0) > Math.LN2)
+  const isBeyond = (factor: number) => readings.every(({ log }) => log > Math.log(factor));
+  if (isBeyond(EACH_FAR) || (isBeyond(1) && (mean(readings, ({ log }) => log) ?? 0) > Math.log(FAR)))
     return "missed";
   const values = readings.map(({ plain }) => plain);
   const middle = mean(values) ?? 0;

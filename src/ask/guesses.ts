@@ -60,6 +60,7 @@ const isKnownValue = ({ path, role, mark }: NumberParameter): boolean =>
   (mark === "published" && !isIn(path, ["services"])) ||
   role === "decision" ||
   path.endsWith(".shards") ||
+  path === "sets.count" ||
   isIn(path, KNOWN_SECTIONS);
 
 /** Guesses about users decide goals most often, then sizes and times of parts. */
@@ -88,7 +89,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tone: turning.length + unsure.length + close.length === 0 ? "good" : "plain",
     findings: [
       ...listed.map(({ dial, text, goals, outcome }, i) => {
-        const at = i === 0 ? `measure ${dial.path} first: if it` : `if ${dial.path}`;
+        const at = i === 0 ? `check ${dial.path} first: if it` : `if ${dial.path}`;
         return {
           kind: "limit",
           fails: testedAt(`${at} is ${text} instead of ${dial.text}`, outcome, goals),

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import { parametersOf } from "../scenario/assumptions.ts";
@@ -5,7 +6,12 @@ import { busyCores, busyPlaces, estimateLoad, utilisationOf } from "../scenario/
 import { resized, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { activeFaults } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
+import {
+  type ConnectionDemand,
+  connectionDemands,
+  exceedsLimit,
+  fittingPools,
+} from "../scenario/services/connections.ts";
 import type { Overrides } from "./overrides.ts";
 
 /**
@@ -80,14 +86,28 @@ export function answerableShare(scenario: Scenario, names: Iterable<string>): nu
   return busiest > 1 ? Math.floor((20 * SAFE) / busiest) / 20 : undefined;
 }
 
-/** Services whose `maxConnections` a larger size would exceed: larger pools, or more of them, would cause another outage. */
-export function limitsExceededBy(scenario: Scenario, size: SizeParameter, to: number): string[] {
+/** Connections beyond `maxConnections` that only a larger size needs: larger pools, or more of them, would cause another outage. */
+function excessDemands(scenario: Scenario, size: SizeParameter, to: number): ConnectionDemand[] {
   const [before = [], after = []] = [scenario, resized(scenario, size, to)].map((one) =>
-    connectionDemands(one, estimateLoad(one))
-      .filter(exceedsLimit)
-      .map((demand) => demand.to),
+    connectionDemands(one, estimateLoad(one)).filter(exceedsLimit),
   );
-  return after.filter((name) => !before.includes(name));
+  return after.filter((demand) => !before.some((other) => other.to === demand.to));
+}
+
+/** Services whose `maxConnections` a larger size would exceed. */
+export const limitsExceededBy = (scenario: Scenario, size: SizeParameter, to: number): string[] =>
+  excessDemands(scenario, size, to).map((demand) => demand.to);
+
+/** Smaller pools of a service with which more servers of it stay within all connection limits. */
+export function poolsToMatch(scenario: Scenario, size: SizeParameter, to: number): Overrides {
+  if (size.key !== `services.${size.name}.servers`) return [];
+  return excessDemands(scenario, size, to).flatMap((demand) => {
+    const own = demand.pools.filter(({ from }) => from === size.name);
+    const ofOthers = demand.open - sum(own, ({ servers, openEach }) => servers * openEach);
+    return ofOthers < demand.limit
+      ? fittingPools({ ...demand, pools: own, limit: demand.limit - ofOthers }, scenario)
+      : [];
+  });
 }
 
 /** The most servers of a service that a single fault takes away. */

@@ -2,7 +2,7 @@ import type { LossLimit } from "../run/run-options.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { reportedSteps } from "../scenario/steps.ts";
 import { SEEDS } from "./base-run.ts";
-import type { TrialOutcome } from "./outcome.ts";
+import { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
 
 /** Safety factor on the number of requests: the run to be stopped may have this many times the requests of the complete run. */
@@ -41,11 +41,19 @@ export function lossesOfOne(
   return goals.length === 1 ? lossesOf(...args).filter(({ goal }) => goal === goals[0]) : [];
 }
 
-/** Runs the unchanged scenario with several seeds: the first completely, the others as far as the missed goals need. */
+/**
+ * Runs the unchanged scenario with several seeds: the first completely, the others as far as the missed goals need. A goal that
+ * `hongbao run` calls missed counts as missed whatever other seeds show, because that run is what the user asks about.
+ */
 export async function ownOutcome(trials: Trials, scenario: Scenario): Promise<TrialOutcome> {
   const { k } = trials.setup.window;
   const [first] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
   const until = lossesOfOne(first.goalsThatAre("missed"), scenario, first);
   const [own] = (await trials.run([{ sets: [], k, seeds: SEEDS, until }])) as [TrialOutcome];
-  return own;
+  const { missedInRun } = own;
+  const readings = [...own.readings].map(
+    ([goal, all]) =>
+      [goal, missedInRun.includes(goal) && own.stateOf(goal) === "edge" ? all.slice(0, 1) : all] as const,
+  );
+  return new TrialOutcome(own.trial, scenario, own.replications, new Map(readings));
 }

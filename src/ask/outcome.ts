@@ -80,6 +80,11 @@ export class TrialOutcome {
     return this.holdsInRun(id, isTooClose);
   }
 
+  /** Whether `hongbao run` would call a goal met. */
+  isKeptInRun(id: string): boolean {
+    return !this.goalsMissedIn(0).includes(id) && !this.isClose(id) && this.unsettled === undefined;
+  }
+
   /** Goals that `hongbao run` would call missed. */
   get missedInRun(): string[] {
     return [...this.readings.keys()].filter((id) => this.holdsInRun(id, isMissed));
@@ -124,8 +129,8 @@ export class TrialOutcome {
     return this.people("unanswered") - sum(others, (step) => this.people("unanswered", step));
   }
 
-  /** Degraded answers, kept units of items that sold out, or repeated messages, with the first seed. */
-  totalOf(kind: "degraded" | "sold" | "twice"): number {
+  /** Degraded answers, kept units of items that sold out, or repeated or missing messages, with the first seed. */
+  totalOf(kind: "degraded" | "sold" | "twice" | "missing"): number {
     return this.peopleBySeed[0]?.[kind] ?? 0;
   }
 

@@ -75,6 +75,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         kind: "undone",
         all: rowsThat("nothing").flatMap((row) => (isScaled(row.switch) ? [`"${row.text}"`] : [])),
       },
+      ...(scenario.switches === undefined
+        ? [{ kind: "lacking", what: "switches, so usual ones were tried" } as const]
+        : []),
       { kind: "harmless", all: harmless.map(({ name, noun = name }) => noun) },
     ],
     tries: [

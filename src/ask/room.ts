@@ -8,6 +8,8 @@ import { faultsUnderSuspicion } from "./suspects.ts";
 
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;
+/** Two loads differ by more than this factor only if seeds disagreed between them. */
+const WIDE = 1.5;
 
 /** How much the load can grow, with the scenario's faults, and without them if there are any. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
@@ -19,11 +21,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ]);
   const warnings = scenario.budgets.flatMap(({ id, severity }) => (severity === "warn" ? [id] : []));
   const [unseen = [], unseenWithout = []] = [as, without].map((room) => room?.own.goalsThatAre("unseen"));
+  const withFaults = findingsOf(as);
+  const isSaid = (finding: AnswerFinding) =>
+    withFaults.some((other) => JSON.stringify(other) === JSON.stringify(finding));
   return {
     tone: toneOf(as),
     findings: [
-      ...findingsOf(as),
-      ...(without === undefined ? [] : findingsOf(without, "without the faults")),
+      ...withFaults,
+      ...(without === undefined
+        ? []
+        : findingsOf(without, "without the faults").filter((one) => !isSaid(one))),
       { kind: "warning", all: warnings },
       { kind: "unseen", all: unseen },
       {
@@ -40,9 +47,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   };
 }
 
-function toneOf({ never, byChance, close, limit, beyond }: Room): AnswerDetails["tone"] {
-  if (never.length > 0) return "bad";
-  if (byChance.length + close.length > 0) return "warn";
+function toneOf(room: Room): AnswerDetails["tone"] {
+  const { never, byChance, close, limit, beyond } = room;
+  if (never.length + missedNow(room).length > 0) return "bad";
+  if (byChance.length + close.length + (room.uncovered?.length ?? 0) > 0) return "warn";
   if (limit === undefined) return beyond === "most" ? "good" : "bad";
   return isAtOwn(limit) ? "warn" : limit.at >= 1 ? "good" : "bad";
 }
@@ -63,15 +71,29 @@ function findingsOf(room: Room, given?: string): AnswerFinding[] {
     ...missedAnyway(room).map((fails) => ({ ...common, fails })),
     { kind: "byChance", all: room.byChance },
     ...(room.beyond === "most" ? [held(`even at ${MOST} times the current load`)] : []),
-    ...(words ? [{ ...held(words.met), ...above }] : []),
+    ...(words
+      ? [
+          {
+            ...held(words.met),
+            ...above,
+            isWide: limit.about === undefined && limit.unsafe > WIDE * limit.safe,
+          },
+        ]
+      : []),
+    { kind: "uncovered", all: room.uncovered ?? [] },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
     { kind: "needingLoad", all: room.needingLoad },
-    { kind: "close", all: room.close },
+    { kind: "noLimit", all: missedNow(room) },
+    { kind: "close", all: room.close.filter((goal) => !missedNow(room).includes(goal)) },
   ];
 }
 
+/** Goals that the current load misses, and that chance decides at lower loads. */
+const missedNow = ({ close, own }: Room): string[] => close.filter((goal) => own.stateOf(goal) === "missed");
+
 /** Goals that a lower load does not meet. */
-function missedAnyway({ never, ofRate, byChance, beyond, first = [], own, least = own }: Room): Tested[] {
+function missedAnyway(room: Room): Tested[] {
+  const { never, ofRate, byChance, beyond, first = [], own, least = own } = room;
   const atLeast = beyond === "least" ? first : [];
   const metNow = atLeast.filter((goal) => own.stateOf(goal) === "kept");
   const atAny = [...never, ...atLeast].filter((goal) => !ofRate.includes(goal) && !metNow.includes(goal));
@@ -79,7 +101,7 @@ function missedAnyway({ never, ofRate, byChance, beyond, first = [], own, least 
   return [
     testedAt("even at an eighth of the current load", least, atAny),
     testedAt("at an eighth of the current load, though not at the current one", least, metNow),
-    { at: now, missed: ofRate, undecided: byChance },
+    { at: now, missed: [...ofRate, ...missedNow(room)], undecided: byChance },
     // A low load may have too few requests for a verdict.
     ...(beyond === "least" && first.length === 0 ? [testedAt(now, own)] : []),
   ].filter(({ missed, undecided = [] }) => missed.length + undecided.length > 0);

@@ -54,8 +54,9 @@ interface Settings {
   readonly free: readonly NumberParameter[];
 }
 
-/** Retries by users. More of them multiply an overload, so they are never an improvement. */
-const isUserRetry = ({ path }: NumberParameter): boolean => /^(client|requests\..+)\.retries$/.test(path);
+/** Retries by users and services. More of them multiply an overload, so they are never an improvement. */
+const isRetry = ({ path }: NumberParameter): boolean =>
+  /^(client|requests\..+|services\..+)\.retries$/.test(path);
 
 /** Settings to consider; default: all. */
 interface Wanted {
@@ -78,8 +79,7 @@ export async function settings(
   const isLasting = requestFindings(await trials.result()).some(
     (one) => one.kind === "unanswered" && one.isOpenEnded,
   );
-  const mustNotGrow = (dial: NumberParameter) =>
-    isUserRetry(dial) || (isLasting && dial.path.endsWith(".queue"));
+  const mustNotGrow = (dial: NumberParameter) => isRetry(dial) || (isLasting && dial.path.endsWith(".queue"));
   const all = numberParametersOf(scenario).filter((dial) => SETTINGS.includes(dial.role) && isSetting(dial));
   const dials = saving === undefined || own.isQuick ? all : await settingsNearGoals(saving);
 

@@ -33,13 +33,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         const amount = amountText(range);
         const holds = `if ${path} ${amount === text ? `stays at ${text}` : `is ${amount} (now ${text})`}`;
         const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
-        return missed.length === 0
-          ? { kind: "limit", holds: heldAt(holds, [own, ...ends], [...close, ...screen.unjudged]) }
+        // Goals that are left out end a range, too, so the others would seem to end there.
+        return missed.length + close.length === 0
+          ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
           : { kind: "noWorse", holds };
       }),
     {
       kind: missed.length > 0 ? "noFix" : "idle",
-      tried: "at an eighth to 8 times the current value of",
       // Without a goal that could be judged, nothing is known of any effect.
       all: screen.goals.length === 0 ? [] : free.map(({ path }) => path),
     },

@@ -10,7 +10,7 @@ import { callsOfService } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { SEEDS, type Trial } from "./base-run.ts";
 import { fewest } from "./causes.ts";
-import { resizeOverrides } from "./lacking.ts";
+import { poolsToMatch, resizeOverrides } from "./lacking.ts";
 import { halve } from "./limit/edge.ts";
 import { lossesOf } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
@@ -18,7 +18,7 @@ import { mergeOverrides, type Overrides } from "./overrides.ts";
 import { safeFactor } from "./safe-size.ts";
 import { missingTimeouts } from "./setting-changes/blocking-calls.ts";
 import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "./setting-changes/trouble.ts";
-import type { IsKept } from "./spared.ts";
+import { type IsKept, MOST_ANSWERED_GOAL } from "./spared.ts";
 import { RunLimitError, type Trials } from "./trials.ts";
 
 /** Factors by which sizes are enlarged: the second if the first does not help. */
@@ -40,10 +40,16 @@ export function advisableSizes(scenario: Scenario, result: Result): (size: SizeP
     !FIXED.test(key) && !hit.has(name) && !(key.startsWith("sets.") && areAllSetsHit(scenario));
 }
 
-/** The servers of slowed services. More of them are slow, too, but may be enough if nothing else is. */
-export function serversOfSlowed(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
+/**
+ * Sizes for goals that nothing else meets: the servers of slowed services, although more of them are slow, too, and the cores of a service that is a
+ * single machine, as databases are.
+ */
+export function lastResorts(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
   const slowed = partsSlowed(scenario, result);
-  return ({ key, name = "" }) => key === `services.${name}.servers` && slowed.has(name);
+  return ({ key, name = "" }) =>
+    key === `services.${name}.servers`
+      ? slowed.has(name)
+      : key === `services.${name}.cores` && scenario.services?.[name]?.servers === undefined;
 }
 
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */
@@ -114,11 +120,12 @@ export class Sizing {
 
   setsOf(levers: readonly SizeParameter[], factor: number): Overrides {
     // Two settings may share a key.
-    return levers.reduce<Overrides>(
-      (sets, lever) =>
-        mergeOverrides(sets, resizeOverrides(this.scenario, lever, advisedAmount(lever, factor))),
-      this.timeouts.flatMap(({ sets }) => sets),
-    );
+    return [poolsToMatch, resizeOverrides]
+      .flatMap((change) => levers.map((lever) => change(this.scenario, lever, advisedAmount(lever, factor))))
+      .reduce(
+        mergeOverrides,
+        this.timeouts.flatMap(({ sets }) => sets),
+      );
   }
 
   /** Whether a size can be changed: faults may name sets that a new number of sets renames, and a scenario may not use the size. */
@@ -243,7 +250,7 @@ export class Sizing {
   async leastForSome(way: ResizeFix, k: number, closeness: Closeness): Promise<Least | undefined> {
     const outcome = await this.with({ ...way, goals: [] }, MOST, { k: this.own.trial.k, seeds: SEEDS });
     const goals = way.goals.filter((goal) => this.isKept(outcome, goal));
-    return goals.length === 0 || goals.length === way.goals.length
+    return goals.every((goal) => goal === MOST_ANSWERED_GOAL) || goals.length === way.goals.length
       ? undefined
       : this.least({ ...way, goals }, k, closeness);
   }

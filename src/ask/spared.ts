@@ -23,5 +23,10 @@ export const keptOrSpared =
     if (goal !== MOST_ANSWERED_GOAL) return outcome.stateOf(goal) === "kept";
     const harm = before && lossOf(before);
     if (!outcome.replications.every(({ complete }) => complete)) return false;
-    return before !== undefined && harm !== undefined && outcome.people(harm) <= SPARES * before.people(harm);
+    if (before === undefined || harm === undefined) return false;
+    // A late message is better than a lost one.
+    const [missing, left] = [before.totalOf("missing"), outcome.totalOf("missing")];
+    const savesMessages =
+      harm === "late" && missing >= SPARES * before.people(harm) && left <= SPARES * missing;
+    return savesMessages || outcome.people(harm) <= SPARES * before.people(harm);
   };

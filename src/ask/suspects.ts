@@ -15,6 +15,7 @@ import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
 import { connectionRefusers } from "./setting-changes/connections.ts";
 import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
+import { shortHolds } from "./setting-changes/holds.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
 import { cappedServices, partsScaled } from "./setting-changes/scaling-and-health.ts";
 
@@ -28,6 +29,8 @@ export interface Suspect {
   readonly isMore?: boolean;
   /** Whether it is traffic that is high for a short time. */
   readonly isBurst?: boolean;
+  /** Whether it is a change by an operator. */
+  readonly isAction?: boolean;
   readonly sets: Overrides;
   /** Start of the fault, or the rule's first action. */
   readonly sinceMs?: number;
@@ -164,6 +167,23 @@ export const messagesUnderSuspicion = (scenario: Scenario, result: Result): Susp
       })),
   ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
 
+/** Times that were too short: a visibility time-out that repeated messages, and a hold that expired before users paid. */
+export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  [
+    ...[...queuesByName(scenario.queues)].flatMap(([queue, { visibilityTimeout: ms }]) =>
+      ms === undefined || (result.books?.[queue]?.writtenTwice ?? 0) === 0
+        ? []
+        : {
+            name: `the visibility time-out of ${durationText(ms)} of ${queue}`,
+            sets: [`queues.${queue}.visibilityTimeout=null`],
+          },
+    ),
+    ...shortHolds(scenario, result).map(({ item, hold }) => ({
+      name: `the limit of ${durationText(hold)} on holds of ${item}`,
+      sets: [`items.${item}.hold=null`],
+    })),
+  ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
+
 /** Hedged calls that added to the load. */
 export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   costlyHedges(scenario, result).map(({ name, sets }) => ({
@@ -182,6 +202,7 @@ export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Sus
 
 function nameOf(faults: readonly Fault[]): string {
   const [first] = faults as [Fault, ...Fault[]];
+  if (first.name !== undefined && faults.length <= 2) return namedFault(first, faults).one;
   const parts = faults.map((fault) => faultTarget(fault).part);
   return `"${faultText(first)}" (${parts.length > 2 ? `${parts.length} parts` : parts.join(" and ")})`;
 }

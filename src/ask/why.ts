@@ -25,6 +25,7 @@ import {
   partsUnderSuspicion,
   rulesUnderSuspicion,
   type Suspect,
+  shortTimesUnderSuspicion,
   timeoutsUnderSuspicion,
 } from "./suspects.ts";
 import { explainHarm, smallestGroup, type Together } from "./together.ts";
@@ -65,8 +66,12 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   if (causes.length === 0) return { tone: "good", findings: [edge], tries };
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
+  // A single run has no verdict on a figure that keeps growing, but every question counts it as missed.
+  const goals = result.goals?.map((goal) =>
+    goal.unsettled !== undefined && own.stateOf(goal.id) === "missed" ? { ...goal, isKept: false } : goal,
+  );
   // The goals without a cause have a sentence of their own.
-  const ofRun = findingsOn("why", { ...result, reruns }).filter(
+  const ofRun = findingsOn("why", { ...result, reruns, ...(goals && { goals }) }).filter(
     (one) => open.length === 0 || one.kind !== "ofRun" || one.finding.kind !== "notFound",
   );
   const hasCause = ofRun.some(
@@ -107,6 +112,9 @@ export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetail
   })),
 ];
 
+/** Names of more words need a comma between them. */
+const SHORT_NAME = 6;
+
 /** "without A and B and with ten times the C" */
 function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string {
   const named = (words: string, isMore: boolean) => {
@@ -115,7 +123,11 @@ function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string
     const names = all.map(({ name, noun = name }) =>
       group.every((i) => suspects[i]?.noun !== undefined) ? name : noun,
     );
-    return names.length === 0 ? [] : [`${words} ${listText(names, 8)}`];
+    return names.length === 0
+      ? []
+      : [
+          `${words} ${names.length === 2 && names.some((name) => name.split(" ").length > SHORT_NAME) ? names.join(", and ") : listText(names, 8)}`,
+        ];
   };
   return [...named("without", false), ...named("with ten times the", true)].join(" and ");
 }
@@ -147,7 +159,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       const each = suspects.map((_, i) => [i]);
       const [as, ...outcomes] = (await runsWithout([[], ...each], k, 1)) as [TrialOutcome, ...TrialOutcome[]];
       without = outcomes.map((outcome, i) => ({ suspects: [i], outcome }));
-      const together = await withoutAlike([isFault, isBurst, isSize]);
+      const together = await withoutAlike([isFault, isAction, isBurst, isSize]);
       without.push(...together);
       const helping = together.flatMap(({ suspects: group, helps }) => (helps ? [group] : []));
       without.push(...(await withEachBack(helping, k)));
@@ -323,6 +335,7 @@ const setsOf = (suspects: readonly Suspect[], group: readonly number[]): string[
 
 const isSize = ({ isMore }: Suspect): boolean => isMore === true;
 const isFault = ({ faults }: Suspect): boolean => faults.length > 0;
+const isAction = (suspect: Suspect): boolean => suspect.isAction === true;
 const isBurst = (suspect: Suspect): boolean => suspect.isBurst === true;
 
 /** Losses begin at most this long after their cause, and rules act at most this long after losses begin. */
@@ -352,6 +365,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...cpuLimitsUnderSuspicion(scenario, result),
       ...hedgesUnderSuspicion(scenario, result),
       ...messagesUnderSuspicion(scenario, result),
+      ...shortTimesUnderSuspicion(scenario, result),
     ],
     [
       ...trafficUnderSuspicion(scenario, result),

@@ -21,6 +21,8 @@ export const cureSchema = z.strictObject({
   /** Ids among these that are too close to their limits for one run to tell, and of goals that it still misses; absent in older results. */
   closeGoals: z.array(z.string()).optional(),
   missed: z.array(z.string()).optional(),
+  /** Ids of missed goals that it meets with the run's seed, but not with all others. */
+  unconfirmedGoals: z.array(z.string()).optional(),
   /** Why a longer run with it would fare worse: "messages of jobs wait longer and longer, ...". */
   unsettled: z.string().optional(),
   /** The changes, as `--set` takes them. */

@@ -110,11 +110,11 @@ const findingLines = (result: Result, questions: readonly Question[]): string[][
 /** The commands that try the remedies shown, or the one that finds out more. */
 function nextLines(result: Result): string[] {
   const findings = findingsOf(result, ["why"]);
-  const commands = firstFindings(result, ["help"]).flatMap((finding) =>
-    finding.kind === "remedy" ? [finding.command] : [],
-  );
-  if (commands.length > 0)
-    return commands.map((command, i) => `${i === 0 ? "Try it" : "Or try"}: ${command}`);
+  const remedies = firstFindings(result, ["help"]).filter((finding) => finding.kind === "remedy");
+  const commands = remedies.map(({ command }, i) => `${i === 0 ? "Try it" : "Or try"}: ${command}`);
+  const isLeft = remedies[0]?.missed.some((goal) => remedies.every(({ missed }) => missed.includes(goal)));
+  if (isLeft === true) return [...commands, `To search longer: ${askCommand(result, "cure")}`];
+  if (commands.length > 0) return commands;
   const question = nextQuestion(result);
   if (question === undefined) return [];
   const isExplained = findings.some(({ kind }) => kind === "cause" || kind === "tooSmall");

@@ -18,8 +18,8 @@ test.each([
   "An answer about a scenario with the goals [%s] tells whether it assumes one: %s",
   async (budgets, isAssumed) => {
     const { told } = await asked("room", madeUpTrials({ text: shop(budgets), answered: () => ({}) }));
-    expect(told.some((text) => /no goal for its requests.*“answered”: at least 99\.9 %/.test(text))).toBe(
-      isAssumed,
-    );
+    expect(
+      told.some((text) => /no goal for its requests.*“answered” was added: at least 99\.9 %/.test(text)),
+    ).toBe(isAssumed);
   },
 );

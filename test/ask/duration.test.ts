@@ -32,7 +32,7 @@ const headline = async (...args: Parameters<typeof answer>): Promise<string> =>
 
 test("One sentence says how long a table may be locked, to within a tenth.", async () => {
   expect(await headline(3000)).toMatch(
-    /^All goals are met with up to (2\.[89]|3) s of a locked table \(db\)\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^All goals are met with up to (2\.[89]|3) s of the locked table \(db\)\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
   expect(await headline(70)).toMatch(
     /with up to (6[4-9]|70) ms of .* With 7\d ms, the goal “core” is missed/,
@@ -41,10 +41,10 @@ test("One sentence says how long a table may be locked, to within a tenth.", asy
 
 test("A fault that harms nothing may last to the end of the run, and one that always harms may not occur.", async () => {
   expect(await headline(1e9)).toBe(
-    "All goals are met with up to 40 s of a locked table (db), the longest that fits into the run.",
+    "All goals are met with up to 40 s of the locked table (db), the longest that fits into the run.",
   );
   expect(await headline(-1)).toMatch(
-    /^Even with [\d.]+ ms of a locked table \(db\), the goal “core” is missed\.$/,
+    /^Even with [\d.]+ ms of the locked table \(db\), the goal “core” is missed\.$/,
   );
 });
 
@@ -86,9 +86,9 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
     }),
   });
   const { headline, told, tries } = await asked("duration", { trials, scenario });
-  expect(headline).toBe("Even without a locked table (db), the goal “core” is missed.");
+  expect(headline).toBe("Even without the locked table (db), the goal “core” is missed.");
   expect(told[0]).toMatch(
-    /^Without the other faults, all goals are met with up to (2\.[89]|3) s of a locked table \(db\)\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^Without the other faults, all goals are met with up to (2\.[89]|3) s of the locked table \(db\)\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
   expect(tries.slice(1).every(({ set }) => set.includes("faults.loseServers.off=true"))).toBe(true);
 });
@@ -96,5 +96,5 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
 test("A goal that is missed without the only fault is not blamed on its shortest duration.", async () => {
   const text = SHOP("{kind: lockTable, service: db, work: order, at: 20s}");
   const { headline } = await asked("duration", madeUpTrials({ text, answered: () => ({ core: 0.9 }) }));
-  expect(headline).toBe("Even without a locked table (db), the goal “core” is missed.");
+  expect(headline).toBe("Even without the locked table (db), the goal “core” is missed.");
 });

@@ -44,7 +44,7 @@ test("An answer without a slow service is advised with its condition, unless the
     set: ["services.web.calls.ads.timeout=80ms", "services.web.calls.ads.whenFailed=goOn"],
   });
   expect(unknown.texts[0]).toMatch(
-    /^What would help: answering without ads when .* Only if web may answer without ads, or with an older answer\.$/,
+    /^What would help: answering without ads when .*, provided that web may answer without ads, or with an older answer\. /,
   );
   const optional = await advise(PAGE(", calls: {ads: {optional: true}}"));
   expect(optional.cures[0]?.set).toEqual(unknown.cures[0]?.set);
@@ -59,7 +59,7 @@ services: {web: {servers: 4, threads: 5, queue: 5, does: [wait: 200ms]}}
 actions: [{set: services.web.servers, to: 1, at: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
-  expect(cures[0]).toMatchObject({ goals: ["pages"], set: ["actions=[]"] });
+  expect(cures[0]).toMatchObject({ goals: ["pages"], set: ["actions.0.off=true"] });
 });
 
 test.each(["", "servers: 2, "])(
@@ -449,7 +449,7 @@ services:
 `);
   expect(cures[0]).toMatchObject({ refuses: ["crawl"], goals: ["answered"] });
   expect(texts[0]).toMatch(
-    /This only just meets the goal “answered”\. Only if “crawl” requests matter less /,
+    /, provided that “crawl” requests matter less .* This only just meets the goal “answered”\./,
   );
 });
 

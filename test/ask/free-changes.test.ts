@@ -66,7 +66,7 @@ test("A change that meets a goal but leaves more requests unanswered is no cure.
   expect([headline, ...told]).toEqual([
     "No fix was found for the goal “core”.",
     expect.stringMatching(
-      /^Tried: a minimum of 20 servers of web instead of 5 \(helps, but leaves more requests unanswered\); /,
+      /^Tried: a minimum of 20 servers of web instead of 5 \(meets the goal “core”, but leaves more requests unanswered\); /,
     ),
   ]);
   expect(cures).toEqual([]);
@@ -225,7 +225,7 @@ test("A cure that makes more requests of one kind fail names this kind.", () => 
   const unansweredBy = { shake: 0, send: 5000 };
   const cure = { goals: ["fast"], set: ["a=1"], unanswered: 5000, unansweredBy, what: "less", more: [] };
   expect(textsOn("help", { ...result, cures: [cure] })).toEqual([
-    "What would help: less. Then 5,000 requests would have gone unanswered instead of 31,000. But more packets to send would have gone unanswered: 5,000 instead of 1,000. This meets the goal “fast”.",
+    "What would help: less. Then 5,000 requests would have gone unanswered instead of 31,000. But all of these would have been packets to send, up from 1,000. This meets the goal “fast”.",
   ]);
 });
 

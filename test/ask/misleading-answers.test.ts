@@ -30,7 +30,7 @@ faults: [{kind: grayPartner, name: down, partner: bank, failures: 100%, at: 20s,
 budgets: [{id: then, figure: availability, when: {during: down}, min: 99%}]`),
       question,
     );
-    expect(first).toBe(`Even with ${shortest} of the failing partner bank, the goal “then” is missed.`);
+    expect(first).toBe(`Even with ${shortest} of the fault “down” (bank), the goal “then” is missed.`);
   },
 );
 
@@ -68,7 +68,7 @@ test("A waiting room spreads every rush.", async () => {
     `{name: r${at}, at: ${at}s, frames: [{after: 0s, rate: 100/s}, {after: 5s, rate: 100/s}]}`;
   expect(await answerAbout(RUSHES([5, 35].map(rush).join()), "cure")).toContainEqual(
     matching(
-      /^What would help: a waiting room that spreads each rush of “play” requests\. .* This meets the goal “up”\./,
+      /^What would help: a waiting room that spreads each rush of “play” requests, provided that .* This meets the goal “up”\./,
     ),
   );
 });
@@ -84,7 +84,7 @@ faults: [{kind: grayPartner, partner: bank, failures: 5%, at: 0s}]
 budgets: [{id: close, figure: availability, min: 94.5%}, {id: half, figure: availability, min: 50%}]`),
     "settings",
   );
-  expect(all).toContainEqual(matching(/^The goal “half” is met if /));
+  expect(all).toContainEqual(matching(/^Nothing gets much worse if /));
   expect(all).toContainEqual(matching(/^Left out .*: the goal “close”\.$/));
   expect(all.join()).not.toMatch(/All goals|any goal/);
 });

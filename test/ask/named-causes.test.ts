@@ -268,7 +268,7 @@ partners: {bank: {serviceTime: 50ms}}
   };
   const byHand = "actions: [{set: services.web.servers, to: 1, at: 30s}]";
   const both = await said("150/s", shop, { ...pay, more: `${faults}${byHand}` });
-  expect(both.cause).toMatch(/^Cause: the change of .*:30 \(web: 1 server\)\. /);
+  expect(both.cause).toMatch(/^Cause: the change at .*:30 \(web: 1 server\)\. /);
   const fault = await said("150/s", shop, { ...pay, more: faults });
   expect(fault.cause).toMatch(/^Cause: bank was slow\. /);
 });
@@ -300,7 +300,7 @@ queues:
   );
   // The partition stands still from about the 50th of 1,200 messages on.
   expect(cause).toBe(
-    "Cause: the messages of events that always fail. Otherwise, no messages would have been late or missing.",
+    "Cause: the messages of events that always fail. Without that, no messages would have been late or missing.",
   );
   expect(await changes()).toEqual(["queues.events.retries=0"]);
 });

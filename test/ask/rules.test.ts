@@ -47,7 +47,7 @@ test("A scaling rule that stops waiting servers is a cause as well as the fault:
   expect(found.causes).toEqual([{ goal: "answered", ways: [[0], [1]] }]);
   const { headline, told } = await asked("why", { trials, scenario });
   expect([headline, ...told].filter((text) => text.startsWith("Cause: ")).toSorted()).toEqual([
-    expect.stringMatching(/^Cause: store was slow\. /),
+    expect.stringMatching(/^Cause: store was slow \(“slow store”\)\. /),
     expect.stringMatching(/^Cause: the rule that stops servers of web\. /),
   ]);
 });

@@ -83,7 +83,7 @@ test("The guess with the smallest decisive error comes first.", async () => {
   });
   const { headline, told, guesses } = await asked("guesses", { trials, scenario });
   expect(headline).toMatch(
-    /^Measure carriers\.mix\.wifi first: if it is 6[678]% instead of 60%, the goal “core” is missed\.$/,
+    /^Check carriers\.mix\.wifi first: if it is 6[678]% instead of 60%, the goal “core” is missed\.$/,
   );
   expect(told[0]).toMatch(
     /^If partners\.acquirer\.timeout is 8\.\ds instead of 5s, the goal “core” is missed\.$/,

@@ -17,7 +17,7 @@ test("A fault is the cause if the goal is met without it; the other faults are c
   expect(found.causes).toEqual([{ goal: "answered", ways: [[1]] }]);
   expect(found.innocent?.outcome.stateOf("answered")).toBe("missed");
   expect(text.headline).toMatch(
-    /^Cause: p1 was slow, and often failed\. Otherwise, .*\. This would have met the goal “answered”\.$/,
+    /^Cause: p1 was slow, and often failed\. Without that, .*\. This would have met the goal “answered”\.$/,
   );
   expect(text.told).toEqual([
     expect.stringMatching(

@@ -34,7 +34,7 @@ test("the summary has events before figures, and notes at its end if there is ro
     atMs: incident.atMs + i,
   }));
   const busy = summary(sampleResult({ incidents: faults }), { colour: false, notes, footer }).split("\n");
-  expect(busy.filter((line) => / line-\d+: cut /.test(line)).length).toBeGreaterThanOrEqual(4);
+  expect(busy.filter((line) => / line-\d+: cut, /.test(line)).length).toBeGreaterThanOrEqual(4);
   expect(busy).not.toContain(notes[0]);
   expect(busy.length).toBeLessThanOrEqual(24);
 });
@@ -77,7 +77,7 @@ test("a line of events has only complete facts, as many as fit", () => {
   const [incident] = busyNight().incidents ?? [];
   if (incident === undefined) throw new Error("the busy night has incidents");
   expect(summary(sampleResult({ incidents: [{ ...incident, text: "cut" }] }), plain)).toContain(
-    "\n20:00:00 line-0: cut to the end; calls of 1 bn requests failed\n",
+    "\n20:00:00 line-0: cut, until the run ends; calls of 1 bn requests failed\n",
   );
 });
 

@@ -140,7 +140,29 @@ export function cureRecord(
   const { unsettled } = outcome;
   const unansweredBy = byStep(unanswered);
   const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
+  const unconfirmedGoals = own
+    .goalsThatAre("missed")
+    .filter(
+      (goal) =>
+        outcome.stateOf(goal) === "edge" &&
+        outcome.isKeptInRun(goal) &&
+        outcome.replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
+    );
+  // Runs that ended early have no counts.
+  const others = outcome.replications.flatMap(({ seed, lost, people }, run) => {
+    const unchanged = own.replications[run];
+    return run > 0 &&
+      lost === undefined &&
+      people &&
+      unchanged?.seed === seed &&
+      unchanged.lost === undefined &&
+      unchanged.people
+      ? [{ ...people, seed, unchanged: unchanged.people, missed: outcome.goalsMissedIn(run) }]
+      : [];
+  });
   return {
+    ...(others.length > 0 && { others }),
+    ...(unconfirmedGoals.length > 0 && { unconfirmedGoals }),
     ...{ more: [], ...how, set: [...outcome.trial.sets], closeGoals, missed: outcome.missedInRun },
     ...(unsettled !== undefined && { unsettled }),
     unanswered: sum(Object.values(unansweredBy)),

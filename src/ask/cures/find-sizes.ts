@@ -7,11 +7,11 @@ import { sizesText } from "../../result/sizes-text.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
-import { limitsExceededBy, undersizedParameters } from "../lacking.ts";
+import { limitsExceededBy, poolsToMatch, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import { ALIKE } from "../setting-changes/fixes.ts";
-import { isRegression, regressionOf } from "../setting-changes/regression.ts";
+import { isRegression, rejectionOf } from "../setting-changes/regression.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
   advisableSizes,
@@ -19,12 +19,12 @@ import {
   amountOf,
   conditionOf,
   type Lever,
+  lastResorts,
   MORE,
   MOST,
   type ResizeFix,
   resizeFixes,
   Sizing,
-  serversOfSlowed,
   sizeOf,
 } from "../sizing.ts";
 import { lossOf } from "../spared.ts";
@@ -51,7 +51,10 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const crowded = [
     ...new Set(undersizedParameters(scenario, result, rooms.filter(hasLittleHeadroom)).flat()),
   ].filter((lever) => isOffered(lever) && !lacked.some(({ key }) => key === lever.key));
-  const slowed = saturated.filter(serversOfSlowed(scenario, result));
+  const last = saturated
+    .filter(lastResorts(scenario, result))
+    // Machines have whole cores.
+    .map((lever) => ({ ...lever, isCounted: Number.isInteger(lever.count) }));
   // More databases also mean more queues, and would seem to help for that reason.
   const isUsed = ({ name, kinds }: SizeParameter) =>
     name !== undefined || rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
@@ -61,7 +64,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     ...(isQuick
       ? []
       : [{ levers: sizeParametersOf(scenario).filter(isOffered).filter(isUsed), factor: MOST }]),
-    { levers: slowed, factor: MORE },
+    { levers: last, factor: MORE },
   ];
   for (const k of isQuick ? [coarse] : new Set([coarse, asked])) {
     list.compareWith((await trials.run([{ sets: [], k, seeds: 1 }]))[0] as TrialOutcome);
@@ -70,8 +73,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       const levers = all.map((lever) => withinLimits(scenario, whereNeeded(scenario, lever, rooms)));
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
-      // Servers are no cure for slowness, unless they meet a goal that nothing else meets.
-      if (all === slowed && !list.missed.some((goal) => list.unmet.includes(goal))) break;
+      if (all === last && !list.missed.some((goal) => list.unmet.includes(goal))) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers)
         if (size.isPossible(lever, factor)) list.tried.add(triedSizeText(scenario, lever, factor));
@@ -88,7 +90,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
 function triedSizeText(scenario: Scenario, lever: Lever, factor: number): string {
   const size = plainText(sizesText([sizeOf(lever, factor)])).replace(/ instead of .*/, "");
   const exceeded = limitsExceededBy(scenario, lever, advisedAmount(lever, factor));
-  return exceeded.length === 0
+  return exceeded.length === 0 || poolsToMatch(scenario, lever, advisedAmount(lever, factor)).length > 0
     ? size
     : `${size}, which need more connections than ${listText(exceeded)} takes`;
 }
@@ -178,10 +180,10 @@ async function addCheapest(
     };
     if (condition === undefined) await addFewerServers(search, size, way, factor);
     if (list.add(outcome, how, { way: { ...way, factor }, others }) && condition === undefined) return;
-    const harm = regressionOf(list.own, outcome);
+    const harm = rejectionOf(list.own, outcome);
     if (harm !== undefined)
       for (const lever of untrimmed.levers)
-        list.noteOnTried(triedSizeText(scenario, lever, triedFactor), `helps, but ${harm}`);
+        list.noteOnTried(triedSizeText(scenario, lever, triedFactor), harm);
   }
 }
 

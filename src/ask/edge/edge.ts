@@ -1,6 +1,6 @@
 import type { AskResult } from "../../result/ask/asked.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
-import type { AnswerFinding } from "../../result/findings/answer-text.ts";
+import { type AnswerFinding, blockedIn } from "../../result/findings/answer-text.ts";
 import { listText } from "../../result/listed.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { billOf } from "../../scenario/bill.ts";
@@ -44,6 +44,7 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
           points: [],
           safe: { holds: null, fails: null },
           backAfterMs: null,
+          remedies: [],
         },
       },
     };
@@ -52,9 +53,10 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
   const sets = proposed !== undefined && trials.isValid(proposed) ? proposed : undefined;
   const all = mergeOverrides(trials.setup.sets, sets ?? []).flatMap((set) => ["--set", set]);
   const check = sets === undefined ? null : aboutFile(commandOf([]), "check", commandText(all));
+  const findings = findingsOf(found, words, scenario);
   return {
-    tone: toneOf(found),
-    findings: findingsOf(found, words, scenario),
+    tone: toneOf(found, findings),
+    findings,
     tries: [],
     more: { edge: dataOf(found, words, check) },
   };
@@ -68,10 +70,11 @@ function isOwnBack({ limit, disturbance: { lastsMs } }: EdgeFound): boolean | nu
   return above !== null && lastsMs >= above && isAboveSure ? false : null;
 }
 
-function toneOf(found: EdgeFound): AnswerDetails["tone"] {
+function toneOf(found: EdgeFound, findings: readonly AnswerFinding[]): AnswerDetails["tone"] {
   const { limit, goal } = found;
   if (isOwnBack(found) === false) return "bad";
-  const isSafe = limit?.above === null && limit.isBelowSure;
+  const isSafe =
+    limit?.above === null && limit.isBelowSure && !findings.some(({ kind }) => kind === "blocked");
   return isSafe && goal?.kept !== undefined && !goal.missed && !goal.shorter && goal.close.length === 0
     ? "good"
     : "warn";
@@ -100,7 +103,10 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   // Of a rush, only the height is changed.
   const atLoad = (load: number) =>
     kind === "rush"
-      ? recovery(lengths.longest, undefined, `${trouble} at ${percentText(load, 2)} of its height`)
+      ? recovery(
+          lengths.longest,
+          `${load < 1 ? `${percentText(load, 2)} of` : `${load} times`} the extra traffic`,
+        )
       : recovery(
           lengths.longest,
           `${load < 1 ? `${percentText(load, 2)} of` : `${load} times`} the current load`,
@@ -108,11 +114,14 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   const between = [peakRateOf(scenario, atMs, atMs), peakRateOf(scenario, atMs, scenario.run.to)] as const;
   const unit = billOf(scenario)?.unit ?? "";
   const isWide = below !== null && above !== null && isBelowSure && isAboveSure && above > WIDE * below;
-  const ofRecovery = { kind: "recovery", trouble, tried, isWide, ...ifSlow(backAfterMs) } as const;
+  const ofRecovery = [
+    { kind: "recovery", trouble, tried, isWide, ...ifSlow(backAfterMs) } as const,
+    ...(found.recovered === undefined ? [] : blockedIn(found.recovered, below ?? 0, trouble)),
+  ];
   // A run may end before its goals show that the system stays down.
   const isHidden = above !== null && (goal.kept?.ms ?? 0) > (isBelowSure ? (below ?? 0) : 0);
   return [
-    ...(isHidden ? [ofRecovery] : []),
+    ...(isHidden ? ofRecovery : []),
     ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
       ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
       : lastingFindings(
@@ -124,7 +133,7 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
     ...(isAssumed
       ? [{ kind: "assumedFault", trouble, isInstead: activeFaults(scenario).length > 0 } as const]
       : []),
-    ...(isHidden ? [] : [ofRecovery]),
+    ...(isHidden ? [] : ofRecovery),
     ...(kind === "faults" && between[1] > HIGHER * between[0]
       ? [{ kind: "heldTraffic", rps: found.ownRps, between } as const]
       : []),

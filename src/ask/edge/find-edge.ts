@@ -1,3 +1,4 @@
+import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
@@ -43,6 +44,8 @@ export interface EdgeFound {
   readonly well: Edge;
   /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
   readonly limit?: Edge & CheckedLimit;
+  /** The run with the longest trouble that the system recovers from. */
+  readonly recovered?: Result;
   /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
   readonly safe: Edge;
   /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any trouble. */
@@ -70,13 +73,16 @@ export async function edgeOfScenario(trials: Trials, scenario: Scenario): Promis
 async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<EdgeFound> {
   const { disturbance, sets } = runs;
   const lengths = lengthsOf(disturbance);
-  const isWell = await runs.isWell();
   const common = { disturbance, sets, lengths, harmless, ownRps: ownRateOf(runs.changed(), disturbance) };
-  if (!isWell) {
-    const well = await findEdge(false, (load) => runs.isWell(load), LOADS);
+  const overloaded = async (isWell: (load: number) => Promise<boolean>): Promise<EdgeFound> => {
+    const well = await findEdge(false, isWell, LOADS);
     return { ...common, k: runs.k, well, safe: { holds: null, fails: null }, remedies: [] };
-  }
+  };
+  if (!(await runs.isWell())) return overloaded((load) => runs.isWell(load));
   const limit = await recoveryLimit(runs);
+  // A backlog may grow so slowly that only long runs show it. It would look like a failure to recover.
+  const staysWell = async (load: number) => (await runs.checked(load, 0)).how === "back";
+  if (limit.fails !== null && !(await staysWell(1))) return overloaded(staysWell);
   const goal = await goalLimit(runs);
   const checked = await checkLimit(runs, limit);
   const safe = await safeLoad(runs, limit.fails === null && checked.isBelowSure);
@@ -86,6 +92,7 @@ async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<E
     ...{ ...common, k: runs.k, goal, ...safe, remedies, changes },
     well: { holds: 1, fails: null },
     limit: { ...limit, ...checked },
+    ...(checked.below !== null && { recovered: await runs.resultAfter(checked.below) }),
   };
 }
 

@@ -5,7 +5,8 @@ import type { Result } from "../../result/result.ts";
 import { steadyMs } from "../../run/recovery/recovered.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { TrialOutcome } from "../outcome.ts";
+import { runAtAnyPhase } from "../limit/probe-phase.ts";
+import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
 import { type Disturbance, disturbanceOf, ownRunWith, runOf } from "./trouble.ts";
@@ -88,16 +89,13 @@ export class TroubleRuns {
 
   /** The scenario's own run, with a trouble of another duration. */
   async ownRun(lastsMs: number, seeds: number, load = 1): Promise<TrialOutcome> {
-    const { window, seeds: all } = this.trials.setup;
+    const { window } = this.trials.setup;
     const own = this.changed();
     // The faults to replace are those of this scenario.
     const disturbance = disturbanceOf(own, window.fromMs, window.toMs) ?? this.disturbance;
     const traffic = { ...own.traffic, ...(load !== 1 && { load: load * (own.traffic.load ?? 1) }) };
     const scenario = ownRunWith({ ...own, traffic } as Scenario, disturbance, lastsMs);
-    const replications = await this.trials.runAll(
-      all.slice(0, seeds).map((seed) => ({ scenario, seed, ...window })),
-    );
-    return new TrialOutcome({ sets: [], k: window.k, seeds }, scenario, replications);
+    return runAtAnyPhase(this.trials, scenario, [], seeds);
   }
 
   resultAfter(lastsMs: number): Promise<Result> {

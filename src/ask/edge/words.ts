@@ -1,4 +1,4 @@
-import { article, faultWords, GRAY, serverWords } from "../../result/first/fault-words.ts";
+import { faultWords, GRAY, serverWords } from "../../result/first/fault-words.ts";
 import { listText } from "../../result/listed.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault } from "../../scenario/scenario.ts";
@@ -26,9 +26,10 @@ export function troubleWords({ kind, faults, starts }: Disturbance): TroubleWord
   return isOne && starts === 1 ? namedFault(first, faults) : together(faults.length, "faults");
 }
 
-/** Words for a fault, or for several alike, with the parts that they hit: "a loss of servers (stock)". */
+/** Words for a fault, or for several alike, with the parts that they hit: "the loss of servers (stock)", "the fault “failover” (db)". */
 export function namedFault(first: Fault, all: readonly Fault[] = [first]): TroubleWords {
-  const words = faultNoun(first);
+  const isNamed = first.name !== undefined && all.every(({ name }) => name === first.name);
+  const words = { ...faultNoun(first), ...(isNamed && { one: `the fault “${first.name}”` }) };
   const parts = [...new Set(all.map((fault) => faultTarget(fault).part))].filter(
     (part) => !words.one.includes(part),
   );
@@ -51,5 +52,5 @@ export function faultNoun(fault: Fault): TroubleWords {
       ? { one: `the ${one} of ${part}`, happens: `a ${unit} of ${part} ${does}` }
       : { one: `the ${many} of ${part}`, happens: `a part of ${part} ${does}` };
   }
-  return { one: article(words.one), happens: words.happens.replace("*", () => part) };
+  return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
 }

@@ -125,6 +125,8 @@ export function lastingFindings(trouble: string, limit: LastingLimit, given?: st
     },
     ...(shorter ? [{ ...common, fails: failing(`with only ${time(shorter)} of ${trouble}`, shorter) }] : []),
     { kind: "unseen", all: kept.outcome.goalsThatAre("unseen") },
-    { kind: "close", all: close },
+    ...(close.length === 0
+      ? []
+      : [{ ...common, fails: { at: `even without ${trouble}`, missed: [], undecided: close } }]),
   ];
 }

@@ -52,7 +52,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
         ? []
         : [
             {
-              what: `a breaker that stops ${callsText({ from, to })} only when ${percentText(BREAKS.failures)} of them fail`,
+              what: `a breaker that stops ${callsText({ from, to })} only when ${percentText(BREAKS.failures)} of at least ${BREAKS.minCalls} fail`,
               sets: [`${key}.failures=${share.print(BREAKS.failures)}`, `${key}.minCalls=${BREAKS.minCalls}`],
             },
           ];

@@ -5,7 +5,8 @@ import type { SettingChange } from "./change.ts";
 import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
-import { withoutHedges } from "./hedges.ts";
+import { hedges, withoutHedges } from "./hedges.ts";
+import { longerHolds } from "./holds.ts";
 import { lossyChanges } from "./lossy.ts";
 import { operatorChanges } from "./operators.ts";
 import { badServerChanges, lostCallChanges } from "./partial-failures.ts";
@@ -34,8 +35,10 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...fewerThreads(scenario, result),
     // Losses that go on after their cause come from queues and retries, not from the calls that were slow at first.
     ...(outlastsItsCause(result) ? [...queues, ...calls] : [...calls, ...queues]),
+    ...hedges(scenario, result),
     ...partnerTimeouts(scenario, result),
     ...fewerConsumers(scenario, result),
+    ...longerHolds(scenario, result),
     ...lossyChanges(scenario, result),
     ...userRetryChanges(scenario, result),
   ];

@@ -6,7 +6,7 @@ import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
 import type { SettingChange } from "./change.ts";
-import { isRegression, regressionOf } from "./regression.ts";
+import { isRegression, rejectionOf } from "./regression.ts";
 
 /** A minimal group of free changes that meets goals. */
 export interface SettingFix {
@@ -56,7 +56,7 @@ export async function settingFixes(
     const note = isOnlyMoved
       ? "these requests miss a goal even without other traffic"
       : isHarmful
-        ? `helps, but ${regressionOf(as, outcome, change.refuses)}`
+        ? rejectionOf(as, outcome, change.refuses)
         : undefined;
     triedChanges.add(note === undefined ? change.what : `${change.what} (${note})`);
     if (isOnlyMoved) continue;

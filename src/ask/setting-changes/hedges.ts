@@ -1,5 +1,10 @@
+import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { quantileMs, timesNeeded } from "../../scenario/flow/times.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { callsOfService, serverCount } from "../../scenario/services/work.ts";
+import { duration } from "../../scenario/units/unit.ts";
+import { twoDigits } from "../limit/edge.ts";
 import type { SettingChange } from "./change.ts";
 import { COSTLY_ATTEMPTS } from "./queues-and-retries.ts";
 
@@ -16,3 +21,30 @@ export const costlyHedges = ({ services = {} }: Scenario, { services: called = {
 
 export const withoutHedges = (scenario: Scenario, result: Result): SettingChange[] =>
   costlyHedges(scenario, result).map(({ name, sets }) => ({ what: `no ${name}`, sets }));
+
+/** A call is hedged after this quantile of its time, if the quantile of the slowest calls is `LONG_TAIL` times as long. */
+const [HEDGED, SLOWEST, LONG_TAIL] = [0.98, 0.999, 5];
+
+/** Hedged calls to services with rare slow answers, for a missed goal on latency (Dean and Barroso, "The Tail at Scale", 2013). */
+export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChange[] {
+  if (!goals.some(({ figure, isKept }) => figure === "latency" && isKept === false)) return [];
+  const { services = {} } = scenario;
+  const timeAt = (share: number, to: string) => timesNeeded(scenario, quantileMs(share)).ofCall(to);
+  return Object.entries(services).flatMap(([from, caller]) =>
+    callsOfService(caller).flatMap((to): SettingChange[] => {
+      const called = services[to];
+      if (called === undefined || !Array.isArray(called.does) || caller.calls[to]?.hedge !== undefined)
+        return [];
+      const afterMs = Math.ceil(twoDigits(timeAt(HEDGED, to)));
+      if (serverCount(called, scenario) <= called.shards || timeAt(SLOWEST, to) <= LONG_TAIL * afterMs)
+        return [];
+      return [
+        {
+          what: `hedged calls from ${from} to ${to}, sent to a second server after ${durationText(afterMs)}`,
+          sets: [`services.${from}.calls.${to}.hedge=${duration.print(afterMs)}`],
+          condition: `${to} may get a call twice`,
+        },
+      ];
+    }),
+  );
+}

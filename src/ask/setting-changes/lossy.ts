@@ -55,7 +55,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     const limits = some.map((call) => timeoutFor(scenario, call));
     const callers = listText(some.flatMap(({ from, isOptional }) => (isOptional ? [] : [from])));
     // The other shards still answer.
-    const failing = areShardsHit(scenario, to) ? `a failing shard of ${to}` : to;
+    const failing = areShardsHit(scenario, to) ? `a shard of ${to}` : to;
     const isOlder = some.some(({ need }) => need === "someAnswer");
     return {
       what: `answering without ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}`,
@@ -66,7 +66,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       ...(callers !== "" && {
         condition: isOlder
           ? `${callers} always has an older answer of ${failing}, and may use it`
-          : `${callers} may answer without ${failing}, or with an older answer`,
+          : `${callers} may answer without ${failing === to ? to : "it"}, or with an older answer`,
       }),
     };
   });

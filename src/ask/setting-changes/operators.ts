@@ -4,8 +4,7 @@ import type { Result } from "../../result/result.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { rate } from "../../scenario/units/unit.ts";
-import { changeText } from "../action-suspects.ts";
-import { actionOverrides } from "../switches.ts";
+import { actionsUnderSuspicion } from "../action-suspects.ts";
 import { jobsIn, withOnlyTraffic } from "../traffic-suspects.ts";
 import type { SettingChange } from "./change.ts";
 import { gentlerRollouts } from "./rollouts.ts";
@@ -26,18 +25,14 @@ export function operatorChanges(scenario: Scenario, result: Result): SettingChan
 }
 
 /** The run without each action, and without all of them. */
-function withoutActions(scenario: Scenario, { clock }: Result): SettingChange[] {
-  const { actions } = scenario;
-  const each = actions.flatMap((action, i) => {
-    if (action.at >= clock.toMs) return [];
-    return {
-      what: `leaving out ${changeText(scenario, action)}`,
-      sets: actionOverrides(actions.toSpliced(i, 1), scenario),
-    };
-  });
+function withoutActions(scenario: Scenario, result: Result): SettingChange[] {
+  const each = actionsUnderSuspicion(scenario, result).map(({ name, sets }) => ({
+    what: `leaving out ${name}`,
+    sets,
+  }));
   const all = {
     what: `leaving out ${each.length === 2 ? "both" : `all ${each.length}`} changes by hand`,
-    sets: ["actions=[]"],
+    sets: each.flatMap(({ sets }) => sets),
   };
   return each.length > 1 ? [...each, all] : each;
 }

@@ -9,7 +9,7 @@ import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
  *
  * @param refuses requests that the change refuses on purpose
  */
-export function regressionOf(
+function regressionOf(
   before: TrialOutcome,
   after: TrialOutcome,
   refuses: readonly string[] = [],
@@ -20,7 +20,8 @@ export function regressionOf(
   if (broken.length > 0) return `misses ${goalsText(broken)}`;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
   const sells = after.totalOf("sold");
-  if (sells > 0 && isClearlyMore(before.totalOf("sold"), sells, k)) return "sells less";
+  if (sells > 0 && before.totalOf("sold") - sells > Math.max(SOLD * sells, REPORTED_MIN * k))
+    return "sells less";
   if (after.losesMoreMessages(before)) return "loses or repeats more messages";
   if (refuses.length > 0) return undefined;
   // The reader is told the counts of the first seed.
@@ -37,6 +38,14 @@ export function regressionOf(
     : undefined;
 }
 
+/** Why a change that meets a goal or spares requests is not advised: "meets the goal “fast”, but misses the goal “up”". */
+export function rejectionOf(...runs: Parameters<typeof regressionOf>): string | undefined {
+  const [before, after] = runs;
+  const harm = regressionOf(...runs);
+  const met = before.goalsThatAre("missed").filter((goal) => after.stateOf(goal) === "kept");
+  return harm && `${met.length === 0 ? "helps" : `meets ${goalsText(met)}`}, but ${harm}`;
+}
+
 export const isRegression = (...runs: Parameters<typeof regressionOf>): boolean =>
   regressionOf(...runs) !== undefined;
 
@@ -49,6 +58,8 @@ function isMetByOutage(before: TrialOutcome, goal: string, spared: number): bool
 const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
   sum(Object.values(first?.unanswered ?? {}));
 
+/** The stock limits sales, so chance moves them by less than this share. */
+const SOLD = 0.02;
 /** Each spared request may publish a late message, and delay another one. */
 const LATE = 2;
 /** Of the requests that a change spares, at most this share may wait for more than 10 s. */

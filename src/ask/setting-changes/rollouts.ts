@@ -135,8 +135,8 @@ const shorterLock = ({ service, for: lasts }: FaultOf<"lockTable">, key: string)
     ? []
     : [
         {
-          what: `a single lock of ${service} for only ${durationText(LOCKED_MS)}`,
+          what: `locking ${service} for only ${durationText(LOCKED_MS)}${lasts === undefined ? "" : ` instead of ${durationText(lasts)}`}`,
           sets: [`${key}.for=${duration.print(LOCKED_MS)}`],
-          condition: "the rest of that work needs no lock",
+          condition: "the lock can be shortened, as in an online schema change",
         },
       ];

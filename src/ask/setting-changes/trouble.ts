@@ -2,7 +2,7 @@ import { group } from "d3-array";
 import { RECOVERY_MS, windowsOf, windowsWithLosses } from "../../result/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { isActiveFault, setNames } from "../../scenario/names.ts";
+import { activeActions, isActiveFault, setNames } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
 import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
@@ -59,7 +59,9 @@ export function onsetOfLosses({ faults, traffic, actions }: Scenario, result: Re
   const [first] = windowsWithLosses(result);
   if (first === undefined) return { fromMs, toMs };
   const rounds = curvesOf(traffic).flatMap(([, curve]) => curve.rounds);
-  const causes = [...faults.filter(isActiveFault), ...rounds, ...actions].map(({ at }) => at);
+  const causes = [...faults.filter(isActiveFault), ...rounds, ...activeActions({ actions })].map(
+    ({ at }) => at,
+  );
   const recent = causes.filter((at) => at >= first.atMs - BEFORE_MS && at < first.toMs);
   const sinceMs = Math.min(first.atMs, ...recent) - USUAL_MS;
   return { fromMs: Math.max(fromMs, sinceMs), toMs: Math.min(toMs, first.atMs + AFTER_MS) };

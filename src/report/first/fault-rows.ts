@@ -1,5 +1,5 @@
 import { least } from "d3-array";
-import { lateWords, perSecond } from "../../result/findings/count-text.ts";
+import { lateWords } from "../../result/findings/count-text.ts";
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
@@ -9,7 +9,6 @@ import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { budgetOf } from "../../result/first/goal-words.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
 import type { Reaction } from "../../result/first/reactions.ts";
-import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import {
   capitaliseSentence,
   constant,
@@ -19,7 +18,6 @@ import {
   sumAt,
   withText,
 } from "../../result/message.ts";
-import { durationText } from "../../result/number-text.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -28,9 +26,8 @@ import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { sentence } from "../sentence.ts";
 import { badges } from "./badges.ts";
-import { svgSentence } from "./sheet.ts";
 import { steps } from "./steps.ts";
-import { bars, percent, timeRow } from "./time-row.ts";
+import { bars, timeRow } from "./time-row.ts";
 
 /** Maximum number of faults with a row of their own. Further faults share one row. */
 const ROWS_MAX = 6;
@@ -77,47 +74,13 @@ export function faultRows(
       const heights = rates.map((rate) => (rate / most) * AREA_PX).map((px) => (px < SEEN_PX ? 0 : px));
       const heightPx = Math.ceil(Math.max(0, ...heights));
       const area = heightPx === 0 ? null : steps(heights, lookOf(harm), BAR_PX, heightPx, false);
-      // Slow answers over time are only a lower bound.
-      const isCounted = harm?.harm.kind !== "slow";
-      const label =
-        isCounted && heightPx > 0 && rates.includes(most) && most * columns.columnMs >= 1000 * REPORTED_MIN
-          ? rateLabel(heights, most, heightPx, columns.columnMs)
-          : undefined;
       const did = reactions.filter((reaction) => reaction.fault === fault);
       return timeRow(
         html`${badges(faults, [fault])}${nameOf(fault)}`,
-        html`<svg width="100%" height="${BAR_PX + heightPx + (label?.belowPx ?? 0)}">${bars(columns, [spanOf(columns, fault)], "broke")}${area}${label?.markup ?? null}</svg>`,
+        html`<svg width="100%" height="${BAR_PX + heightPx}">${bars(columns, [spanOf(columns, fault)], "broke")}${area}</svg>`,
         html`${harmMarkup(result, finding, harm, fault)}${did.map(({ text }) => html`<small class="did">${sentence(text, TEXT_MAX)}</small>`)}`,
       );
     })}${others.length === 0 ? null : othersRow(result, columns, others)}`;
-}
-
-/** An area between these places has its figure below it, because neither side has room. */
-const [LABEL_LEFT_MIN, LABEL_RIGHT_MAX] = [0.36, 0.7];
-/** Height of the figure below an area. */
-const LABEL_PX = 17;
-
-/** The figure of the highest bar of all faults, beside its area: "23,000 hit in the worst 10 s". */
-function rateLabel(
-  heights: readonly number[],
-  most: number,
-  heightPx: number,
-  columnMs: number,
-): { readonly markup: Markup; readonly belowPx: number } {
-  const [first, last] = [heights.findIndex((px) => px > 0), heights.findLastIndex((px) => px > 0) + 1];
-  const isRight = last <= LABEL_RIGHT_MAX * heights.length;
-  const isLeft = !isRight && first >= LABEL_LEFT_MIN * heights.length;
-  const x = percent((isRight ? last : first) / heights.length);
-  const belowPx = isRight || isLeft ? 0 : LABEL_PX;
-  const y = BAR_PX + (belowPx > 0 ? heightPx + LABEL_PX - 4 : Math.min(heightPx, 16));
-  // A rate would be read as the highest one, but is the mean of a column.
-  const ms = Math.max(1000, columnMs);
-  const time = withText(constant(ms), () =>
-    ms === 1000 ? "second" : ms === 60_000 ? "minute" : durationText(ms),
-  );
-  const text = msg`${perSecond(constant((most * ms) / 1000))} hit in the worst ${time}`;
-  const markup = html`<text class="rate" x="${x}" y="${y}" dx="${isRight ? 6 : isLeft ? -6 : 0}" text-anchor="${isLeft ? "end" : "start"}">${svgSentence(text)}</text>`;
-  return { markup, belowPx };
 }
 
 const spanOf = ({ toMs }: Columns, { atMs, untilMs }: FaultGroup): Span => ({
@@ -169,14 +132,14 @@ function harmMarkup(
     const what = { ...COSTS, late: `messages ${lateWords(result)}` }[without.measure];
     return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${otherCausesText(finding)}`;
   }
+  // A run without the fault had about as much harm in all, so the harm at its time has another cause.
+  if (finding?.kind === "harmless" && harm !== undefined)
+    return html`<span class="muted">about as much harm without it</span>`;
   if (harm === undefined)
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null
       : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly anybody" : "nobody"}</span>`;
   const what = msg`${harmText(result, harm.harm, harm.count)} at this time${aftermathText(harm)}${othersText(harm)}`;
-  // A run without the fault had about as much harm in all, so these requests may have another cause.
-  if (finding?.kind === "harmless")
-    return html`<span class="muted">${sentence(msg`${withText(harm.count, roundedCountText)} ${what}`, TEXT_MAX)}</span>`;
   return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}`;
 }
 

@@ -17,7 +17,6 @@ import {
   countAt,
   joined,
   msg,
-  plainText,
   type Sentence,
   withText,
 } from "../../result/message.ts";
@@ -25,6 +24,7 @@ import { countText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { html, type Markup } from "../markup.ts";
+import { shorten } from "../safe-text.ts";
 import { sentence } from "../sentence.ts";
 import type { View } from "../view.ts";
 import { badges } from "./badges.ts";
@@ -32,6 +32,7 @@ import { gauge } from "./bars.ts";
 
 /** Number of met goals that are shown unfolded: the goals closest to their limits. */
 const NEAREST = 4;
+const ID_MAX = 40;
 
 interface JudgedGoal extends GoalWords {
   readonly goal: Goal;
@@ -45,15 +46,7 @@ export function goals(
   faults: readonly FaultGroup[],
   findings: readonly Finding[],
 ): Markup | null {
-  const worded = (result.goals ?? []).map(
-    (goal, place): JudgedGoal => ({ goal, ...goalWords(result, place) }),
-  );
-  // Goals for several regions or kinds of requests may have the same words.
-  const all = worded.map((one) =>
-    worded.some((other) => other !== one && plainText(other.text) === plainText(one.text))
-      ? { ...one, text: msg`${one.text} (${{ name: one.goal.id }})` }
-      : one,
-  );
+  const all = (result.goals ?? []).map((goal, place): JudgedGoal => ({ goal, ...goalWords(result, place) }));
   if (all.length === 0) return null;
   const missed = all.filter(({ goal }) => goal.isKept === false);
   const open = all.filter(({ goal }) => goal.isKept === null);
@@ -111,21 +104,21 @@ function byCause(faults: readonly FaultGroup[], findings: readonly Finding[], mi
   return [...groups.values()].sort((a, b) => Number(a.causes !== null) - Number(b.causes !== null));
 }
 
-/** "Met without the cut line", "Met without the cut line, or without the slow database". */
+/** "Would have been met without the cut line, or without the slow database". */
 function without(faults: readonly FaultGroup[], ways: readonly FindingOf<"cause">[]): Markup | null {
   if (ways.length === 0) return null;
   const hit = faults.filter(({ places }) =>
     ways.some((way) => places.some((place) => way.faults.includes(place))),
   );
   const names = ways.map(withoutText);
-  return html`<h3>${badges(faults, hit)}Met ${sentence(joined(names, ", or "), 200)}</h3>`;
+  return html`<h3>${badges(faults, hit)}Would have been met ${sentence(joined(names, ", or "), 200)}</h3>`;
 }
 
 function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><span>${sentence(capitaliseSentence(text), 160)}${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Because <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><span>${sentence(capitaliseSentence(text), 160)} <code>${shorten(goal.id, ID_MAX)}</code>${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Because <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
 }
 

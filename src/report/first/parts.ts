@@ -1,5 +1,4 @@
 import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
-import { numberWord } from "../../result/first/people-text.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
 import { judgementOf } from "../../result/judgement.ts";
 import { listText } from "../../result/listed.ts";
@@ -51,27 +50,27 @@ export function parts(view: View): Markup | null {
       ? ["What was used"]
       : full.length === 0
         ? // Requests may fail, and messages be late, although no part is full.
-          msg`${judgementOf(result).tone === "bad" ? "The busiest part" : "The next to fill up"}: ${names([first])}`
+          msg`${judgementOf(result).tone === "bad" || judgementOf(result).doubt !== undefined ? "The busiest part" : "The next to fill up"}: ${names([first])}`
         : full.length <= NAMED_MAX
           ? msg`Full at times: ${names(full)}`
-          : msg`${withText(constant(full.length), (count) => capitalised(numberWord(count)))} kinds of parts were full at times`;
+          : ["Several parts were full at times"];
   const limits = full.length > 0 ? defaultLimits(result) : [];
   const row = (room: Headroom) => {
     const { name, more } = nameOf(result, room);
     return [
-      html`<bdi>${capitalised(name)}</bdi><small><bdi>${more}</bdi></small>`,
+      html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${more}</bdi></small>`,
       barOf(room.full.value, hasNoHeadroom(room) ? "full" : "did", true),
       html`${sentence(busy(result, room))}${rejected(result, room)}`,
     ];
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
-<p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits)}`}</p>
+<p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
 ${tableMarkup({ caption: "", columns: [], rows: [...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
 
 /** A part without a limit in the scenario has no bar, because its utilisation is unknown. */
 const openRow = ({ who, used }: ReturnType<typeof usedWithoutLimit>[number]): PageCell[] => [
-  html`<bdi>${capitalised(who)}</bdi>`,
+  html`<bdi>${who}</bdi>`,
   "",
   html`${sentence(used)}, no limit set`,
 ];
@@ -96,23 +95,19 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
       };
 }
 
-/** "62 % busy for 40 s" */
+/** "100 % busy for 40 s", "62 % busy, averaged over 40 s" */
 function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
-  const isSpace = load.kind.how === "full";
-  if (full.value < FULL) {
-    const share = withText(full, (value) => percentText(value, 2));
-    if (load.kind.mayLag !== undefined) return msg`${share} of what it can do in time`;
-    const lasts = withText(
-      times(constant(span[1] - span[0]), sumAt(result, "series", "partWindowMs")),
-      durationText,
-    );
-    return msg`${share} ${isSpace ? "full" : "busy"} for ${lasts}`;
-  }
-  return [
-    withText(full, () =>
-      lost === 0 && load.kind.mayLag !== undefined ? "fell behind" : isSpace ? "full" : "busy all the time",
-    ),
-  ];
+  const isFull = full.value >= FULL;
+  const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
+  // A backlog that still grows at the end may not be late yet.
+  const isGrowing = result.goals?.some(({ unsettled }) => unsettled?.split(" ").includes(load.name)) === true;
+  if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
+    return isFull || isGrowing
+      ? [withText(full, () => "fell behind")]
+      : msg`at ${share} of the load that it can handle in time`;
+  const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
+  const lasts = withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
+  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? " for" : ", averaged over"} ${lasts}`;
 }
 
 /** "13 % rejected"; calls to a partner may also wait until they time out. An overload control rejects requests before the part is busy all the time. */
@@ -120,5 +115,5 @@ function rejected(result: Result, room: Headroom): Markup | null {
   if (!hasNoHeadroom(room) || room.lost === 0) return null;
   const { kind, part } = room.load;
   const share = sumAt(result, "series", "parts", kind.family, part, kind.lost?.metric ?? "", room.lostIn);
-  return html`<small>${sentence(msg`${withText(share, (value) => percentText(value, 2))} ${kind.lost?.verb ?? "rejected"}`)}</small>`;
+  return html`<small>${sentence(msg`up to ${withText(share, (value) => percentText(value, 2))} ${kind.lost?.verb ?? "rejected"}`)}</small>`;
 }

@@ -2,6 +2,7 @@ import {
   conditionsText,
   contextText,
   doubtText,
+  ifText,
   lastingText,
   overText,
   withoutText,
@@ -146,7 +147,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     switch (finding.kind) {
       case "cause":
         return {
-          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(finding))}`,
+          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(result, finding))}`,
           ...{ comparison: finding.without, goals: finding.goals },
         };
       case "harmless":
@@ -161,7 +162,11 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
         };
       case "remedy":
         return {
-          name: named(finding.what, finding.changed, conditionsText(finding as FindingOf<"remedy">)),
+          name: named(
+            msg`${finding.what}${ifText(finding)}`,
+            finding.changed,
+            conditionsText(result, finding as FindingOf<"remedy">),
+          ),
           ...{
             comparison: finding.changed,
             goals: finding.goals,
@@ -189,14 +194,19 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       ({ id, isKept }) => isKept !== false && rerun?.missed.includes(id),
     );
     const left = minus(missed, constant(met.length - broken.length - spoiled.length));
-    const isOpen = missedIds.some(
-      (id) => rerun?.onEdge?.includes(id) || (rerun?.missed.includes(id) && rerun.closeGoals?.includes(id)),
-    );
-    return (known === undefined && !isOpen) ||
-      (known !== undefined && known.length + broken.length === left.value) ||
-      (goals.length === 0 && comparison.effect === "none")
-      ? [withText(left, goalsText)]
-      : msg`at most ${withText(left, countText)}`;
+    const open = missedIds.filter(
+      (id) =>
+        !met.some((goal) => goal.id === id) &&
+        (known === undefined
+          ? rerun?.onEdge?.includes(id) || (rerun?.missed.includes(id) && rerun.closeGoals?.includes(id))
+          : !known.includes(id)),
+    ).length;
+    if (open === 0 || (goals.length === 0 && comparison.effect === "none"))
+      return [withText(left, goalsText)];
+    const undecided = msg`${withText(constant(open), countText)} undecided`;
+    return left.value === open
+      ? undecided
+      : msg`${withText(minus(left, constant(open)), countText)}, and ${undecided}`;
   }
 
   function named(what: Sentence, comparison: Comparison, more: readonly Sentence[]): Markup {

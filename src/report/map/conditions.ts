@@ -1,3 +1,4 @@
+import { endsOf } from "../../result/findings/moments/moment.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -23,7 +24,7 @@ export class Conditions {
   /** The copies of each set. */
   readonly #copies = new Map<string, string[]>();
 
-  constructor(result: Pick<Result, "series" | "timeline">) {
+  constructor(result: Pick<Result, "series" | "timeline" | "incidents">) {
     this.#result = result;
     const add = <T>(map: Map<string, T[]>, key: string, value: T): void => {
       const known = map.get(key);
@@ -37,8 +38,25 @@ export class Conditions {
     for (const { kind, part, atMs, untilMs, text } of result.timeline) {
       if (kind === "fault") {
         // The reason, "line cut (fibre broken)", is in the table of faults. A fault may name several parts: "set-01, set-02".
-        const fault = { fromMs: atMs, toMs: untilMs ?? Infinity, text: text.replace(/ \([^()]*\)$/, "") };
+        const { updatedAfterMs } =
+          result.incidents?.find((one) => one.part === part && one.atMs === atMs && one.updatedAfterMs) ?? {};
+        const fault = {
+          fromMs: atMs,
+          toMs: updatedAfterMs ? atMs + updatedAfterMs : (untilMs ?? Infinity),
+          text: text.replace(/ \([^()]*\)$/, ""),
+        };
         for (const name of part.split(", ")) add(this.#faults, name, fault);
+      }
+      // Calls that a breaker stops count as failed, although the called part may be well.
+      if (kind === "breaker" && text.startsWith("calls stopped") && part.includes(" > ")) {
+        const end = result.timeline.find(
+          (other) => other.kind === kind && other.part === part && other.atMs > atMs,
+        );
+        add(this.#faults, endsOf(part).at(-1) ?? "", {
+          fromMs: atMs,
+          toMs: end?.atMs ?? Infinity,
+          text: "breaker open",
+        });
       }
       // Of all actions, only a mask by hand is about a set.
       if (kind !== "mask" && !(kind === "action" && part.startsWith("set-"))) continue;
@@ -78,7 +96,7 @@ export class Conditions {
       ...(masks.length > 1 ? [`${masks.length} sets masked`] : masks),
       ...(lagMs < LAG_MIN_MS ? [] : [`copies ${seconds(lagMs)} late`]),
       ...(isService ? [] : broken),
-      ...(lateMs < LATE_MIN_MS ? [] : [`${seconds(lateMs)} late`]),
+      ...(lateMs < LATE_MIN_MS ? [] : [`${seconds(lateMs)} behind`]),
     ];
   }
 

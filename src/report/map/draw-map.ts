@@ -183,11 +183,11 @@ function labelled(links: readonly DrawnLink[]): ReadonlySet<MapLink> {
   return found;
 }
 
-/** "cache 90%": the share of the calls that a cache answers. */
+/** "cache ≤ 90%": the share of the calls that a warm cache answers. */
 function cacheText({ settings }: MapLink): string {
   const cache = settings?.cache;
   if (!isJsonRecord(cache)) return "";
-  return `cache ${typeof cache.hit === "number" ? shareText(cache.hit) : cache.hit}`;
+  return `cache ≤ ${typeof cache.hit === "number" ? shareText(cache.hit) : cache.hit}`;
 }
 
 function linkSvg({ link, line, state, look }: DrawnLink, hasLabel: boolean, options: MapOptions): string {

@@ -143,7 +143,10 @@ export class MapFigures {
       case "service":
       case "database": {
         if (part.id === BUILT_IN_DATABASE) {
-          const [busy, failed] = this.#sets(undefined, window);
+          const [busy] = this.#sets(undefined, window);
+          // The rate is that of all sets, which get equal shares of the calls.
+          const shares = this.#names("sets").map((set) => this.#at(window, "sets", set, "failShare") ?? 0);
+          const failed = total(shares) / Math.max(1, shares.length);
           const rates = this.#names("sets").flatMap((set) =>
             ["readsRps", "commitsRps"].map((metric) => this.#at(window, "sets", set, metric) ?? 0),
           );
@@ -217,7 +220,12 @@ export class MapFigures {
     if (kind !== "call") return state(0, 0);
     // Each region has its own calls.
     const calls = this.#partsOf("calls", `${caller} > ${called}`);
-    const rates = calls.map((call) => this.#at(window, "calls", call, "callsRps") ?? 0);
+    // Calls that a cache answers do not take this link.
+    const rates = calls.map(
+      (call) =>
+        (this.#at(window, "calls", call, "callsRps") ?? 0) *
+        (1 - (this.#at(window, "calls", call, "hitShare") ?? 0)),
+    );
     const shares = calls.map((call) => this.#at(window, "calls", call, "failShare") ?? 0);
     const rate = total(rates);
     const failed = total(shares.map((share, i) => share * (rates[i] ?? 0)));

@@ -63,7 +63,7 @@ function fittingList([first = "", ...others]: readonly string[], width: number):
 const counted = (count: unknown, one: string): string =>
   typeof count === "number" ? `${wholeText(count)} ${one}${count === 1 ? "" : "s"}` : "";
 
-/** "4 servers", "9 shards", "97 connections": the size of a part in the scenario's file, or what it is. */
+/** "4 servers", "9 shards", "max 97 connections": the size of a part in the scenario's file, or what it is. */
 export function sizeText({ kind, label, settings = {}, members = [] }: MapPart): string {
   if (label !== undefined) return label;
   if (kind === "campus") return counted(members.length, "set");
@@ -73,7 +73,7 @@ export function sizeText({ kind, label, settings = {}, members = [] }: MapPart):
     return `${scaling.min ?? 1} to ${wholeText(scaling.max)} servers`;
   return typeof shards === "number" && shards > 1
     ? counted(shards, "shard")
-    : counted(servers, "server") || counted(maxConnections, "connection");
+    : counted(servers, "server") || counted(maxConnections, "connection").replace(/.+/, "max $&");
 }
 
 /**

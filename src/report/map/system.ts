@@ -27,6 +27,25 @@ const serviceKind = (name: string, { is, maxConnections }: JsonRecord): MapPartK
 const kindIn = (is: unknown): MapPartKind | undefined =>
   (["service", "database", "queue"] as const).find((kind) => kind === is);
 
+/** A service that actions resize has a range of servers: "2 to 3 servers". */
+function withResizes(scenario: unknown, part: MapPart): MapPart {
+  const { servers, scaling } = part.settings ?? {};
+  const actions = isJsonRecord(scenario) && Array.isArray(scenario.actions) ? scenario.actions : [];
+  const counts = actions
+    .filter(isJsonRecord)
+    .flatMap(({ set, to, off }) =>
+      set === `services.${part.name}.servers` && off !== true && typeof to === "number" ? [to] : [],
+    );
+  if (
+    part.kind === "users" ||
+    typeof servers !== "number" ||
+    scaling !== undefined ||
+    counts.every((count) => count === servers)
+  )
+    return part;
+  return { ...part, label: `${Math.min(servers, ...counts)} to ${Math.max(servers, ...counts)} servers` };
+}
+
 /**
  * The parts and links that a scenario describes with `requests`, `services`, `queues` and `partners`. Other systems have none.
  *
@@ -43,6 +62,7 @@ export function systemOfScenario(scenario: unknown): SystemParts {
   };
   add("requests", () => "users");
   add("services", serviceKind);
+  for (const [id, part] of parts) parts.set(id, withResizes(scenario, part));
   add("partners", (_, { is }) => kindIn(is) ?? "partner");
   const queues = memberOf(scenario, "queues");
 

@@ -57,11 +57,11 @@ export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFindin
       byScrapes.filter((rule) => !rows.includes(rule)),
     ),
     ...listed(
-      "On the edge: seeds or moments of the scrapes differ",
+      "These alerts fire in some runs only",
       edge.filter((rule) => !dependsOnScrapes(rule)),
     ),
     ...listed("Never", having("never"), wouldFire),
-    ...listed("False alarm on a quiet day", having("falseAlarm")),
+    ...listed("False alarm on a quiet day, and not counted", having("falseAlarm")),
     ...(quietLoad === undefined
       ? ["False alarms are not judged: requests are lost even at a low load."]
       : quietLoad < 1
@@ -84,7 +84,7 @@ function countText(
   const [first] = fires;
   if (first !== undefined)
     return `${countOf(fires)}, the first after ${durationText(first.firesAfterMs?.[0] ?? 0)}.`;
-  if (byScrapes.length > 0) return `${countOf(byScrapes)} or not, depending on how often Prometheus scrapes.`;
+  if (byScrapes.length > 0) return `${countOf(byScrapes)}, but only with some scrape intervals.`;
   return `No alert ${rules.some(({ verdict }) => verdict === "edge") ? "surely " : ""}fires.`;
 }
 

@@ -4,6 +4,7 @@ import { capitalised, plainText } from "../message.ts";
 import { durationText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
+import { blockedThreadsText } from "./blocked-threads.ts";
 import { comparisonOf, type Finding, type Question } from "./finding.ts";
 import { findingText, triedText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
@@ -23,6 +24,8 @@ export type AnswerFinding =
   | SwitchFinding
   | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
   | { readonly kind: "noneMissed" }
+  /** Threads that were still blocked long after a trouble: "8 s of the silent partner tax". */
+  | { readonly kind: "blocked"; readonly after: string; readonly threads: string }
   /** Values that miss no further goal, and lose not many more requests. */
   | { readonly kind: "noWorse"; readonly holds: string }
   /** No change of this kind helps without other harm: "switch". */
@@ -39,7 +42,7 @@ export type AnswerFinding =
 interface Listed {
   readonly kind: keyof typeof LISTED;
   readonly all: readonly string[];
-  /** What was tried: "switch", or "from an eighth to 8 times the value". */
+  /** What was tried: "switch", or " without the faults". */
   readonly tried?: string;
 }
 
@@ -49,6 +52,11 @@ const LISTED = {
     `Too close to call with three seeds: ${goals(all)}. The command “check” tries more seeds.`,
   /** Goals so close to their limits that any change may decide them. */
   close: (all) => `Left out as too close to call: ${goals(all)}.`,
+  /** Goals that are missed now, and that no lower load meets with all seeds. */
+  noLimit: (all) => `Less load did not meet ${goals(all)} in every run, so no limit was found.`,
+  /** Queues without a goal. */
+  uncovered: (all) =>
+    `But messages of ${names(all)} are late or lost even below that load, and no goal covers them.`,
   /** Switches that get in each other's way. */
   notTogether: (all) => `Do not combine ${names(all)}: together they help less than the first alone.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
@@ -70,13 +78,16 @@ const LISTED = {
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
-  idle: (all, tried = "with") => `No verdict changes ${tried} ${names(all, "or")}.`,
+  idle: (all, tried) =>
+    tried === undefined
+      ? `These settings decide no goal, from an eighth to 8 times their value: ${names(all)}.`
+      : `No verdict changes ${tried} ${names(all, "or")}.`,
   /** Switches for the servers of an autoscaled service. */
   undone: (all) => `A scaling rule may undo ${names(all)}. Try a higher minimum of servers instead.`,
   /** Faults that miss no goal without the others. */
-  harmless: (all) => `Without the other faults, no goal is missed with ${names(all, "or")}.`,
+  harmless: (all) => `Harmless if the other faults do not happen: ${names(all)}.`,
   /** Values that meet no missed goal. They may still do harm. */
-  noFix: (all, tried = "") => `No missed goal is met ${tried} ${names(all, "or")}.`,
+  noFix: (all) => `Tried in vain, each from an eighth to 8 times its value: ${names(all)}.`,
   /** Goals with too few requests for a figure. */
   unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */
@@ -100,6 +111,13 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 /** The findings of a run on a question. */
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
   findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
+
+/** A system that answers again has not recovered if a trouble has blocked threads for good. */
+export function blockedIn(result: Result, lastsMs: number, trouble: string): AnswerFinding[] {
+  const threads = blockedThreadsText(result);
+  const after = `${durationText(lastsMs, 2)} of ${trouble}`;
+  return threads === undefined ? [] : [{ kind: "blocked", after, threads: plainText(threads) }];
+}
 
 /** A finding as the document of an answer holds it. */
 export function answerRecords(finding: AnswerFinding): NonNullable<AskResult["findings"]> {
@@ -132,6 +150,8 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "messages":
     case "inTime":
       return switchTexts(finding);
+    case "blocked":
+      return `But long after ${finding.after}, ${finding.threads}. Each such fault takes more threads, unless these calls get a time-out.`;
     case "noneMissed":
       return "No goal is clearly missed.";
     case "noWorse":
@@ -143,7 +163,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "wholeRun":
       return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
     case "assumedGoal":
-      return `The scenario has no goal for its requests. Assumed is “${finding.goal}”: at least ${percentText(finding.min)} of them get an answer.`;
+      return `The scenario has no goal for its requests, so the goal “${finding.goal}” was added: at least ${percentText(finding.min)} get an answer.`;
     default:
       return finding.all.length === 0 ? [] : LISTED[finding.kind](finding.all, finding.tried);
   }

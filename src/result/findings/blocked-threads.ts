@@ -1,11 +1,19 @@
 import { max, min } from "d3-array";
 import { lossShareText } from "../losses.ts";
 import { msg, type Sentence, sumAt, withText } from "../message.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { endsOf } from "./moments/moment.ts";
 
 /** Minimum number of windows after a fault, and the share of threads by which each window must exceed twice the usual share. */
 const [WINDOWS_MIN, SHARE_MIN] = [3, 0.1];
+
+const timeoutMs = (result: Result, from: string, to: string): number =>
+  Number(
+    scenarioValue(result, "services", from, "calls", to, "timeout") ??
+      scenarioValue(result, "partners", to, "timeout") ??
+      Number.POSITIVE_INFINITY,
+  );
 
 /** Threads that a fault has blocked for good, because their calls have no time-out. Requests may be fine, until the next fault takes the rest. */
 export function blockedThreadsText(result: Result): Sentence | undefined {
@@ -18,10 +26,14 @@ export function blockedThreadsText(result: Result): Sentence | undefined {
     const overMs = max(faults, ({ untilMs }) => untilMs ?? clock.toMs);
     if (overMs === undefined) continue;
     const before = threadsShare.slice(0, Math.max(0, partWindowAt(min(faults, ({ atMs }) => atMs) ?? 0)));
-    const after = threadsShare.slice(partWindowAt(overMs) + 1, end);
+    // A fault without an end has blocked threads for good if they are still blocked when the last user has given up.
+    const isEndless = overMs >= clock.toMs;
+    if (isEndless && timeoutMs(result, from, to) < clock.toMs) continue;
+    const first = isEndless ? Math.max(end, threadsShare.length - 1) : partWindowAt(overMs) + 1;
+    const after = threadsShare.slice(first, isEndless ? undefined : end);
     const isBlocked = (min(after, Number) ?? 0) > SHARE_MIN + 2 * (max(before, Number) ?? 1);
-    if (after.length < WINDOWS_MIN || !isBlocked) continue;
-    const share = sumAt(result, "series", "parts", "calls", call, "threadsShare", end - 1);
+    if (after.length < (isEndless ? 1 : WINDOWS_MIN) || !isBlocked) continue;
+    const share = sumAt(result, "series", "parts", "calls", call, "threadsShare", first + after.length - 1);
     return msg`${withText(share, lossShareText)} of the threads of ${{ name: from }} were still blocked on ${{ name: to }}`;
   }
   return undefined;

@@ -1,25 +1,34 @@
 import { greatest, group as groupBy, sum } from "d3-array";
 import { timeOfDay } from "../clock-text.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
-import { culprit, faultClause, faultId, faultWordsIn } from "../first/fault-words.ts";
-import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
+import { culprit, faultClause, faultId, faultWordsIn, ownFaultName } from "../first/fault-words.ts";
+import { budgetIdOf, budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
 import { listText } from "../listed.ts";
 import { RECOVERY_MS, REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
-import { countAt, plainText, type Sentence, sumAt } from "../message.ts";
+import { countAt, plainText, type Sentence } from "../message.ts";
 import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
 import { scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { type Comparison, compareRerun, isMinor, savedBy, savedLike, weightOf } from "./comparison.ts";
+import {
+  type Comparison,
+  compareRerun,
+  isMinor,
+  isRefuted,
+  savedBy,
+  savedLike,
+  weightOf,
+} from "./comparison.ts";
 import { areManyRequests } from "./count-text.ts";
-import { harmAtTimeOf } from "./fault-harm.ts";
+import { endOfFault, harmAtTimeOf } from "./fault-harm.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { isAfterTraffic } from "./finding-text.ts";
 import { requestFindings } from "./harms.ts";
 import { requests, windowAt } from "./moments/moment.ts";
 import { shortageText } from "./shortage.ts";
+import { slowAnswers } from "./slow-answers.ts";
 
 /** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
 const TOGETHER = 0.5;
@@ -61,7 +70,10 @@ export function causes(result: Result): Finding[] {
   });
   // A change that turns late messages into missing ones shows no cause of their lateness.
   const helping = tried.filter(
-    (one) => isHelping(one) && !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
+    (one) =>
+      isHelping(one) &&
+      !isRefuted(one.comparison) &&
+      !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
   );
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
   const blamed = changes.flatMap((change) => change.groups);
@@ -98,16 +110,22 @@ export function causes(result: Result): Finding[] {
   ];
 }
 
-/** Without this finding, a reader takes the cause of late messages for that of the requests in the first sentence. */
+/** Without this finding, a reader takes the cause of a lesser harm for that of the requests in the first sentence. */
 function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[] {
-  const isMany = areManyRequests(result, unansweredRequests(result));
+  const lost = unansweredRequests(result);
   const isOfMessages = (cause: Finding) => {
     const { measure = "", fewerLost } = comparisonOf(cause) ?? {};
     return ["late", "missing", "twice"].includes(measure) && fewerLost === undefined;
   };
-  return isMany && proven.length > 0 && proven.every(isOfMessages)
-    ? [{ question: "why", kind: "lossesUnexplained", weight: 0 }]
-    : [];
+  const found = { question: "why", kind: "lossesUnexplained", weight: 0 } as const;
+  if (proven.length === 0) return [];
+  if (areManyRequests(result, lost))
+    return proven.every(isOfMessages) ? [{ ...found, harm: "unanswered" }] : [];
+  const [slow] = slowAnswers(result);
+  const explainsSlow = (cause: Finding) =>
+    comparisonOf(cause)?.measure === "slow" ||
+    ("goals" in cause && cause.goals.some((id) => budgetIdOf({ id }) === slow?.id));
+  return slow === undefined || proven.some(explainsSlow) ? [] : [{ ...found, harm: "slow" }];
 }
 
 /** Whether hardly any harm is left without a cause. */
@@ -146,7 +164,7 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   const [first] = whole;
   const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
   const places = whole.flatMap(({ faults }) => faults);
-  const endOf = (place: number) => result.incidents?.[place]?.untilMs ?? Number.POSITIVE_INFINITY;
+  const endOf = (place: number) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY;
   const last = greatest(places, endOf);
   const isLasting =
     last !== undefined &&
@@ -162,15 +180,24 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     (lost.spells.at(-1)?.fromMs.value ?? 0) <= endOf(last) + WINDOW_MS &&
     endOf(last) + RECOVERY_MS <= result.clock.toMs;
   return causes.map((cause) => {
+    const isPart = causes.some(
+      (other) =>
+        other.isList &&
+        other.goals.length > 0 &&
+        other.weight > cause.weight &&
+        isWithin(cause.without, other.without),
+    );
+    if (isPart && cause.goals.length === 0) return { ...cause, isPart };
     if (first === undefined || !whole.includes(cause)) return cause;
     const { measure, set } = cause.without;
     const isPartner =
       measure === first.without.measure && !set.some((change) => first.without.set.includes(change));
-    const isLast = isLasting && measure === "unanswered" && cause.faults.includes(last);
+    const overMs =
+      isLasting && measure === "unanswered" && cause.faults.includes(last) && endOfFault(result, last);
     return {
       ...cause,
       ...(isPartner && { partner: first.what }),
-      ...(isLast && { overMs: sumAt(result, "incidents", last, "untilMs") }),
+      ...(overMs && { overMs }),
     };
   });
 }
@@ -237,7 +264,9 @@ function causeOf(
     rerun.what === undefined && groups.length === 1
       ? groups.map((group) => clauseOf(result, group))[0]
       : undefined;
-  // Actions are left out together, because one may need another.
+  const incident = result.incidents?.[places[0] ?? -1];
+  const called = incident && ownFaultName(result, incident);
+  // Older results left out all actions together.
   const areActions = rerun.set.includes("actions=[]") && scenarioList(result, "actions").length > 1;
   const parts = tried.filter((other) => isWithin(other.rerun, rerun));
   const largest = parts.filter((part) => !parts.some((other) => isWithin(part.rerun, other.rerun)));
@@ -245,12 +274,15 @@ function causeOf(
   const isEachTried = rerun.set.every(
     (change) => largest.filter((part) => !part.rerun.set.includes(change)).length === 1,
   );
-  const rules = rerun.set.filter((change) => more === undefined && /\.(scaling|start)\./.test(change));
+  const rules = rerun.set.filter(
+    (change) => more === undefined && /\.(scaling|start)\.|^(actions|switches)\./.test(change),
+  );
   // If other causes explain the rest of the harm, no sentence has to say that goals are still missed.
   const isSomeLeft =
     !isOnly &&
     (comparison.measure === "answered" ||
       (comparison.measure === "unanswered" && comparison.after.value > 0));
+  const isList = rerun.what === undefined ? groups.length > 1 : left.includes(" and ");
   const isHarmBack = (part: Tried) =>
     !part.goals.some((goal) => goals.includes(goal)) &&
     (comparison.effect === "none" || savedLike(result, part.at, comparison) < ENOUGH * savedBy(comparison));
@@ -259,10 +291,12 @@ function causeOf(
     // The words of a rerun also name changes that are no faults.
     what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
-    ...(clause === undefined ? {} : { happened: clause }),
+    ...(clause === undefined ? {} : { happened: clause, ...(called && { called }) }),
     missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun),
+    isList,
     isEachEnough: isEachTried && largest.every(isHarmBack),
-    isAmbiguous: (!isEachTried && (groups.length + rules.length > 1 || parts.length > 0)) || areActions,
+    isAmbiguous:
+      (!isEachTried && (groups.length + rules.length > 1 || (isList && parts.length > 0))) || areActions,
     goals,
   };
 }
@@ -361,8 +395,8 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   // Few losses are within chance even if all of them vanish.
   const isSame = after.value >= (1 - ENOUGH) * before.value;
   const missed = isSame && before.value > 0 ? [] : stillMissed(result, proof.rerun);
-  // Without lost requests, their count says nothing about another missed goal.
-  const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept === false) === true;
+  // Without lost requests, their count says nothing about a goal that is not met.
+  const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept !== true) === true;
   if ((!isSame || isUnproven) && missed.length === 0) return [];
   return [
     {

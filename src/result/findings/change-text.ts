@@ -13,11 +13,13 @@ import {
   withTimeText,
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
-import { type Change, type Comparison, isMinor, savedBy } from "./comparison.ts";
+import { type Comparison, isMinor, isRefuted, savedBy } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
+import type { Change } from "./run-pair.ts";
 import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 
 /** "ten times as many", if the shortage has named the same size. */
@@ -103,8 +105,9 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
         : msg`the system ${{ name: met }}.`;
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
-  // Of several changes, some may be needed only for a goal on latency or on messages.
-  const hasOtherGoal = comparison.set.length > 1 && missed.some(({ unit }) => unit !== "share");
+  // Of several changes, some may be needed only for a goal on latency or on messages. Other causes may meet only some of the goals.
+  const hasOtherGoal =
+    missed.some(({ unit }) => unit !== "share") && (comparison.set.length > 1 || missed.length > 1);
   const isObvious =
     after.value === 0 && goals.length === missed.length && !hasOtherGoal && unconfirmed.length === 0;
   const meets = isObvious ? [] : verdict(met);
@@ -112,8 +115,8 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
     [
       msg`${outcome(result, comparison)}.`,
       ...alsoText(result, comparison),
+      ...worseAfterOutcome(result, comparison),
       ...meets,
-      ...worseText(result, comparison),
       ...doubtText(comparison),
     ],
     " ",
@@ -125,17 +128,27 @@ export const withoutText = ({ what, shortage }: FindingOf<"cause">): Sentence =>
   msg`without ${what}${shortage === undefined ? [] : msg` and with ${shortage.more}`}`;
 
 export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
-  const { what, happened = what, isEachEnough, isAmbiguous, shortage, faults, without, goals } = finding;
-  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${isEachEnough ? ", each enough alone" : ""}`;
+  const {
+    what,
+    happened = what,
+    called,
+    isEachEnough,
+    isAmbiguous,
+    shortage,
+    faults,
+    without,
+    goals,
+  } = finding;
+  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ", each enough alone" : ""}`;
   const then = outcomeAndGoals(result, without, goals);
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;
-  // Several faults are named by nouns, which "otherwise" cannot refer to.
-  const otherwise = happened === what && faults.length > 1 ? "Without them" : "Otherwise";
+  if (finding.isPart === true) return msg`Leaving out only ${what} is not enough: ${then}`;
+  const them = (faults.length > 1 && happened === what) || finding.isList ? "them" : "that";
   return joined(
     [
-      msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. ${otherwise}, ${then}`,
-      ...contextText(finding),
+      msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. Without ${them}, ${then}`,
+      ...contextText(result, finding),
       ...lastingText(result, finding),
     ],
     " ",
@@ -143,9 +156,12 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 }
 
 /** What else the runs show about a cause. */
-export function contextText({ partner, missed }: FindingOf<"cause">): Sentence[] {
+export function contextText({ goals = [] }: Result, { partner, missed }: FindingOf<"cause">): Sentence[] {
+  const areAll = missed.length > 1 && missed.length === goals.filter(({ isKept }) => isKept === false).length;
   return [
-    ...(missed.length === 0 ? [] : [msg`Even so, ${{ name: goalsText(missed) }} would have been missed.`]),
+    ...(missed.length === 0
+      ? []
+      : [msg`Even so, ${{ name: areAll ? "the same goals" : goalsText(missed) }} would have been missed.`]),
     ...(partner === undefined ? [] : [msg`It did this harm only together with ${partner}.`]),
   ];
 }
@@ -173,15 +189,39 @@ export function doubtText(comparison: Comparison): Sentence[] {
   const { before, after } = doubt;
   const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
   const noun = inNumber(difference, [COUNTED[comparison.measure]]);
-  const isHarmless = comparison.measure !== "answered" && before.value <= TENTH * comparison.before.value;
+  const isHarmless =
+    !isRefuted(comparison) &&
+    comparison.measure !== "answered" &&
+    before.value <= TENTH * comparison.before.value;
   if (isHarmless) return [["With other random numbers, there was hardly any harm to begin with."]];
+  const [is, was] = pairOf(after, before);
   const effect =
     difference.value <= TENTH * Math.abs(savedBy(comparison))
       ? ["it made hardly any difference"]
-      : savedBy({ ...comparison, ...doubt }) / savedBy(comparison) < 0
-        ? msg`it was the other way round, by ${difference} ${noun}`
-        : msg`the difference was only ${difference} ${noun}`;
+      : msg`the difference was only ${difference} ${noun}`;
+  if (isRefuted(comparison) && difference.value > TENTH * Math.abs(savedBy(comparison)))
+    return [
+      msg`With other random numbers, it had the opposite effect: ${is} ${inNumber(after, [COUNTED[comparison.measure]])} instead of ${was}.`,
+    ];
   return [msg`With other random numbers, ${effect}.`];
+}
+
+/** Follows the outcome of a change. If a kind that fares worse has the count of that sentence, the count is not repeated, which would read as a slip. */
+function worseAfterOutcome(result: Result, comparison: Comparison): Sentence[] {
+  const {
+    worse: [first, ...worse],
+    measure,
+    effect,
+    after,
+  } = comparison;
+  const isSame =
+    first?.how === "unanswered" && measure === first.how && count(after).text === count(first.after).text;
+  if (!isSame || effect !== "better") return worseText(result, comparison);
+  const [, was] = pairOf(first.after, first.before);
+  return [
+    msg`But ${first.after.value < after.value ? "nearly all" : "all"} of these would have been ${requestNoun(result, first.step)}, up from ${was}.`,
+    ...worseText(result, { ...comparison, worse }, "And"),
+  ];
 }
 
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
@@ -190,12 +230,9 @@ export function worseText(
   { worse, moreLate, moreLost }: Comparison,
   word = "But",
 ): Sentence[] {
-  const each = worse.map(({ step, before, after, how }) => {
+  const each = worse.map(({ step, before, after, how, ...slow }) => {
     const [is, was] = pairOf(after, before);
-    const fared =
-      how === "unanswered"
-        ? ["gone unanswered"]
-        : msg`taken over ${withText(constant(LONG_MS), durationText)}`;
+    const fared = how === "unanswered" ? ["gone unanswered"] : msg`taken ${overText(slow)}`;
     return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
   });
   const messages = (change: Change | undefined, how: string) => {
@@ -208,24 +245,36 @@ export function worseText(
   );
 }
 
-/** What else a reader has to know of a remedy: its condition, its price, and its limit. */
-export function conditionsText({
-  condition,
-  cost,
-  changed,
-  isForThisOnly,
-  isGenerous,
-  goals,
-  missed,
-  undecided,
-  degraded,
-  unsettled,
-}: FindingOf<"remedy">): Sentence[] {
-  const [some, all] = degraded === undefined ? [] : pairOf(degraded.count, degraded.of);
+/** A remedy is not charged with answers that were degraded without it, too. */
+function degradedText(
+  result: Result,
+  { count: now, of }: NonNullable<FindingOf<"remedy">["degraded"]>,
+): Sentence {
+  const before = sumAt(result, "totals", "*", "answered", "degraded");
+  const [some, other] = pairOf(now, before.value > TENTH * now.value ? before : of);
+  return before.value > TENTH * now.value
+    ? msg`But more answers would have been degraded: ${some} instead of ${other}.`
+    : msg`${some} of ${other} requests would have got a degraded answer.`;
+}
+
+/** What else a reader has to know of a remedy: its price and its limits. */
+export function conditionsText(
+  result: Result,
+  {
+    cost,
+    changed,
+    isForThisOnly,
+    isGenerous,
+    goals,
+    missed,
+    undecided,
+    degraded,
+    unsettled,
+  }: FindingOf<"remedy">,
+): Sentence[] {
   return [
-    ...(some && all ? [msg`${some} of ${all} requests would have got a degraded answer.`] : []),
+    ...(degraded === undefined ? [] : [degradedText(result, degraded)]),
     ...(unsettled === undefined ? [] : [msg`However, ${{ name: unsettled }}.`]),
-    ...(condition === undefined ? [] : [msg`Only if ${{ name: condition }}.`]),
     ...(cost === undefined
       ? []
       : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
@@ -237,8 +286,11 @@ export function conditionsText({
     changed.set.some((set) => set.includes(".servers="))
       ? [["The command raises the limits of the scaling rule, too."]]
       : []),
+    ...(changed.set.some((set) => isSmallerPool(result, set, changed.set))
+      ? [["The command makes their pools smaller, to stay within the connection limit."]]
+      : []),
     ...(isGenerous &&
-    missed.length + undecided.length === 0 &&
+    missed.length + undecided.length + (changed.unconfirmedGoals?.length ?? 0) === 0 &&
     (goals.length > 0 || changed.after.value === 0)
       ? [["A smaller increase may be enough."]]
       : []),
@@ -249,12 +301,26 @@ export function conditionsText({
   ];
 }
 
+/** Whether a change shrinks a pool of a service that gets more servers. */
+function isSmallerPool(result: Result, change: string, all: readonly string[]): boolean {
+  const [, from = "", to = "", size] = /^services\.([^.]+)\.calls\.([^.]+)\.pool=(\d+)$/.exec(change) ?? [];
+  return (
+    all.some((other) => other.startsWith(`services.${from}.servers=`)) &&
+    scenarioValue(result, "services", to, "maxConnections") !== undefined &&
+    Number(size) < Number(scenarioValue(result, "services", from, "calls", to, "pool"))
+  );
+}
+
+/** The condition of a remedy comes before its effect, so that nobody reads it as one of the verdict. */
+export const ifText = ({ condition }: FindingOf<"remedy">): Sentence =>
+  condition === undefined ? [] : msg`, provided that ${{ name: condition }}`;
+
 export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
   joined(
     [
-      msg`What would help: ${finding.what}.`,
+      msg`What would help: ${finding.what}${ifText(finding)}.`,
       effectText(result, finding),
-      ...conditionsText(finding),
+      ...conditionsText(result, finding),
       ...doubtText(finding.changed),
     ],
     " ",
@@ -277,7 +343,9 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       : [msg`${word} ${outcome(result, changed)}.`, ...alsoText(result, changed)]),
     ...(changed.effect === "worse"
       ? []
-      : worseText(result, changed, changed.effect === "none" ? word : "But")),
+      : changed.effect === "none"
+        ? worseText(result, changed, word)
+        : worseAfterOutcome(result, changed)),
   ];
   if (finding.kind === "harmful")
     return joined(

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { FaultGroup } from "../first/fault-groups.ts";
-import { REPORTED_MIN } from "../loss-windows.ts";
+import { REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
 import { minus, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { FaultHarm, Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
@@ -18,17 +18,25 @@ export interface HarmAtTime {
   readonly others?: SourcedNumber;
 }
 
+/** When the fault at this index ended, or a rolling update had replaced all servers; undefined if that was not within the run. */
+export function endOfFault(result: Result, place: number): SourcedNumber | undefined {
+  const { untilMs = null, updatedAfterMs } = result.incidents?.[place] ?? {};
+  const at = (name: string) => sumAt(result, "incidents", place, name);
+  if (updatedAfterMs) return plus(at("atMs"), at("updatedAfterMs"));
+  return untilMs === null ? undefined : at("untilMs");
+}
+
 /** A share of a count that is worth a word. */
 const NOTABLE = 0.1;
 
 /** Undefined if nobody suffered, and in results of earlier versions. */
-export function harmAtTimeOf(result: Result, { places, untilMs }: FaultGroup): HarmAtTime | undefined {
+export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGroup): HarmAtTime | undefined {
   const all = places.flatMap((place) => {
     const { harm, part } = result.incidents?.[place] ?? {};
     return harm === undefined || harm.count === 0 ? [] : [{ place, part, harm }];
   });
   const [worst] = all.toSorted((a, b) => b.harm.count - a.harm.count);
-  if (worst === undefined) return undefined;
+  if (worst === undefined || isOfLaterFault(result, atMs, worst.harm)) return undefined;
   const { kind, of } = worst.harm;
   // Each request belongs to one set, so the counts of several sets add up. Others count the same requests.
   const isOwn = hasPackets(result) && of === undefined && (kind === "unanswered" || kind === "putOff");
@@ -51,6 +59,27 @@ export function harmAtTimeOf(result: Result, { places, untilMs }: FaultGroup): H
     ...{ count, harm: worst.harm, over, hasAftermath: after > NOTABLE * count.value },
     ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
   };
+}
+
+/** A fault has done no harm if nearly all requests of its time were lost only when a later fault came, which counts them, too. */
+function isOfLaterFault(
+  result: Result,
+  sinceMs: number,
+  { kind, of, count, counts, fromMs, windowMs }: FaultHarm,
+): boolean {
+  const lostBefore = (ms: number) => sum(counts.slice(0, Math.max(0, Math.floor((ms - fromMs) / windowMs))));
+  return (
+    kind === "unanswered" &&
+    !hasPackets(result) &&
+    (result.incidents ?? []).some(
+      ({ atMs, harm }) =>
+        atMs > sinceMs + WINDOW_MS &&
+        harm?.kind === kind &&
+        harm.of === of &&
+        harm.count >= (1 - 2 * NOTABLE) * count &&
+        lostBefore(atMs) <= NOTABLE * count,
+    )
+  );
 }
 
 /** Unanswered requests of all kinds in the windows of a harm. */

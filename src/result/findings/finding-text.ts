@@ -10,6 +10,7 @@ import {
   constant,
   joined,
   msg,
+  plainText,
   type Sentence,
   type SourcedNumber,
   sumAt,
@@ -107,7 +108,9 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`No ${finding.question === "why" ? "cause" : "fix"} was found in ${runs} with changes.`;
     }
     case "lossesUnexplained":
-      return ["No cause was found for the unanswered requests."];
+      return [
+        `No cause was found for the ${finding.harm === "slow" ? "slow answers" : "unanswered requests"}.`,
+      ];
     case "tried":
       return [{ name: triedText(finding.changes, NAMED_MAX) }];
     case "certainty":
@@ -151,7 +154,10 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     return capitaliseSentence(msg`${all} requests went unanswered.`);
   if (isAfterTraffic(result, finding)) {
     const end = withTimeText(result, sumAt(result, "clock", "toMs"));
-    const which = isSmall ? "nearly all" : msg`mostly ${kinds(result, steps)} that failed`;
+    const which =
+      isSmall || plainText(kinds(result, steps)) === "requests"
+        ? "nearly all"
+        : msg`mostly ${kinds(result, steps)} that failed`;
     return capitaliseSentence(
       msg`${all} requests went unanswered, ${which} after the traffic had ended at ${end}.`,
     );
@@ -209,11 +215,17 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${others}${reason}.${measuredText(finding)}`;
 }
 
-function measuredText({ measured, isByLosses }: FindingOf<"goals">): Sentence {
-  if (measured === undefined) return isByLosses ? [" Unanswered requests count as too slow."] : [];
+function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
+  if (measured === undefined && byLosses.length > 0)
+    return byLosses.length === missed.length
+      ? [" Unanswered requests count as too slow."]
+      : msg` For ${{ name: goalsText(byLosses) }}, unanswered requests count as too slow.`;
+  if (measured === undefined) return [];
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
-  return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.`;
+  if (measured.good !== undefined)
+    return msg` The last second with under ${withText(measured.good, (share) => figureText(share, "share"))} of the requests answered came after ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
+  return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.${measured.countsLosses ? " Unanswered requests count as too slow." : ""}`;
 }
 
 /** Follows "missed" if a finer scale may decide differently. */

@@ -95,14 +95,18 @@ export type Finding = {
       readonly partly?: Sentence;
       /** The reason why goals are undecided, unless another finding gives the reason. */
       readonly whyOpen?: string;
-      /** Whether all missed goals are on latency, and unanswered requests have missed them. The latency of the answers may look fine. */
-      readonly isByLosses: boolean;
+      /** Ids of goals on latency that unanswered requests have missed. The latency of the answers may look fine. */
+      readonly byLosses: readonly string[];
       /** A missed goal whose figure no other finding counts. */
       readonly measured?: {
         readonly id: string;
         readonly unit: Goal["unit"];
         readonly value: SourcedNumber;
         readonly limit: SourcedNumber;
+        /** Whether unanswered requests are part of a mean latency. */
+        readonly countsLosses: boolean;
+        /** Of a goal on recovery: the share of requests that a good second answers. */
+        readonly good?: SourcedNumber;
       };
       /** The kind with most requests, and its highest rate. */
       readonly busiest: Step;
@@ -134,12 +138,18 @@ export type Finding = {
       readonly what: Sentence;
       /** As a clause for headlines: "provider was slow". Absent if the cause is no fault, or several. */
       readonly happened?: Sentence;
+      /** The name that the scenario gives the fault, if `happened` is there. */
+      readonly called?: string;
       /** Indexes in `incidents`; empty if the cause is no fault. */
       readonly faults: readonly number[];
       /** Whether a run with each of several changes put back has shown that this one is enough for the harm. */
       readonly isEachEnough: boolean;
       /** Whether some of several changes may not matter, because they were left out only together. */
       readonly isAmbiguous: boolean;
+      /** Whether `what` lists several changes. */
+      readonly isList: boolean;
+      /** Whether it is one of several changes of another cause in the list, and meets no goal alone. */
+      readonly isPart?: boolean;
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
       /** A cause before it in the list, if nearly no harm is left without either of them. */
@@ -222,8 +232,8 @@ export type Finding = {
       /** Absent if more changes were tried than runs were counted, because the search for causes had done some runs. */
       readonly runs?: SourcedNumber;
     }
-  /** Causes were found, but only of other harm than the many unanswered requests. */
-  | { readonly kind: "lossesUnexplained" }
+  /** Causes were found, but only of other harm than the many unanswered requests, or the slow answers that miss a goal. */
+  | { readonly kind: "lossesUnexplained"; readonly harm: "unanswered" | "slow" }
   | {
       /** Changes of which none was enough, in words. */
       readonly kind: "tried";

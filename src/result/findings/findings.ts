@@ -43,7 +43,7 @@ const UNPROVEN: readonly Finding["kind"][] = ["during", "harmless"];
 /** Kinds that say little beside another finding on the same question. */
 const MINOR: readonly Finding["kind"][] = ["reduced", ...UNPROVEN];
 
-/** A cause that decides no goal says little if it did less than this share of the harm of the first one. */
+/** A cause that decides no goal says little if it did less than this share of the harm of the first one, or if another seed lacks its effect. */
 const SMALL = 0.1;
 
 /** The findings that a reader should see first. By default without how sure they are, which the page of one's own system does not try. */
@@ -59,7 +59,7 @@ export function firstFindings(
       (MINOR.includes(finding.kind) && !(finding.kind === "reduced" && finding.weight > 0)) ||
       (finding.kind === "cause" &&
         finding.goals.length === 0 &&
-        finding.weight < SMALL * (first?.weight ?? 0));
+        (finding.weight < SMALL * (first?.weight ?? 0) || finding.without.doubt !== undefined));
     // Late messages of several queues must not hide unanswered requests.
     const isLost = ({ kind }: Finding) => Number(kind === "unanswered");
     const next = others.filter((finding) => !isMinor(finding)).sort((a, b) => isLost(b) - isLost(a));
@@ -81,6 +81,8 @@ function firstRemedies(all: readonly Finding[]): Finding[] {
 function certainty(result: Result): Finding[] {
   const first = firstFindings(result, ["why", "help"]);
   const isOfCause = !first.some(({ kind }) => kind === "remedy");
+  // "The cause" would follow the sentence that none was found.
+  if (isOfCause && first.some(({ kind }) => kind === "lossesUnexplained")) return [];
   const states = first.flatMap((finding) => {
     const comparison = comparisonOf(finding);
     if (comparison?.unconfirmedGoals?.length) return [false];

@@ -1,7 +1,9 @@
 import { sum } from "d3-array";
+import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
-import { isClaim } from "../first/goal-words.ts";
+import { budgetNumber } from "../first/goal-scope.ts";
+import { budgetIdOf, budgetOf, isClaim } from "../first/goal-words.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { peakOf } from "../first/peak.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
@@ -27,10 +29,11 @@ import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
-import { SHARE_MIN } from "./count-text.ts";
+import { areManyRequests, SHARE_MIN } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
-import { slowAnswers } from "./slow-answers.ts";
+import { saturatedAtEndText } from "./saturated-at-end.ts";
+import { lossWeight, slowAnswers } from "./slow-answers.ts";
 import { type Spell, spellsOf } from "./spells.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -59,6 +62,7 @@ export const harms = (result: Result): Finding[] => [
   ...requestFindings(result),
   ...ofMessages(result),
   ...blockedThreads(result),
+  ...saturatedAtEnd(result),
   ...slowAnswers(result).map((slow) => ({ question: "what", kind: "slow", ...slow }) as const),
   ...reduced(result),
   ...goals(result),
@@ -107,7 +111,14 @@ function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Fi
   const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
   // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
   const { hardHit: _, ...times } = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
-  return { question: "what", kind: "unanswered", weight: count.value, count, of, ...times };
+  return {
+    question: "what",
+    kind: "unanswered",
+    weight: lossWeight(result) * count.value,
+    count,
+    of,
+    ...times,
+  };
 }
 
 type Times = ReturnType<typeof timesOf>;
@@ -272,10 +283,23 @@ function ofMessages(result: Result): Finding[] {
 /** While an outage goes on, blocked threads are a part of it. */
 function blockedThreads(result: Result): Finding[] {
   const what = blockedThreadsText(result);
-  const isDown = () => requestFindings(result).some((one) => one.kind === "unanswered" && one.isOpenEnded);
+  const isDown = () =>
+    requestFindings(result).some(
+      (one) => one.kind === "unanswered" && one.isOpenEnded && areManyRequests(result, one.count),
+    );
   return what === undefined || isDown()
     ? []
     : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];
+}
+
+/** A missed goal, or one without a verdict, is warning enough. */
+function saturatedAtEnd(result: Result): Finding[] {
+  const { tone, doubt } = judgementOf(result);
+  const what =
+    tone === "bad" || doubt !== undefined || blockedThreadsText(result)
+      ? undefined
+      : saturatedAtEndText(result);
+  return what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];
 }
 
 function reduced(result: Result): Finding[] {
@@ -308,17 +332,19 @@ function goals(result: Result): Finding[] {
   const isGood = missed.length === 0 && !hasClaims && judgementOf(result).tone !== "bad";
   const weight = isGood ? Number.MAX_VALUE : 0;
   const alone = partlyMet(result);
-  const isByLosses =
-    missed.length > 0 &&
-    goals.every(({ isKept, inTime }) => isKept !== false || inTime !== undefined) &&
-    slowAnswers(result).length === 0;
+  const slow = slowAnswers(result);
+  const byLosses = goals.flatMap((goal) =>
+    goal.isKept === false && goal.inTime !== undefined && !slow.some(({ id }) => id === budgetIdOf(goal))
+      ? [goal.id]
+      : [],
+  );
   const whyOpen = judgementOf(result).doubt === undefined ? whyUndecided(goals) : undefined;
   return [
     {
       ...{ question: "what", kind: "goals", missed, undecided, areClaims, of, busiest, peak, weight },
       ...(whyOpen === undefined ? {} : { whyOpen }),
       ...measuredGoal(result),
-      isByLosses,
+      byLosses,
       ...(alone === undefined
         ? {}
         : {
@@ -333,33 +359,42 @@ const UNCOUNTED = ["meanLatency", "goodput", "amplification", "utilisation", "la
 
 function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
   const { goals = [] } = result;
+  // A single lost request may spoil a second, which is no outage to a reader.
+  const hasNoOutage = !areManyRequests(result, unansweredRequests(result));
   const place = goals.findIndex(
     (goal) =>
       goal.isKept === false &&
       goal.value !== null &&
-      UNCOUNTED.includes(goal.figure ?? "") &&
+      (UNCOUNTED.includes(goal.figure ?? "") || (goal.figure === "recovery" && hasNoOutage)) &&
       !isClaim(result, goal),
   );
   const goal = goals[place];
   if (goal === undefined) return {};
   const side = goal.max !== null && (goal.value ?? 0) > goal.max ? "max" : "min";
   const [value, limit] = [sumAt(result, "goals", place, "value"), sumAt(result, "goals", place, side)];
-  return { measured: { id: goal.id, unit: goal.unit, value, limit } };
+  const countsLosses = goal.text.includes(NO_ANSWER_COUNTS);
+  const budget = goal.figure === "recovery" ? budgetOf(result, goal) : undefined;
+  const good = budget && budgetNumber(result, budget, "good");
+  return { measured: { id: goal.id, unit: goal.unit, value, limit, countsLosses, ...(good && { good }) } };
 }
 
 /** The reason that all undecided goals share. */
 function whyUndecided(goals: readonly Goal[]): string | undefined {
-  const reasons = goals.flatMap(({ isKept, unsettled, between, figure }) =>
-    isKept === null
-      ? [
-          unsettled ??
-            (between !== undefined || budgetFigure(figure)?.tells
-              ? "this run has too few requests to tell"
-              : undefined),
-        ]
-      : [],
-  );
-  return new Set(reasons).size === 1 ? reasons[0] : undefined;
+  const open = goals.filter(({ isKept }) => isKept === null);
+  const them = open.length === 1 ? "it" : "them";
+  const reasons = open.map(({ id, unsettled, between, figure, value, min, max }) => {
+    if (unsettled !== undefined)
+      return open.length === 1 ? unsettled.replace(`“${id}” is`, "it is") : unsettled;
+    if (between === undefined || value === null)
+      return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
+    // A fix that "only just meets" a goal has these words in its own run, too.
+    const isWithin = value >= (min ?? value) && value <= (max ?? value);
+    return `this run only just ${isWithin ? "meets" : "misses"} ${them}`;
+  });
+  if (new Set(reasons).size === 1) return reasons[0];
+  return reasons.every((why) => why?.startsWith("this run only just")) && reasons.length > 0
+    ? "this run is too close to their limits"
+    : undefined;
 }
 
 /** Goals over the whole run may hide a bad minute. */

@@ -25,7 +25,7 @@ import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { clauseOf, isWithin } from "./causes.ts";
 import { type Comparison, type Measure, savedBy } from "./comparison.ts";
-import { count, kinds, lateWords, SHARE_MIN, several, shareText } from "./count-text.ts";
+import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, isAfterTraffic, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
@@ -108,7 +108,16 @@ const requestsAnswered = (of: SourcedNumber, isNearly: boolean): Sentence[] => [
 function happenedIn(result: Result, finding: Finding): Sentence[] {
   switch (finding.kind) {
     case "noVerdict":
-      return [finding.why, ["There is no verdict"]];
+      return [
+        finding.why,
+        [
+          result.goals?.some(
+            ({ unsettled }) => unsettled !== undefined && plainText(finding.why).includes(unsettled),
+          )
+            ? "No verdict, because a longer run may fare worse"
+            : "There is no verdict",
+        ],
+      ];
     case "unanswered": {
       const { share, steps, spells } = finding;
       const all = msg`${several(result, finding, ["requests"])} went unanswered`;
@@ -144,10 +153,8 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       return [msg`${count(finding.count)} messages were handled twice`];
     case "slow": {
       const took = msg`took over ${withText(finding.limitMs, (ms) => durationText(ms))}`;
-      return [
-        msg`${count(finding.count)} ${requestNoun(result, finding.step)} ${took}`,
-        msg`${count(finding.count)} requests ${took}`,
-      ];
+      const [slow] = pairOf(finding.count, finding.of);
+      return [msg`${slow} ${requestNoun(result, finding.step)} ${took}`, msg`${slow} requests ${took}`];
     }
     case "answered":
       return requestsAnswered(finding.of, finding.fewerThan !== undefined);
@@ -260,6 +267,7 @@ const harmIn = ({ before, after, measure }: Comparison): number =>
 function spokenDuration(durationMs: number): string {
   const [size, one, many] = UNITS.find(([unit]) => durationMs >= NEARLY_ONE * unit) ?? UNITS[2];
   const number = Math.max(1, Math.round(durationMs / size));
+  if (Math.round((2 * durationMs) / size) === 3 && size > 1000) return `${one} and a half`;
   return number === 1 && durationMs <= size / NEARLY_ONE
     ? one
     : number === 1

@@ -29,6 +29,8 @@ export type LimitFinding = {
   readonly kind: "limit";
   /** A condition of all these runs: "without the faults". */
   readonly given?: string;
+  /** Whether the two values are far apart, because runs disagree between them. */
+  readonly isWide?: boolean;
 } & (
   | { readonly holds: Held; readonly fails?: Tested }
   | { readonly holds?: undefined; readonly fails: Tested }
@@ -41,10 +43,11 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 const isAre = (all: readonly string[]) => (all.length === 1 ? "is" : "are");
 
 /** "All goals are met with about 17 % more load. Above that, the goal “core” is missed." */
-export function limitText({ given, holds, fails }: LimitFinding): string {
+export function limitText({ given, holds, fails, isWide }: LimitFinding): string {
   const [first = "", ...others] = [
     ...(holds ? [heldText(holds)] : []),
     ...(fails ? [testedText(fails)] : []),
+    ...(holds && fails && isWide ? ["chance decides in between"] : []),
   ];
   const sentences = [given === undefined ? first : `${given}, ${first}`, ...others].map(capitalised);
   return `${sentences.join(". ")}.`;

@@ -6,7 +6,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { compareCure, savedBy } from "./comparison.ts";
+import { compareCure, isRefuted, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -32,30 +32,23 @@ function found(result: Result): Finding[] {
       },
     ];
   return (result.cures ?? []).flatMap((cure, at): Finding[] => {
-    const {
-      what,
-      more,
-      condition,
-      goals,
-      standby,
-      cost,
-      fitsOnlyThis = false,
-      isUntuned = false,
-      set,
-    } = cure;
+    const { what, more, condition, standby, cost, fitsOnlyThis = false, isUntuned = false, set } = cure;
+    const goals = [...cure.goals, ...(cure.unconfirmedGoals ?? [])];
     const weight = (result.cures?.length ?? 0) - at;
     if (standby !== undefined) return [{ question: "help", kind: "standby", part: standby, weight }];
     const changed = compareCure(result, at);
     // Several seeds may miss a goal that this run meets. The default goal has no name that readers know.
     const stateOf = (id: string) => result.goals?.find((goal) => goal.id === id)?.isKept;
     const met = goals.filter((id) => stateOf(id) !== true && (id !== "answered" || stateOf(id) === false));
-    if (changed === undefined || (changed.effect !== "better" && met.length === 0)) return [];
+    // A goal that chance decides, and no count that is better, are no evidence.
+    const isShown =
+      changed?.effect === "better" || met.some((id) => !changed?.unconfirmedGoals?.includes(id));
+    if (changed === undefined || !isShown) return [];
     // What one kind of requests gains, others may lose.
     const savedInAll = unansweredRequests(result).value - cure.unanswered;
     if (met.length === 0 && changed.only?.length === 1 && 2 * savedInAll < savedBy(changed)) return [];
-    // Another seed has refuted it.
-    const { doubt } = changed;
-    if (doubt !== undefined && savedBy({ ...changed, ...doubt }) / savedBy(changed) < 0) return [];
+    // A goal that all seeds meet is worth a change whose other effect depends on chance.
+    if (isRefuted(changed) && !met.some((id) => !changed.unconfirmedGoals?.includes(id))) return [];
     const degraded = {
       count: sumAt(result, "cures", at, "degraded"),
       of: sumAt(result, "cures", at, "askedBy", "*"),

@@ -3,6 +3,7 @@ import { type SourcedNumber, sumAt } from "../message.ts";
 import { type LatencyLimit, latencyLimits } from "../people-of.ts";
 import type { Goal, Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { areManyRequests } from "./count-text.ts";
 
 /** Answers that took longer than a goal allows, and all answers. */
 export interface SlowAnswers extends LatencyLimit {
@@ -12,6 +13,15 @@ export interface SlowAnswers extends LatencyLimit {
 
 /** A slow answer weighs this part of a missing one. */
 export const SLOW_WEIGHT = 0.1;
+
+/** The weight of an unanswered request. A few of them, which miss no goal, come after the slow answers that do. */
+export function lossWeight(result: Result): number {
+  const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
+  const isOnlySlow = missed.length > 0 && missed.every(({ figure }) => figure === "latency");
+  return isOnlySlow && !areManyRequests(result, unansweredRequests(result)) && slowAnswers(result).length > 0
+    ? SLOW_WEIGHT
+    : 1;
+}
 
 /** A run with few requests may leave a goal undecided, however far its figure is from the limit. */
 const isBeyond = ({ isKept, value, max }: Goal): boolean =>

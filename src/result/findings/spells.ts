@@ -36,10 +36,56 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
   for (;;) {
     const next = above(EDGE * shareIn(spells));
     // Each round excludes calmer times, until these would be a part of the story, too.
-    if (next.length === 0 || !(shareIn(next) > shareIn(spells)))
-      return spells.flatMap((spell) => split(spell, lost, shareIn(spells), answered));
+    if (next.length === 0 || !(shareIn(next) > shareIn(spells))) break;
     spells = next;
   }
+  const [first, ...others] = spells.flatMap((spell) => split(spell, lost, shareIn(spells), answered)) as [
+    Spell,
+    ...Spell[],
+  ];
+  return others.length > 0 ? [first, ...others] : inPhases(first, lost, answered);
+}
+
+/** Two phases differ if one loses this many times the share of the other. */
+const PHASES_APART = 4;
+/** Minimum number of windows of the milder phase, and its minimum part of the spell. */
+const MILD = { windows: 20, part: 0.4 };
+
+/** Divides a spell into a bad phase and a long mild one, if it has both: their mean would describe neither. */
+function inPhases([from, to]: Spell, lost: readonly number[], answered: readonly number[]): Spell[] {
+  const [lostUpTo, answeredUpTo] = [lost, answered].map((counts) => [
+    0,
+    ...cumsum(counts.slice(from, to)),
+  ]) as [number[], number[]];
+  const phaseOf = (first: number, end: number) => {
+    const [failed, good] = [lostUpTo, answeredUpTo].map((upTo) => (upTo[end] ?? 0) - (upTo[first] ?? 0)) as [
+      number,
+      number,
+    ];
+    return { failed, share: failed / (failed + good), windows: end - first };
+  };
+  const phasesAt = (w: number) => [phaseOf(0, w), phaseOf(w, to - from)] as const;
+  // The border at which two shares fit the windows best, by least squares.
+  const border = greatest(range(1, to - from), (w) =>
+    sum(phasesAt(w), ({ failed, share }) => failed * share),
+  );
+  if (border === undefined) return [[from, to]];
+  const [mild, bad] = phasesAt(border).toSorted((a, b) => a.share - b.share) as [
+    ReturnType<typeof phaseOf>,
+    ReturnType<typeof phaseOf>,
+  ];
+  const isApart =
+    bad.share >= PHASES_APART * mild.share &&
+    mild.windows >= Math.max(MILD.windows, MILD.part * (to - from)) &&
+    Math.min(mild.failed, bad.failed) >= (1 - NEARLY_ALL) * (lostUpTo.at(-1) ?? 0) &&
+    // The mild phase has to lose requests all the time.
+    2 * range(from, to).filter((w) => (lost[w] ?? 0) > 0).length > to - from + bad.windows;
+  return isApart
+    ? [
+        [from, from + border],
+        [from + border, to],
+      ]
+    : [[from, to]];
 }
 
 /** A time without losses is no chance if this many would have been expected in it. */

@@ -17,12 +17,12 @@ const VERBS = {
   remedy: {
     clear: "meets *",
     close: "only just meets *",
-    unconfirmed: "meets * (not with all random numbers)",
+    unconfirmed: "meets * in some runs only",
   },
   cause: {
     clear: "would have met *",
     close: "would only just have met *",
-    unconfirmed: "would have met * (not with all random numbers)",
+    unconfirmed: "would have met * in some runs only",
   },
 };
 

@@ -121,7 +121,7 @@ function serversHit(
     ...faults.map(({ servers, region }) => Number(servers) * (region === undefined ? regions.length : 1)),
   );
   const isResized = scenarioList(result, "actions").some(
-    ({ set }) => set === `services.${incident.part}.servers`,
+    ({ set, off }) => off !== true && set === `services.${incident.part}.servers`,
   );
   if (
     typeof of !== "number" ||
@@ -146,28 +146,18 @@ export const serverWords = (words: FaultWords, unit = "server"): FaultWords => (
   many: words.many.replace("service", unit),
 });
 
-/** A fault as a noun: "a cut line", "a slow shard" from its own name, "the slow service data", "the slow server of data". */
+/** A fault as a noun: the fault “failover” by its own name, "the cut line", "the slow service data", "the slow server of data". */
 export function culprit(result: Result, incident: Incident): string {
-  const { one, many } = faultWordsIn(result, incident);
   const name = ownFaultName(result, incident);
-  const [adjective = one] = one.split(" ");
-  // “Slow cards” for the service "cards" says no more than the name of the service.
-  if (name.toLowerCase().startsWith(`${adjective} `) && !name.endsWith(` ${incident.part}`))
-    return withArticle(name.charAt(0).toLowerCase() + name.slice(1));
+  if (name !== "") return `the fault “${name}”`;
+  const { one, many } = faultWordsIn(result, incident);
+  if (incident.kind !== "grayService" && incident.kind !== "grayPartner") return `the ${one}`;
   // The name of a service or partner says what it is.
-  if (incident.kind === "grayService" || incident.kind === "grayPartner") {
-    const label = partLabel(result, incident.part);
-    const servers = serversHit(result, incident);
-    if (servers !== undefined) return `the ${servers.hit === 1 ? one : many} of ${label}`;
-    return label.startsWith("the ") ? `the ${adjective} ${label.slice(4)}` : `the ${one} ${label}`;
-  }
-  return article(one);
+  const label = partLabel(result, incident.part);
+  const servers = serversHit(result, incident);
+  if (servers !== undefined) return `the ${servers.hit === 1 ? one : many} of ${label}`;
+  return label.startsWith("the ") ? `the ${one.split(" ")[0]} ${label.slice(4)}` : `the ${one} ${label}`;
 }
-
-/** A plural, such as "slow servers", has no article. */
-const withArticle = (noun: string): string => (/[^su]s$/.test(noun) ? noun : article(noun));
-
-export const article = (noun: string): string => `${/^[aeiou]/i.test(noun) ? "an" : "a"} ${noun}`;
 
 /** From this share of failing calls on, a part fails "often". */
 const OFTEN = 0.1;

@@ -221,7 +221,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
       unansweredRequests(of.result, textMember(of.budget, "step") as Step).value > 0;
     return {
       text: isOfAnswered
-        ? msg`${quantileOf(of)} answered ${stepWords(of)} took at most ${bound(of)}${verb === "handled" ? " at the servers" : ""}`
+        ? msg`${quantileOf(of)} answered ${stepWords(of)} within ${bound(of)}${verb === "handled" ? " at the servers" : ""}`
         : msg`${quantileOf(of)} ${stepWords(of)} ${verb} within ${bound(of)}`,
       value: inTimeOf(of),
     };

@@ -1,15 +1,20 @@
 import { timeOfDay } from "../clock-text.ts";
 import type { Result, Step } from "../result.ts";
+import { stepsOf } from "../steps.ts";
+import { clip, columnsOf as columnsOfText } from "../terminal-text.ts";
 import { columnsOf } from "./columns.ts";
 
 const BLOCKS = "▁▂▃▄▅▆▇█";
 const LOST = "×";
 const WIDTH = 48;
+const NAME_MAX = 16;
 
-/** A step's requests over time, as one line of text: "22:30:00 ▁▅████▇▆××▅▄▃ 22:34:00  × unanswered". Undefined without requests. */
+/** A step's requests over time, as one line of text, with its name if there are others: "shake 22:30:00 ▁▅████▇▆××▅▄▃ 22:34:00  × unanswered". Undefined without requests. */
 export function linePicture(result: Result, step: Step): string | undefined {
   const { whole, reduced, lost, fromMs, toMs } = columnsOf(result, step, 0);
-  const width = Math.min(WIDTH, whole.length);
+  const isOneOfSeveral = stepsOf(result).some((other) => other !== step && result.totals[other].offered > 0);
+  const name = isOneOfSeveral ? `${clip(step, NAME_MAX)} ` : "";
+  const width = Math.min(WIDTH - columnsOfText(name), whole.length);
   const slots = Array.from({ length: width }, (_, i) => {
     const mean = (counts: readonly number[]) => {
       const slot = counts.slice(
@@ -28,5 +33,5 @@ export function linePicture(result: Result, step: Step): string | undefined {
     )
     .join("");
   const time = (atMs: number) => timeOfDay(result.clock.start, atMs);
-  return `${time(fromMs)} ${signs} ${time(toMs)}${signs.includes(LOST) ? `  ${LOST} unanswered` : ""}`;
+  return `${name}${time(fromMs)} ${signs} ${time(toMs)}${signs.includes(LOST) ? `  ${LOST} unanswered` : ""}`;
 }

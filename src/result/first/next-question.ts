@@ -1,5 +1,7 @@
 import { aboutFile } from "../command-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
+import { blockedThreadsText } from "../findings/blocked-threads.ts";
+import { saturatedAtEndText } from "../findings/saturated-at-end.ts";
 import { judgementOf } from "../judgement.ts";
 import type { Goal, Result } from "../result.ts";
 import { figureOfGoal, isClaim } from "./goal-words.ts";
@@ -13,10 +15,15 @@ export function askCommand({ command = "" }: Result, question: string): string {
 /** The question that helps most after this run: how to meet the missed goals, or how much headroom is left. */
 export function nextQuestion(result: Result): "cure" | "room" | undefined {
   const { tone, doubt } = judgementOf(result);
-  if (doubt !== undefined) return undefined;
   const { goals = [] } = result;
+  // The questions count a figure that keeps growing as a missed goal.
+  const isGrowing = goals.some(({ unsettled }) => / longer and longer| without limit/.test(unsettled ?? ""));
+  if (doubt !== undefined) return isGrowing && result.complete ? "cure" : undefined;
   if (goals.some(({ isKept }) => isKept === false)) return "cure";
-  if (tone !== "bad") return "room";
+  // Neither a goal that may be missed nor threads that are blocked for good leave room for more load.
+  if (goals.some(({ isKept }) => isKept === null) || blockedThreadsText(result) !== undefined)
+    return undefined;
+  if (tone !== "bad") return saturatedAtEndText(result) === undefined ? "room" : undefined;
   // The search for a fix assumes a goal for requests only if the scenario has none.
   const isOfRequests = (goal: Goal) =>
     goal.severity === "error" &&

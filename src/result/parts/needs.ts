@@ -158,7 +158,10 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
     return [
       {
         who: name || kind.who,
-        used: msg`needs ${figure} ${what}${kind.unit}${isSlowed ? " to keep up when it is slowed" : ""}`,
+        used:
+          kind.has === "takes"
+            ? msg`got up to ${figure} ${what} in one second`
+            : msg`needs ${figure} ${what}${kind.unit}${isSlowed ? " to keep up when it is slowed" : ""}`,
       },
     ];
   });

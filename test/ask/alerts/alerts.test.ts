@@ -91,8 +91,8 @@ test("A team's own metrics, a service's threads and its own count of requests ar
   expect(by.ServiceIsSlow?.verdict).toBe("fires");
 });
 
-test("Near a threshold, the answer says that seeds or moments of the scrapes differ", () => {
+test("Near a threshold, the answer says that only some runs fire", () => {
   const near = Object.values(answer.by).filter(({ name }) => name.startsWith("Over"));
   expect(near.map(({ verdict }) => verdict)).toContain("edge");
-  expect(answer.told.join(" ")).toContain("On the edge");
+  expect(answer.told.join(" ")).toContain("These alerts fire in some runs only");
 });

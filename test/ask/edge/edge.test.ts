@@ -66,7 +66,7 @@ async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.P
   return { ...(await asked("edge", { trials, scenario })), runs, soFar };
 }
 
-test("The answer says from which length on a goal is missed, and from which the system recovers, in 40 runs.", async () => {
+test("The answer says from which length on a goal is missed, and from which the system recovers, in 42 runs.", async () => {
   const { headline, told, tone, edge, runs, soFar } = await answer(SHOP + SLOW, {
     recoversMs: () => 20_000,
     keptMs: 4000,
@@ -90,7 +90,7 @@ test("The answer says from which length on a goal is missed, and from which the 
   );
   expect(edge?.check).toMatch(/--set faults\.grayPartner\.for=1\ds --set 'budgets=\[.*figure: recovery/);
   expect(tone).toBe("warn");
-  expect(runs).toBeLessThanOrEqual(40);
+  expect(runs).toBeLessThanOrEqual(42);
   expect(soFar).toMatch(
     /^the system recovers from (19|20) s, and does not recover from 2[0-2] s of the slow partner bank$/,
   );
@@ -122,7 +122,7 @@ test("Without a fault or rush in the scenario, each part is silent in a run of i
   });
   expect(headline).toContain("the silent partner bank");
   expect(edge?.points[0]?.always).toBeLessThanOrEqual(4000);
-  expect(runs).toBeLessThanOrEqual(46);
+  expect(runs).toBeLessThanOrEqual(48);
 });
 
 test("A recovery from the longest trouble does not hide that the scenario's own one is too long.", async () => {

@@ -46,9 +46,7 @@ function rows(...incidents: Incident[]): string[] {
 
 test("each fault has a row that says how many people it hurt, or nobody", () => {
   expect(rows(cut(5, 890_000), cut(9, 0))).toEqual([
-    expect.stringMatching(
-      /^1 .*line-5 is cut 890,000 hit in the worst 12 s 890,000 packets not seen or not answered at this time$/,
-    ),
+    expect.stringMatching(/^1 .*line-5 is cut 890,000 packets not seen or not answered at this time$/),
     expect.stringMatching(/^2 .*line-9 is cut nobody$/),
   ]);
 });
@@ -99,12 +97,12 @@ test("a fault has no area if a run without it shows that another one did most of
   expect(areas(first(viewOf(result)).text)).toEqual([false, true]);
 });
 
-test("a fault that is hardly a cause has the number of requests unanswered at its time, not nobody", () => {
+test("a fault that is hardly a cause is not charged with the losses at its time, nor said to have hurt nobody", () => {
   const result: Result = { ...night, incidents: [cut(5, 890_000), cut(9, 0)] };
   const harmless = { kind: "harmless", faults: [0, 1] } as unknown as Finding;
   const columns = columnsOf(result, "shake", result.clock.endedMs);
   const told = { faults: faultGroupsOf(result), findings: [harmless] };
   const text = faultRows(result, told, columns, []).text.replace(/<[^>]*>/g, " ");
-  expect(text).toMatch(/line-5 is cut\s+890,000\s+packets not seen or not answered at this time/);
+  expect(text).toMatch(/line-5 is cut\s+about as much harm without it/);
   expect(text).toMatch(/line-9 is cut\s+nobody/);
 });

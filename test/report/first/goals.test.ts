@@ -15,7 +15,7 @@ test("goals that are missed even without a fault do not stand below the heading 
   const result: Result = { ...base, goals: [missed("cured"), missed("hopeless")] };
   const cause = { kind: "cause", what: ["the cut line"], faults: [], goals: ["cured"] } as unknown as Finding;
   const text = goals(viewOf(result), [], [cause])?.text.replace(/<[^>]*>/g, " ") ?? "";
-  const places = ["hopeless", "Met without the cut line", "cured"].map((part) =>
+  const places = ["hopeless", "Would have been met without the cut line", "cured"].map((part) =>
     text.toLowerCase().indexOf(part.toLowerCase()),
   );
   expect(places).not.toContain(-1);

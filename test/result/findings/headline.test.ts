@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compareRerun } from "../../../src/result/findings/comparison.ts";
+import { compareCure, compareRerun } from "../../../src/result/findings/comparison.ts";
 import { findingText } from "../../../src/result/findings/finding-text.ts";
 import { findingsOf } from "../../../src/result/findings/findings.ts";
 import { headline } from "../../../src/result/findings/headline.ts";
@@ -72,7 +72,7 @@ test("Two faults that are each enough alone are one cause, and neither is called
 test("A part that was silent for a minute did not “never answer”.", async () => {
   const silent = await run(scenarioOf(SHOP.replace('delay: 20s, at: "20:01"', 'silent: 100%, at: "20:01"')));
   const texts = whys({ ...silent, reruns: [await without([0], 0.1)] });
-  expect(texts).toContainEqual(expect.stringMatching(/^Cause: provider stopped answering\. Otherwise, /));
+  expect(texts).toContainEqual(expect.stringMatching(/^Cause: provider stopped answering\. Without that, /));
 });
 
 test("Runs at a coarser scale are compared with the run's own count.", async () => {
@@ -98,11 +98,17 @@ test("More slow answers are no harm if they are a smaller share of more answers.
   };
   const unanswered = { buy: await lost() };
   const worse = (more: number) => {
-    const rerun = {
-      ...{ set: ["services.shop.servers=10"], without: [], k: 1, missed: [], late: {}, unanswered },
-      ...{ asked: { buy: more * result.totals["buy" as "shake"].offered }, waited: { buy: 2000 } },
+    const cure = {
+      ...{
+        set: ["services.shop.servers=10"],
+        goals: [],
+        more: [],
+        unanswered: unanswered.buy,
+        unansweredBy: unanswered,
+      },
+      ...{ askedBy: { buy: more * result.totals["buy" as "shake"].offered }, waitedBy: { buy: 2000 } },
     };
-    return compareRerun({ ...slow, reruns: [rerun] }, 0)?.worse.length;
+    return compareCure({ ...slow, cures: [cure] }, 0)?.worse.length;
   };
   expect([worse(3), worse(1)]).toEqual([0, 1]);
 });
@@ -133,7 +139,7 @@ test("A fault that harms a rare kind of requests is a cause, told by this kind, 
     reruns: [{ ...rerun, set: ["faults.1.off=true"], unanswered: { ...unanswered, pay: 0 } }],
   };
   expect(whys(result)[0]).toMatch(
-    /^Cause: bank failed\. Otherwise, all pay requests would have been answered\.$/,
+    /^Cause: bank failed\. Without that, all pay requests would have been answered\.$/,
   );
   expect(head(result)).toMatch(/^For /);
 });

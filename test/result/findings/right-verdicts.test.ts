@@ -67,7 +67,7 @@ faults:
 budgets: [{id: back, figure: recovery, fault: first, max: 10s}]
 `);
   expect(all.filter((text) => text.includes("met the goal “back”"))).toEqual([
-    matching(/^Cause: card failed\./),
+    matching(/^Cause: card failed \(“second”\)\./),
   ]);
 });
 

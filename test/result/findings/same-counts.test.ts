@@ -16,7 +16,7 @@ budgets: [{id: fast, figure: latency, step: pay, max: 1s, clock: service}]
 `);
   expect(all[0]).toMatch(/^\d+ of [\d,]+ pay requests took over 1 s at the servers\.$/);
   expect(all).toContain(
-    "Cause: bank was slow. Otherwise, no pay requests would have taken over 1 s at the servers.",
+    "Cause: bank was slow. Without that, no pay requests would have taken over 1 s at the servers.",
   );
 });
 
@@ -56,7 +56,7 @@ faults: [{kind: grayPartner, partner: main, failures: 100%, at: 10s, for: 40s}]
 budgets: [{id: up, figure: availability, min: 99%}]
 `);
   expect(all).toContainEqual(
-    matching(/^What would help: a limit of \d+ calls a second at spare instead of 3\./),
+    matching(/^What would help: a limit of \d+ calls a second at spare instead of 3, provided that /),
   );
   expect(all.join()).not.toContain("standby");
 });
@@ -119,7 +119,7 @@ queues: {hooks: {consumers: 100, calls: customer, visibilityTimeout: 2s, unrecog
 faults: [{kind: grayPartner, partner: customer, delay: 3s, at: 10s, for: 5s}]
 budgets: [{id: once, figure: wrongRecords, of: hooks, max: 0}]
 `);
-  expect(all).toContain("Cause: customer was slow. Otherwise, no messages would have been handled twice.");
+  expect(all).toContain("Cause: customer was slow. Without that, no messages would have been handled twice.");
   expect(all).toContainEqual(matching(/^What would help: a visibility time-out of 8 s instead of 2 s /));
 });
 

@@ -26,7 +26,8 @@ test.each([
   ["50 s: 0 %, 9 s: 80 %, 3 s: 0 %, 40 s: 80 %", "50-102", 1],
   // Rare losses begin and end by chance.
   ["300 s: 3 %", "0-300", 5],
-  ["60 s: 100 %, 600 s: 10 %", "0-660", 10],
+  // The mean of a bad phase and a long, mild one would describe neither.
+  ["60 s: 100 %, 600 s: 10 %", "0-60 60-660", 10],
   ["60 s: 0 %", "0-60", 0],
 ])(
   "A sentence about losses names the times in which nearly all of them happened: %s",

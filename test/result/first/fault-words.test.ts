@@ -18,9 +18,9 @@ faults: [{kind: grayService, service: store, shards: 1, slower: 50, at: "09:00:0
 
 test.each([
   ["", "the slow shard of store", "1 of 9 shards of store is slow"],
-  ["slow shard", "a slow shard", "Slow shard: 1 of 9 shards of store is slow"],
-  ["slow store", "the slow shard of store", "Slow store: 1 of 9 shards of store is slow"],
-  ["Disk hangs", "the slow shard of store", "Disk hangs: 1 of 9 shards of store is slow"],
+  ["slow shard", "the fault “slow shard”", "Slow shard: 1 of 9 shards of store is slow"],
+  ["slow store", "the fault “slow store”", "Slow store: 1 of 9 shards of store is slow"],
+  ["Disk hangs", "the fault “Disk hangs”", "Disk hangs: 1 of 9 shards of store is slow"],
 ])(
   "the fault named %j is %s, and its sentence has the number of affected parts",
   async (name, by, happens) => {

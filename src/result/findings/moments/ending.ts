@@ -56,7 +56,11 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const next = windows[windows.indexOf(last) + 1];
   const after = isOver ? { span: [end, trafficEnd] as const } : next;
   if (after === undefined || requests(result, after.span, "full", "degraded").value === 0)
-    return [moment(result, at, "end", ["No more requests are rejected"])];
+    return [
+      moment(result, at, "end", [
+        at.value > clock.toMs ? "With the traffic over, the last requests fail" : "No more requests fail",
+      ]),
+    ];
   const share = answeredIn(result, after);
   const isNearlyAll = share.value >= LOSS_SHARES.nearlyAll;
   // The first finding leaves out the few losses after an outage.
@@ -64,7 +68,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const since = lostBetween(result, main.value, at.value);
   if (isNearlyAll && at.value - main.value > WINDOW_MS && since.value > 0) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];
-    const tail = msg`${count(since)} more went unanswered since ${withTimeText(result, main)}`;
+    const tail = msg`${count(since)} went unanswered since ${withTimeText(result, main)}`;
     return [moment(result, at, "end", msg`Nearly all requests are answered; ${tail}`)];
   }
   const wasDown = troubled.some((window) => answeredIn(result, window).value < 1 - LOSS_SHARES.most);

@@ -3,9 +3,10 @@ import { hasLateCredits, lateText } from "../../late-messages.ts";
 import type { Window } from "../../loss-windows.ts";
 import { countAt, minus, msg, sumAt, withText } from "../../message.ts";
 import { countText, durationText } from "../../number-text.ts";
+import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import type { Moment } from "../finding.ts";
-import { eventAt, moment } from "./moment.ts";
+import { endsOf, eventAt, moment } from "./moment.ts";
 
 type Event = Result["timeline"][number];
 
@@ -46,6 +47,19 @@ export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
   return firstEvents(result, ["scale"], groupOf).map(({ at, part, text }) =>
     moment(result, at, "hand", msg`Scaling rule: ${{ name: part }} ${{ name: text }}`),
   );
+}
+
+/** When health checks first took out servers of a service that no fault had hit: checks that need another part, or a free thread. */
+export function failedChecks(result: Result): Moment[] {
+  const { incidents = [] } = result;
+  const isUnhit = ({ part }: Event) =>
+    scenarioValue(result, "services", part) !== undefined &&
+    !incidents.some((fault) => fault.kind === "loseIdc" || endsOf(fault.part).at(-1) === part);
+  return firstEvents(result, ["mask"], ({ part }) => part, isUnhit).map(({ at, part }) => {
+    const isRestarted = scenarioValue(result, "services", part, "health", "restart") === true;
+    const text = msg`Servers of ${{ name: part }} fail their health checks, and are ${isRestarted ? "restarted" : "taken out of use"}`;
+    return moment(result, at, "broke", text, [], part);
+  });
 }
 
 /** Nobody notices a shorter lack of connections [ms]. */

@@ -59,7 +59,7 @@ export function faults(result: Result): Moment[] {
           : first.updatedAfterMs !== undefined
             ? msg` for ${withText(sumAt(result, "incidents", first.place, "updatedAfterMs"), durationText)}`
             : first.untilMs === null || first.untilMs > clock.endedMs
-              ? msg` to the end`
+              ? msg`, until the run ends`
               : msg` for ${withText(minus(sumAt(result, "incidents", first.place, "untilMs"), at), durationText)}`;
     const name = mergedText(sameParts.map(({ first: { text } }) => text));
     const what = msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name }}${lasts}`;

@@ -4,7 +4,16 @@ import type { Result } from "../../result.ts";
 import type { Moment } from "../finding.ts";
 import { answeredWithout } from "./answered-without.ts";
 import { ends } from "./ending.ts";
-import { byHand, givenUp, masks, money, overloads, refusedConnections, scaled } from "./events.ts";
+import {
+  byHand,
+  failedChecks,
+  givenUp,
+  masks,
+  money,
+  overloads,
+  refusedConnections,
+  scaled,
+} from "./events.ts";
 import { faults } from "./faults.ts";
 import { leftOut } from "./left-out.ts";
 import { firstLosses, silence, troubleOf } from "./losses.ts";
@@ -25,7 +34,12 @@ export function moments(result: Result): Moment[] {
     ...faultMoments,
     ...byHand(result),
     ...(isHarmed
-      ? [...scaled(result, troubled), ...surges(result, troubled), ...refusedConnections(result)]
+      ? [
+          ...scaled(result, troubled),
+          ...surges(result, troubled),
+          ...refusedConnections(result),
+          ...failedChecks(result),
+        ]
       : []),
     ...throttled(result),
     ...(isHarmed ? saturationMoments(result, windows, late) : []),

@@ -8,6 +8,7 @@ import {
   dividedBy,
   maxAt,
   msg,
+  plainText,
   type Sentence,
   type SourcedNumber,
   sumAt,
@@ -84,12 +85,21 @@ export function saturationMoments(
     .filter((one) => !isByChance(one))
     .sort((a, b) => a.window - b.window);
   const families = new Set(found.map(({ load }) => load.kind.family));
-  return Array.from(families, (family) => {
+  const firsts = Array.from(families, (family) => {
     const first = found.find(({ load }) => load.kind.family === family) as SaturatedPart;
     // Both directions of a line are one line.
     const names = new Set(found.flatMap(({ load }) => (load.kind === first.load.kind ? [load.name] : [])));
     return momentOf(result, first, names.size === 1);
   });
+  // A service that gave way first must not hide the main bottleneck.
+  const [mainName = ""] = bottleneckNames;
+  const main = found.find(({ load }) => load.kind.family === "services" && load.name === mainName);
+  const isTold = firsts.some(({ text, detail }) =>
+    plainText([...text, " ", ...detail])
+      .split(/[\s,:;]+/)
+      .includes(mainName),
+  );
+  return main === undefined || isTold ? firsts : [momentOf(result, main, true), ...firsts];
 }
 
 /** The ways in which a part became overloaded, each from its first window on. */
@@ -121,7 +131,15 @@ function overloadsOf(
   }
   if (!lateQueues.includes(part)) return [];
   const isWorse = (window: number) => !catchesUp(result, load, window) && hasBacklog(result, load, window);
-  return since(first(late, 1, isWorse), "oldestAgeMs", allowedLagMs(result, part).value);
+  const window = first(late, 1, isWorse);
+  const text = isShrinking(result, load, window) ? "catching up, but its messages are late now" : how;
+  return since(window, "oldestAgeMs", allowedLagMs(result, part).value, text);
+}
+
+/** Messages may become late only when the backlog of a past rush has been shrinking for a while. */
+function isShrinking({ series }: Result, { kind, part }: PartLoad, window: number): boolean {
+  const { depth = [] } = series.parts[kind.family]?.[part] ?? {};
+  return [0, 1].every((back) => (depth[window - back] ?? 0) < (depth[window - back - 1] ?? 0));
 }
 
 /** Rejections that end before they reach this share of a part's worst ones are not the beginning of its overload. */
@@ -217,12 +235,13 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     isAlone || family === "clusters"
       ? waitsFor(result, load, whileSaturated(load, span), isAlone)
       : bottleneckOfOthers(result, family, together.value, span);
-  const describe = (how: string): Sentence => {
+  const describe = (ofOne: string): Sentence => {
     const called = databaseWords(result, name.name);
     if (isAlone && shards !== undefined)
-      return msg`${{ name: `${shards.full} of ${shards.of} shards` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${how}`;
+      return msg`${{ name: `${shards.full} of ${shards.of} shards` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${ofOne}`;
     if (isAlone)
-      return msg`${part === one || called === "database" ? "The " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `The ${one} `}${{ name: called }} is ${how}`;
+      return msg`${part === one || called === "database" ? "The " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `The ${one} `}${{ name: called }} is ${ofOne}`;
+    const how = ofOne.replace("its own limit", "their own limits");
     // Only the gala's readers know of clusters.
     if (together.value === all.value && family === "clusters" && !hasPackets(result))
       return msg`All access servers are ${how}`;
@@ -253,7 +272,9 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
 }
 
 /** Why the messages of a queue are late; empty if the series show no reason. */
-function whyLate(result: Result, { kind, part, full }: PartLoad, window: number): Sentence {
+function whyLate(result: Result, load: PartLoad, window: number): Sentence {
+  const { kind, part, full } = load;
+  if (isShrinking(result, load, window)) return [];
   if (Number(scenarioValue(result, "queues", part, "poison") ?? 0) > 0 && !isDuringFault(result, window))
     return ["messages that always fail hold up the others"];
   if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)

@@ -18,7 +18,7 @@ const SURGE_MIN = 1.5;
 /** Steps whose traffic began or surged just before requests were lost. */
 export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
   if (trouble === undefined || hasPackets(result)) return [];
-  return stepsOf(result).flatMap((step) => {
+  const all = stepsOf(result).flatMap((step) => {
     const windows = windowsOf(result, [step]);
     const w = windows.findIndex(({ offered, atMs }, i) => {
       const before = windows[i - 1]?.offered ?? offered;
@@ -38,8 +38,21 @@ export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
     const many = requestNoun(result, step);
     const text =
       before.offered === 0 ? msg`${many} begin` : msg`far more ${many} arrive than ten seconds before`;
-    return [moment(result, startOf(result, "stepWindowMs", now.span[0]), "fault", capitaliseSentence(text))];
+    return [
+      {
+        step,
+        surge: moment(
+          result,
+          startOf(result, "stepWindowMs", now.span[0]),
+          "fault",
+          capitaliseSentence(text),
+        ),
+      },
+    ];
   });
+  // Requests that follow others only repeat their surge.
+  const own = all.filter(({ step }) => !isFollowing(result, step));
+  return (own.length > 0 ? own : all).map(({ surge }) => surge);
 }
 
 const isFollowing = (result: Result, step: string): boolean =>

@@ -87,7 +87,7 @@ function areGoals({ changed }: Compared, list: string, isSo: (goal: Goal) => boo
 /** Clauses on what a change does for goals. */
 const VERDICTS: readonly Form<Compared>[] = [
   [
-    "(?:meets|would have met) (.+) \\(not with all random numbers\\)",
+    "(?:meets|would have met) (.+) in some runs only",
     async (compared, list) => {
       const missed = await missedWithOtherSeeds(compared);
       const isUnconfirmed = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
@@ -282,6 +282,32 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    `But (nearly )?all of these would have been (.+), up from ${COUNT}`,
+    ({ own, changed }, nearly, who, was) => {
+      const [before, after] = [own, changed].map((run) => lostOf(run, kindsIn(own, who))) as [number, number];
+      const isAll = after >= (nearly === "" ? 1 : 0.9) * lostOf(changed);
+      return (isAll && after > before && isNear(was, before)) || `${after} instead of ${before}`;
+    },
+  ],
+  [
+    "Leaving out only (.+) is not enough: (.+)",
+    (compared, what, outcome) => {
+      const isEnough = compared.changed.goals?.every(isMet) === true;
+      const verdict = isEnough ? "all goals are met" : namesFaults(compared, what);
+      return verdict === true ? checked(OUTCOMES, compared, outcome) : verdict;
+    },
+  ],
+  [
+    "The command makes their pools smaller, to stay within the connection limit",
+    ({ set }) => set.some((change) => change.includes(".pool=")) || "it changes no pool",
+  ],
+  [
+    "Even so, the same goals would have been missed",
+    ({ own, changed }) =>
+      own.goals?.every(({ isKept }, i) => isKept !== false || changed.goals?.[i]?.isKept === false) ||
+      "some goal is not missed",
+  ],
+  [
     "(?:(?:But|And) with it|Even so), (.+) would have been missed",
     (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => goal.isKept === false),
   ],
@@ -289,7 +315,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     `Even so, ${COUNT} requests? would have gone unanswered`,
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
-  ["(?:Otherwise,|Then|But|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
+  ["(?:Then|But|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
@@ -310,7 +336,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `With other random numbers, (?:it made hardly any difference|(?:the difference was only|it was the other way round, by) ${COUNT} (?:unanswered requests?|(?:slow |degraded )?answers?|(?:late|missing|repeated) messages?))`,
+    `With other random numbers, (?:it made hardly any difference|the difference was only ${COUNT} (?:unanswered requests?|(?:slow |degraded )?answers?|(?:late|missing|repeated) messages?))`,
     async (compared, difference) => {
       const all = await withOtherSeeds(compared);
       const count = measureIn(compared);
@@ -320,6 +346,15 @@ export const COMPARISONS: readonly Form<Compared>[] = [
           ? Math.abs(after - before) <= 0.11 * effect
           : isNear(difference, Math.abs(after - before));
       return all.some(isSaid) || JSON.stringify(all);
+    },
+  ],
+  [
+    `With other random numbers, it had the opposite effect: ${COUNT} .+ instead of ${COUNT}`,
+    async (compared, now, was) => {
+      const all = await withOtherSeeds(compared);
+      return (
+        all.some(({ before, after }) => isNear(now, after) && isNear(was, before)) || JSON.stringify(all)
+      );
     },
   ],
   [
@@ -345,7 +380,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     `The fault ended at ${TIME}, but the system did not recover`,
     ({ own }, time) => {
       const isEnd = own.incidents?.some(
-        ({ untilMs }) => untilMs !== null && Math.abs(untilMs - msAt(own, time)) < 1000,
+        ({ atMs, untilMs, updatedAfterMs }) =>
+          Math.abs((updatedAfterMs ? atMs + updatedAfterMs : (untilMs ?? Number.NaN)) - msAt(own, time)) <
+          1000,
       );
       const last = between(own, own.clock.toMs - 10_000, own.clock.toMs);
       return (isEnd === true && last.share > 0.01) || `${last.share} are lost at the end`;
@@ -363,7 +400,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|Do not use .+|Only if .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

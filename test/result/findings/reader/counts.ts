@@ -91,6 +91,24 @@ function areGoals(own: Json, list: string, isKept: boolean | null): Verdict {
   return (all.length === count && ids.every((id) => all.includes(id))) || all.join();
 }
 
+/** A time, a share, a rate or a factor as a result has it. */
+const figureIn = (text: string): number =>
+  new RegExp(`^${DURATION}$`).test(text)
+    ? msIn(text)
+    : Number.parseFloat(text.replaceAll(",", "")) *
+      (text.endsWith("%") ? 0.01 : / k/.test(text) ? 1e3 : / M/.test(text) ? 1e6 : 1);
+
+/** Whether a missed goal has this figure and this limit. */
+function isFigure(own: Json, id: string, said: string, saidLimit: string): Verdict {
+  const { value, max, min, isKept } = own.goals?.find((goal) => goal.id === id) ?? {};
+  const isSo = (text: string, figure?: number | null) =>
+    Math.abs(figureIn(text) - (figure ?? Number.NaN)) <= 0.06 * (figure ?? 0);
+  return (
+    (isKept === false && isSo(said, value) && (isSo(saidLimit, max) || isSo(saidLimit, min))) ||
+    `${value}, limits ${min} and ${max}`
+  );
+}
+
 const SPELL = `(?:From|On and off from) ([^,]+), ${SHARE} (.+?) went unanswered`;
 
 /** The times that a finding names hold nearly all losses of the kinds that it names. */
@@ -180,7 +198,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => JSON.stringify(own.scenario.resolved).includes('"closed":') || "no client waits",
   ],
   [
-    "Unanswered requests count as too slow",
+    "(?:For the goals? .+, u|U)nanswered requests count as too slow",
     (own) =>
       (own.goals?.some(({ isKept, max }) => isKept === false && max !== null) && lostOf(own) > 0) ||
       "none is lost",
@@ -238,13 +256,21 @@ export const COUNTS: readonly Form<Json>[] = [
       );
     },
   ],
+  [
+    `The figure of the goal “(.+)” was (.+), and its limit is (.+)`,
+    (own, id, value, limit) => isFigure(own, id, value, limit),
+  ],
+  [
+    "The last second with under .+ answered came after (.+), and the goal “(.+)” allows (.+)",
+    (own, value, id, limit) => isFigure(own, id, value, limit),
+  ],
   // These sentences repeat members of the result, or tell what was tried.
   [
-    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |The figure of the goal |Tried: ).+",
+    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
     () => true,
   ],
   [
-    String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes| for the unanswered requests)?`,
+    String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes| for the (?:unanswered requests|slow answers))?`,
     () => true,
   ],
   ["Other random numbers (?:confirm (?:this|the cause)|were not tried)", () => true],

@@ -37,6 +37,7 @@ export interface Json {
     readonly part: string;
     readonly atMs: number;
     readonly untilMs: number | null;
+    readonly updatedAfterMs?: number | null;
     readonly harm?: { readonly count: number };
   }[];
   readonly findings?: readonly Claim[];

@@ -17,12 +17,14 @@ import {
 import {
   COUNT,
   checked,
+  DURATION,
   type Entry,
   type Form,
   idsIn,
   isNear,
   type Json,
   lostOf,
+  msIn,
   ofBooks,
   TIME,
   type Verdict,
@@ -30,6 +32,7 @@ import {
 import { isLimit, isNoWorse, times } from "./limits.ts";
 import { falseClaims } from "./read-claims.ts";
 import { failsLater, isOverloaded, isRecovery } from "./recoveries.ts";
+import { troubleIn } from "./troubles.ts";
 
 /** What is wrong with the sentences of an answer; empty if all are true. */
 export async function falseAnswers(asked: Asked): Promise<string[]> {
@@ -138,6 +141,11 @@ const FAR = [1 / 8, 1 / 3, 3, 8];
 const FORMS: readonly Form<Asked>[] = [
   ["No goal is clearly missed", async (asked) => (await clearGoals(asked, false)).join() || true],
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
+  ["Less load did not meet (.+) in every run, so no limit was found", areMissed],
+  [
+    "But messages of (.+) are late or lost even below that load, and no goal covers them",
+    ({ own }, queues) => idsIn(queues).ids.every((queue) => queue in (own.books ?? {})) || "no such queue",
+  ],
   ["No cause was found for missing (.+)", areMissed],
   [
     "Even without the cause, (.+) would have been missed",
@@ -160,11 +168,11 @@ const FORMS: readonly Form<Asked>[] = [
     (asked, names) => turnsNothing(asked, thrown(asked, anyOf(names))),
   ],
   [
-    "No verdict changes at an eighth to 8 times the current value of (.+)",
+    "These settings decide no goal, from an eighth to 8 times their value: (.+)",
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR)),
   ],
   [
-    "No missed goal is met at an eighth to 8 times the current value of (.+)",
+    "Tried in vain, each from an eighth to 8 times its value: (.+)",
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR), [false]),
   ],
   [
@@ -173,7 +181,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   ["Nothing gets much worse (.+)", isNoWorse],
   [
-    "Without the other faults, no goal is missed with (.+)",
+    "Harmless if the other faults do not happen: (.+)",
     (asked, names) => {
       const isNamed = ({ partner, service, queue }: Entry) =>
         names.includes(String(partner ?? service ?? queue));
@@ -193,6 +201,17 @@ const FORMS: readonly Form<Asked>[] = [
     isOverloaded,
   ],
   ["The system does not recover in the scenario’s own run\\. .+ still fail (.+) later\\. Ask .+", failsLater],
+  [
+    `But long after ${DURATION} of (.+), (?:about \\d+ %|nearly all) of the threads of (\\S+) were still blocked on (\\S+)\\. Each such fault takes more threads, unless these calls get a time-out`,
+    async (asked, time, words, from, to) => {
+      const run = await asked.simulate(troubleIn(asked, words).lasting(msIn(time)));
+      const { calls = {} } = run.series.parts;
+      const shares = Object.entries(calls).flatMap(([call, { threadsShare = [] }]) =>
+        call.startsWith(`${from} > ${to}`) ? threadsShare.slice(-1) : [],
+      );
+      return shares.some((share) => (share ?? 0) > 0) || "no thread is blocked at the end";
+    },
+  ],
   // These sentences say what was tried or left out, and promise nothing.
   [
     "Tried: .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|The faults are shortened .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",

@@ -42,7 +42,7 @@ async function verdictsOn(
     ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
   if (
-    !/^(?:(?:Cause|Minor cause|Hardly a cause|Not a cause|What would help):|Even without|Do not use) /.test(
+    !/^(?:(?:Cause|Minor cause|Hardly a cause|Not a cause|What would help):|Even without|Leaving out only|Do not use) /.test(
       text,
     )
   )
@@ -54,7 +54,7 @@ async function verdictsOn(
   const hasCounts = / instead of [\d.,]+(?: \w+illion)?\.| would have been (?:answered|late)/.test(
     text.slice(text.indexOf(". ")),
   );
-  const isSaidSure = isSure && hasCounts && !text.includes(" random numbers");
+  const isSaidSure = isSure && hasCounts && !/ random numbers| in some runs only/.test(text);
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
     text.startsWith("What would help") ? await hasNoSideEffect(compared) : true,

@@ -64,10 +64,21 @@ function minuteUntil(run: Json, toMs: number) {
 }
 
 /** Runs a trouble with a new seed: a minute before it, and two after it. */
-async function minutesAround(asked: Asked, words: string, lastsMs: number, also: Changes, afterMs = 0) {
+async function minutesAround(
+  asked: Asked,
+  words: string,
+  lastsMs: number,
+  also: Changes,
+  afterMs = 0,
+  height = 1,
+) {
   const { atMs, lasting } = troubleIn(asked, words);
   const toMs = 10_000 * Math.ceil((AT_MS + lastsMs + afterMs + WATCHED_MS) / 10_000);
-  const set = [...goingOn(asked, atMs, toMs, words.includes(" rush")), ...lasting(lastsMs, AT_MS), ...also];
+  const set = [
+    ...goingOn(asked, atMs, toMs, words.includes(" rush")),
+    ...lasting(lastsMs, AT_MS, height),
+    ...also,
+  ];
   const run = await asked.simulate(set, { seed: "new/1", k: asked.own.scale.k });
   const [before, earlier, end] = [AT_MS, toMs - 3 * MINUTE_MS, toMs - 10_000].map((ms) =>
     minuteUntil(run, ms),
@@ -81,8 +92,9 @@ async function recovers(
   time: string,
   also: Changes,
   afterMs: number,
+  height = 1,
 ): Promise<Verdict> {
-  const { before, end } = await minutesAround(asked, words, msIn(time), also, afterMs);
+  const { before, end } = await minutesAround(asked, words, msIn(time), also, afterMs, height);
   const isShrinking = also.length > 0 && end.share <= before.share + 0.02;
   const isBack =
     end.share <= 2 * before.share + 0.02 && (end.waiting <= 3 * before.waiting + 50 || isShrinking);
@@ -125,6 +137,11 @@ const RECOVERIES: readonly Form<Recovered>[] = [
         [`traffic.load=${Number(load) / (unit === "%" ? 100 : 1)}`],
         asked.afterMs,
       ),
+  ],
+  [
+    `With ${COUNT} (%|times) (?:of )?the extra traffic, the system recovers (?:even )?from ${DURATION} of (.+)`,
+    (asked, height, unit, time, words) =>
+      recovers(asked, words, time, [], asked.afterMs, Number(height) / (unit === "%" ? 100 : 1)),
   ],
   ["Chance decides .+|In these runs, recovery took up to .+", () => true],
 ];

@@ -6,7 +6,7 @@ export interface Trouble {
   readonly atMs: number;
   readonly faults: readonly Fault[];
   /** Gives it another duration, and perhaps another start; for no time, it is left out. */
-  readonly lasting: (ms: number, atMs?: number) => Changes;
+  readonly lasting: (ms: number, atMs?: number, height?: number) => Changes;
 }
 
 export const curvesOf = ({ own }: Asked) =>
@@ -53,11 +53,11 @@ function ofFaults(asked: Asked, faults: readonly Fault[]): Trouble {
 function ofRush(rounds: readonly (Round & { readonly key: string })[]): Trouble {
   const firstMs = Math.min(...rounds.map(({ at }) => at));
   const lastsMs = Math.max(...rounds.map(({ at, frames }) => at + (frames.at(-1)?.after ?? 0))) - firstMs;
-  const lasting = (ms: number, atMs = firstMs) =>
+  const lasting = (ms: number, atMs = firstMs, height = 1) =>
     rounds.flatMap(({ key, at, frames }) => {
       const stretched = (time: number) => (time * (ms || lastsMs)) / lastsMs;
       const texts = frames.map(
-        ({ after, rate }) => `{after: ${msText(stretched(after))}, rate: ${ms === 0 ? 0 : rate}/s}`,
+        ({ after, rate }) => `{after: ${msText(stretched(after))}, rate: ${ms === 0 ? 0 : height * rate}/s}`,
       );
       return [`${key}.at=${msText(atMs + stretched(at - firstMs))}`, `${key}.frames=[${texts}]`];
     });

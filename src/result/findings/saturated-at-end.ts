@@ -1,0 +1,18 @@
+import { msg, type Sentence } from "../message.ts";
+import { FULL, partLoads } from "../parts/part-loads.ts";
+import { scenarioValue } from "../resolved.ts";
+import type { Result } from "../result.ts";
+import { stepsOf } from "../steps.ts";
+
+/** A service that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
+export function saturatedAtEndText(result: Result): Sentence | undefined {
+  const { series, clock } = result;
+  // Clients that wait for their answers keep a service busy, but cannot overload it.
+  if (stepsOf(result).some((step) => scenarioValue(result, "traffic", step, "closed") !== undefined))
+    return undefined;
+  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  const found = partLoads(result).find(
+    ({ kind, full }) => kind.family === "services" && (full[last] ?? 0) > FULL,
+  );
+  return found && msg`${{ name: found.name }} was saturated, so a longer run may miss goals`;
+}
