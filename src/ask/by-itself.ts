@@ -4,6 +4,7 @@ import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { firstFindings } from "../result/findings/findings.ts";
+import { requestFindings } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import type { Rerun } from "../result/reruns.ts";
@@ -13,7 +14,7 @@ import { unansweredRequests } from "../result/unanswered.ts";
 import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { trialRecord } from "./answer-details.ts";
-import { SEEDS, windowOf } from "./base-run.ts";
+import { windowOf } from "./base-run.ts";
 import { type Cures, cure } from "./cure.ts";
 import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
 import { missedIn } from "./goals.ts";
@@ -42,6 +43,9 @@ const OTHER_SEEDS = [
   { events: 5e4, seeds: 2 },
   { events: 6e5, seeds: 1 },
 ];
+
+/** Number of other seeds for the fix of an outage that lasts to the end. Chance often decides whether a system collapses. */
+const AFTER_COLLAPSE = 3;
 
 interface SearchSetup {
   /** Reads the scenario with overrides, and with its good budgets as goals. */
@@ -73,12 +77,13 @@ export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Reru
 
 /** Tries the causes and the fixes that a reader sees first with other seeds, too. */
 export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<Result> {
-  const seeds = OTHER_SEEDS.find(({ events }) => own.events <= events)?.seeds ?? 0;
+  const usual = OTHER_SEEDS.find(({ events }) => own.events <= events)?.seeds ?? 0;
   const shown = firstFindings(own, ["why", "help"]).flatMap(
     (finding) => comparisonOf(finding)?.set.join(" ") ?? [],
   );
-  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS).slice(1));
-  const peopleIn = async (sets: Overrides, k: number) => {
+  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + AFTER_COLLAPSE).slice(1));
+  const hasCollapsed = requestFindings(own).some((one) => one.kind === "unanswered" && one.isOpenEnded);
+  const peopleIn = async (sets: Overrides, k: number, seeds: number) => {
     const outcome = await trials.runIfAffordable({ sets, k, seeds });
     return new Map(
       outcome?.replications.flatMap(({ seed, lost, people }, run) =>
@@ -89,8 +94,9 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     );
   };
   const tried = async <One extends Rerun | Cure>(one: One, k = own.scale.k): Promise<One> => {
-    if (seeds === 0 || !shown.includes(one.set.join(" "))) return one;
-    const [before, after] = [await peopleIn([], k), await peopleIn(one.set, k)];
+    const seeds = "more" in one && hasCollapsed ? AFTER_COLLAPSE : usual;
+    if (usual === 0 || !shown.includes(one.set.join(" "))) return one;
+    const [before, after] = [await peopleIn([], k, seeds), await peopleIn(one.set, k, seeds)];
     const others = [...after].flatMap(([seed, { people, missed }]) => {
       const unchanged = before.get(seed)?.people;
       return unchanged === undefined ? [] : [{ ...people, seed, unchanged, missed }];

@@ -1,3 +1,5 @@
+import { requestFindings } from "../result/findings/harms.ts";
+import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import { coarseScale } from "./coarse-scale.ts";
@@ -82,6 +84,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
+  for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForRush(one, i);
   // The coarse scale identifies switches without effect; the others are tried at the scenario's own scale.
   const seen = available.map((_, i) => effectOf(as, first[i] as TrialOutcome).does);
   const active = available.filter((_, i) => seen[i] !== "nothing");
@@ -169,6 +172,23 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     const [outcome] = (await coarsely([setsAt(one, atMs)], SEEDS)) as [TrialOutcome];
     const { does, spoiled } = effectOf(first[place] as TrialOutcome, outcome);
     if (does !== "harms" && spoiled.length === 0) [first[place], moments[place]] = [outcome, atMs];
+  }
+
+  /** Moves a switch to the last rush before the losses, if it loses fewer requests then: a switch that sheds load does so from the start. */
+  async function waitForRush(one: Switch, place: number): Promise<void> {
+    const lost = requestFindings(await trials.result()).find((finding) => finding.kind === "unanswered");
+    const rushes = curvesOf(scenario.traffic).flatMap(([, { rounds }]) => rounds.map(({ at }) => at));
+    const atMs =
+      1000 *
+      Math.floor(Math.max(0, ...rushes.filter((at) => at <= (lost?.spells[0]?.fromMs.value ?? 0))) / 1000);
+    if (atMs <= (moments[place] ?? atMs)) return;
+    const [early, [late]] = [
+      first[place] as TrialOutcome,
+      (await coarsely([setsAt(one, atMs)], SEEDS)) as [TrialOutcome],
+    ];
+    const isAsGood = early.goalsThatAre("kept").every((goal) => late.stateOf(goal) === "kept");
+    if (isAsGood && reducedHarms(early, late, WORTH).includes("unanswered"))
+      [first[place], moments[place]] = [late, atMs];
   }
 
   async function suspectsAgainst(candidate: Switch): Promise<Suspect[]> {

@@ -3,6 +3,7 @@ import type { Limit } from "../check/limit.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
+import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
@@ -46,7 +47,7 @@ export interface Room {
   readonly close: readonly string[];
   /** A load below the limit that misses goals nevertheless, as with a scaling rule that stops too many servers. */
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
-  /** Queues without a goal whose messages are late or lost at a load that meets the goals. */
+  /** Harm without a goal at a load that meets the goals, as clauses: "most answers are degraded". */
   readonly uncovered?: readonly string[];
   /** The outcome at the lowest load, if it was run. */
   readonly least: TrialOutcome | undefined;
@@ -144,7 +145,7 @@ export async function roomOf(
         ...known,
         limit: undefined,
         beyond: "most",
-        uncovered: uncoveredQueues(scenario, await outcomeAt(MOST, 1)),
+        uncovered: uncoveredHarm(scenario, await outcomeAt(MOST, 1)),
       };
     const [least] = await trials.run([trialAt(1 / MOST, asked, SEEDS)]);
     return { ...known, first, least, limit: undefined, beyond: "least" };
@@ -185,19 +186,21 @@ export async function roomOf(
   const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];
   return {
     ...{ ...known, limit, first: brokenFirst, unclear, why, beyond: undefined },
-    uncovered: uncoveredQueues(scenario, await outcomeAt(limit.safe, 1)),
+    uncovered: uncoveredHarm(scenario, await outcomeAt(limit.safe, 1)),
     ...(missedBelow.length > 0 && { gap: { load: half, missed: missedBelow } }),
   };
 }
 
-function uncoveredQueues({ budgets }: Scenario, outcome: TrialOutcome): string[] {
+function uncoveredHarm({ budgets }: Scenario, outcome: TrialOutcome): string[] {
   const { late = {}, messages = 0 } = outcome.peopleBySeed[0] ?? {};
-  return Object.entries(late).flatMap(([queue, count]) =>
-    count > Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages) &&
-    !budgets.some((budget) => Object.values(budget).includes(queue))
-      ? [queue]
-      : [],
-  );
+  const least = Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages);
+  const hasGoal = (queue: string) => budgets.some((budget) => Object.values(budget).includes(queue));
+  const queues = Object.keys(late).filter((queue) => (late[queue] ?? 0) > least && !hasGoal(queue));
+  const isDegraded = outcome.totalOf("degraded") > LOSS_SHARES.most * outcome.people("asked");
+  return [
+    ...(queues.length > 0 ? [`messages of ${listText(queues)} are late or lost`] : []),
+    ...(isDegraded ? ["most answers are degraded"] : []),
+  ];
 }
 
 const figureOf = (goal: string, { budgets }: Scenario) =>

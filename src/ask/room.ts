@@ -1,4 +1,4 @@
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
 import type { Tested } from "../result/findings/limit-text.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
@@ -31,6 +31,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...(without === undefined
         ? []
         : findingsOf(without, "without the faults").filter((one) => !isSaid(one))),
+      // Threads that a fault has blocked for good may be why no load is safe.
+      ...findingsOn("what", await trials.result()).filter(
+        (one) => one.kind === "ofRun" && one.finding.kind === "unfinished",
+      ),
       { kind: "warning", all: warnings },
       { kind: "unseen", all: unseen },
       {

@@ -10,17 +10,11 @@ export function betterValueText({ dial: { path, text }, better }: Range): string
   return `${what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry")} instead of ${text}`;
 }
 
-/** The value that was tried, and its range: "... instead of 20 (57 or more helps, too)" */
+/** The value that was tried, and the values that meet its goals. A range with an open end is left out, because extreme values do other harm. */
 export function tunedText(range: Range): string {
-  const tried = range.better?.text ?? range.dial.text;
-  const isOnly = (range.from?.text ?? "0") === tried && range.to?.text === tried;
-  return `${betterValueText(range)}${isOnly ? "" : ` (${otherValuesText(range, tried)} helps, too)`}`;
-}
-
-function otherValuesText(range: Range, tried: string): string {
-  const amount = amountText(range);
-  if (amount === `at most ${tried}`) return "less";
-  return amount === `${tried} or more` ? "more" : amount.replace("at most", "anything up to");
+  const { from, to } = range;
+  const isRange = from !== undefined && to !== undefined && from.text !== to.text;
+  return `${betterValueText(range)}${isRange ? ` (${amountText(range)} meet the same goals)` : ""}`;
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [

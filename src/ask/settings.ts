@@ -3,8 +3,10 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts";
 import { cure, remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
+import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
+import { rejectionOf } from "./setting-changes/regression.ts";
 import { settings } from "./setting-ranges.ts";
-import { amountText, rangesData, tunedText } from "./setting-words.ts";
+import { amountText, betterValueText, rangesData, tunedText } from "./setting-words.ts";
 import type { Trials } from "./trials.ts";
 
 /** Settings that would meet missed goals, then the ranges in which the others meet all goals. */
@@ -12,12 +14,22 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, screen, ranges, free } = await settings(trials, scenario);
   const result = await trials.result();
   const missed = own.goalsThatAre("missed");
-  const better = ranges.flatMap((range): Found[] => {
-    if (range.better === undefined) return [];
-    const { outcome } = range.better;
+  const better: Found[] = [];
+  const rejected: string[] = [];
+  for (const range of ranges) {
+    if (range.better === undefined) continue;
+    const { outcome, sets } = range.better;
+    const isHarmful = await harmsQuietDay({ trials, scenario }, sets, screen.k);
+    const rejection = isHarmful ? HARMFUL_OTHERWISE : rejectionOf(own, outcome);
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
-    return [{ cure: cureRecord(result, own, outcome, { what: tunedText(range), goals }), outcome, place: 0 }];
-  });
+    if (rejection === undefined)
+      better.push({
+        cure: cureRecord(result, own, outcome, { what: tunedText(range), goals }),
+        outcome,
+        place: 0,
+      });
+    else rejected.push(`${betterValueText(range)} (${rejection})`);
+  }
   const unmetBy = (cures: readonly Found[]) =>
     missed.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
   const cures = [...(await settingCures(trials, scenario, unmetBy(better))), ...better];
@@ -26,6 +38,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
     { kind: "unmet", all: left, tried: "single setting" },
+    { kind: "tried", all: rejected },
     ...ranges
       .filter(({ isGood }) => isGood)
       .map((range): AnswerFinding => {

@@ -418,6 +418,8 @@ function during(result: Result, group: FaultGroup): Finding[] {
   const { count } = harm;
   // A few requests at the time of a fault may be chance.
   if (count.value < REPORTED_MIN) return [];
+  // Below a sentence about an outage, slow answers at another time would read as its cause.
+  if (harm.harm.kind === "slow" && areManyRequests(result, unansweredRequests(result))) return [];
   const what = faultName(result, group);
   return [{ question: "why", kind: "during", weight: count.value, faults: group.places, what, ...harm }];
 }

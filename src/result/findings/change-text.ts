@@ -64,7 +64,9 @@ function outcome(result: Result, comparison: Comparison): Sentence {
       const { limit } = comparison;
       const slow = counted(limit === undefined ? ["answers"] : requestNoun(result, limit.step));
       // Only the limit of a goal has a sentence with its count before this one.
-      const instead = isNone && limit !== undefined ? [] : msg`${isNone ? "," : ""} instead of ${was}`;
+      if (isNone && limit === undefined)
+        return msg`the ${was} ${inNumber(before, ["answers"])} that took ${overText(comparison)} would have been faster`;
+      const instead = isNone ? [] : msg` instead of ${was}`;
       return msg`${slow} would have taken ${overText(comparison)}${instead}`;
     }
     case "unanswered":

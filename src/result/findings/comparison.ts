@@ -37,6 +37,8 @@ export interface Comparison extends Change {
   readonly closeGoals: readonly string[];
   /** Whether other seeds had the same effect; absent if there was only one. */
   readonly isConfirmed?: boolean;
+  /** Number of other seeds that were tried. */
+  readonly otherSeeds?: number;
   /** Whether the other run has a coarser scale, so that its counts are estimated for this one. */
   readonly isEstimate?: boolean;
   /** The counts with a seed that did not confirm the effect. */
@@ -156,7 +158,7 @@ function confirmed(
     }))
     .find((counts) => !isAlike(comparison, counts));
   const isConfirmed = doubt === undefined && unconfirmedGoals.length === 0;
-  return { ...comparison, isConfirmed, unconfirmedGoals, ...(doubt && { doubt }) };
+  return { ...comparison, isConfirmed, otherSeeds: others.length, unconfirmedGoals, ...(doubt && { doubt }) };
 }
 
 /** @param isAdvice whether to name harm that may be chance, too: nobody should follow advice without knowing of it */

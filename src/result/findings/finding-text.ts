@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { figureText } from "../figure-text.ts";
 import { missingFeatureText } from "../first/left-out.ts";
+import { numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
 import { listText } from "../listed.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
@@ -63,7 +64,10 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;
     }
     case "reduced":
-      return msg`${count(finding.count)} of ${count(finding.of)} ${requestNoun(result, finding.step)} were answered ${missingFeatureText(result, finding.step)}.`;
+      return msg`${joined(
+        pairOf(finding.count, finding.of).map((one) => [one]),
+        " of ",
+      )} ${requestNoun(result, finding.step)} were answered ${missingFeatureText(result, finding.step)}.`;
     case "late": {
       // Older results lack the number of all messages.
       const late = finding.of.value === 0 ? [count(finding.count)] : partOf(result, finding);
@@ -113,10 +117,14 @@ export function findingText(result: Result, finding: Finding): Sentence {
       ];
     case "tried":
       return [{ name: triedText(finding.changes, NAMED_MAX) }];
-    case "certainty":
-      return [
-        `Other random numbers ${finding.isConfirmed ? `confirm ${finding.isOfCause ? "the cause" : "this"}` : "were not tried"}.`,
-      ];
+    case "certainty": {
+      const runs = withText(constant(finding.seeds), (seeds) =>
+        seeds === 1 ? "one more run" : `${numberWord(seeds)} more runs`,
+      );
+      return finding.isConfirmed
+        ? msg`Other random numbers confirm ${finding.isOfCause ? "the cause" : "this"} in ${runs}.`
+        : ["Other random numbers were not tried."];
+    }
     case "moment":
       return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
@@ -224,7 +232,7 @@ function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sente
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   if (measured.good !== undefined)
-    return msg` The last second with under ${withText(measured.good, (share) => figureText(share, "share"))} of the requests answered came after ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
+    return msg` The last second with under ${withText(measured.good, (share) => figureText(share, "share"))} of the requests answered${measured.isOfFull ? " in full" : ""} came after ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
   return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.${measured.countsLosses ? " Unanswered requests count as too slow." : ""}`;
 }
 

@@ -107,6 +107,7 @@ export type Finding = {
         readonly countsLosses: boolean;
         /** Of a goal on recovery: the share of requests that a good second answers. */
         readonly good?: SourcedNumber;
+        readonly isOfFull?: boolean;
       };
       /** The kind with most requests, and its highest rate. */
       readonly busiest: Step;
@@ -243,6 +244,8 @@ export type Finding = {
       /** Whether other seeds were tried, and confirm the first causes and remedies. */
       readonly kind: "certainty";
       readonly isConfirmed: boolean;
+      /** The smallest number of other seeds that one of them was tried with. */
+      readonly seeds: number;
       /** Whether only a cause was tried, because there is no fix. */
       readonly isOfCause: boolean;
     }

@@ -1,3 +1,4 @@
+import { min } from "d3-array";
 import type { Result } from "../result.ts";
 import { causes } from "./causes.ts";
 import { comparisonOf, type Finding, type Moment, QUESTIONS, type Question } from "./finding.ts";
@@ -89,9 +90,10 @@ function certainty(result: Result): Finding[] {
     return comparison === undefined || comparison.effect === "none" ? [] : [comparison.isConfirmed];
   });
   const [isConfirmed = false] = states;
+  const seeds = min(first, (finding) => comparisonOf(finding)?.otherSeeds) ?? 0;
   return states.length === 0 ||
     states.some((state = false) => state !== isConfirmed) ||
     states.includes(false)
     ? []
-    : [{ question: "sure", kind: "certainty", weight: 0, isConfirmed, isOfCause }];
+    : [{ question: "sure", kind: "certainty", weight: 0, isConfirmed, isOfCause, seeds }];
 }

@@ -375,7 +375,16 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
   const countsLosses = goal.text.includes(NO_ANSWER_COUNTS);
   const budget = goal.figure === "recovery" ? budgetOf(result, goal) : undefined;
   const good = budget && budgetNumber(result, budget, "good");
-  return { measured: { id: goal.id, unit: goal.unit, value, limit, countsLosses, ...(good && { good }) } };
+  return {
+    measured: {
+      id: goal.id,
+      unit: goal.unit,
+      value,
+      limit,
+      countsLosses,
+      ...(good && { good, isOfFull: budget.answers === "full" }),
+    },
+  };
 }
 
 /** The reason that all undecided goals share. */

@@ -234,3 +234,19 @@ budgets: [{id: up, figure: availability, min: 99%}]
   expect(await sentencesOf(system(125))).toContain(warning);
   expect(await sentencesOf(system(70))).not.toContain(warning);
 });
+
+test("A setting that meets a goal in the fault, but degrades answers on all other days, is no advice.", async () => {
+  const all = await answerAbout(
+    whole(`
+traffic: {search: ${steady(30)}}
+requests: {search: {does: [call: meta]}}
+services: {meta: {threads: 200, does: [call: fares], calls: {fares: {timeout: 3s, whenFailed: goOn}}}}
+partners: {fares: {serviceTime: {exponential: 300ms}}}
+faults: [{kind: grayPartner, partner: fares, delay: 5s, at: 10s, for: 20s}]
+budgets: [{id: fast, figure: latency, step: search, quantile: 0.9, max: 1s, clock: service}]
+`),
+    "settings",
+  );
+  expect(all.join()).not.toContain("What would help");
+  expect(all).toContainEqual(matching(/^Tried: a time-out of .* \(harmful outside the fault\)\.$/));
+});

@@ -40,6 +40,7 @@ const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
   if (text.includes(" missing messages would have arrived"))
     return countOf(own, "messages", "been missing at the end");
+  if (text.includes(" would have been faster")) return countOf(own, "answers", "taken over 10 s");
   const [, count = "", who = "requests", verb = "gone unanswered"] =
     new RegExp(String.raw`(all|no|\d|illion) ([^\d.]+?) would have ${VERBS}`).exec(text) ?? [];
   return countOf(own, who.replace(/^[mb]illion /, ""), count === "all" ? "gone unanswered" : verb);
@@ -148,6 +149,10 @@ const OUTCOMES: readonly Form<Compared>[] = [
   [
     `the ${COUNT} missing messages would have arrived`,
     (compared, was) => areCounts(compared, (run) => ofBooks(run, "missing"), "0", was),
+  ],
+  [
+    `the ${COUNT} answers? that took over 10 s would have been faster`,
+    (compared, was) => areCounts(compared, countOf(compared.own, "answers", "taken over 10 s"), "0", was),
   ],
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
   [`${GOALS} would have been met, if only just`, (compared, list) => areGoals(compared, list, isWithin)],
@@ -317,7 +322,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Then|But|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
+    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   [

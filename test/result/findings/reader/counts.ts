@@ -261,7 +261,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, id, value, limit) => isFigure(own, id, value, limit),
   ],
   [
-    "The last second with under .+ answered came after (.+), and the goal “(.+)” allows (.+)",
+    "The last second with under .+ answered(?: in full)? came after (.+), and the goal “(.+)” allows (.+)",
     (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
   // These sentences repeat members of the result, or tell what was tried.
@@ -273,5 +273,8 @@ export const COUNTS: readonly Form<Json>[] = [
     String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes| for the (?:unanswered requests|slow answers))?`,
     () => true,
   ],
-  ["Other random numbers (?:confirm (?:this|the cause)|were not tried)", () => true],
+  [
+    "Other random numbers (?:confirm (?:this|the cause) in (?:one|two|three) more runs?|were not tried)",
+    () => true,
+  ],
 ];

@@ -143,8 +143,9 @@ const FORMS: readonly Form<Asked>[] = [
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["Less load did not meet (.+) in every run, so no limit was found", areMissed],
   [
-    "But messages of (.+) are late or lost even below that load, and no goal covers them",
-    ({ own }, queues) => idsIn(queues).ids.every((queue) => queue in (own.books ?? {})) || "no such queue",
+    "But even below that load, (?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal covers that",
+    ({ own }, queues) =>
+      queues === "" || idsIn(queues).ids.every((queue) => queue in (own.books ?? {})) || "no such queue",
   ],
   ["No cause was found for missing (.+)", areMissed],
   [
@@ -214,7 +215,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|The faults are shortened .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
+    "Tried: .+|At the end, .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|The faults are shortened .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];
