@@ -205,7 +205,9 @@ const FORMS: readonly Form<Asked>[] = [
   [
     `But long after ${DURATION} of (.+), (?:about \\d+ %|nearly all) of the threads of (\\S+) were still blocked on (\\S+)\\. Each such fault takes more threads, unless these calls get a time-out`,
     async (asked, time, words, from, to) => {
-      const run = await asked.simulate(troubleIn(asked, words).lasting(msIn(time)));
+      const set = troubleIn(asked, words).lasting(msIn(time));
+      // A goal for the time after a fault may allow no fault of this length.
+      const run = asked.isValid(set) ? await asked.simulate(set) : asked.own;
       const { calls = {} } = run.series.parts;
       const shares = Object.entries(calls).flatMap(([call, { threadsShare = [] }]) =>
         call.startsWith(`${from} > ${to}`) ? threadsShare.slice(-1) : [],
