@@ -14,7 +14,8 @@ export function actionsUnderSuspicion(scenario: Scenario, { clock }: Pick<Result
     const name = `the change at ${timeOfDay(run.from, action.at)} (${part}: ${text})`;
     // A thrown switch is among the actions, but not in the file's list of them.
     const thrown = switches.findIndex(
-      ({ set, to, name }) => set === action.set && to === action.to && name === action.name,
+      ({ set, to, name, at }) =>
+        at === action.at && set === action.set && to === action.to && name === action.name,
     );
     const sets = [thrown < 0 ? `actions.${place}.off=true` : `switches.${thrown}.at=null`];
     return [{ faults: [], incidents: [], name, sets, isAction: true, sinceMs: action.at }];

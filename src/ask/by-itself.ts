@@ -83,24 +83,12 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   );
   const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + AFTER_COLLAPSE).slice(1));
   const hasCollapsed = requestFindings(own).some((one) => one.kind === "unanswered" && one.isOpenEnded);
-  const peopleIn = async (sets: Overrides, k: number, seeds: number) => {
-    const outcome = await trials.runIfAffordable({ sets, k, seeds });
-    return new Map(
-      outcome?.replications.flatMap(({ seed, lost, people }, run) =>
-        lost === undefined && people !== undefined
-          ? [[seed, { people, missed: outcome.goalsMissedIn(run) }]]
-          : [],
-      ),
-    );
-  };
   const tried = async <One extends Rerun | Cure>(one: One, k = own.scale.k): Promise<One> => {
     const seeds = "more" in one && hasCollapsed ? AFTER_COLLAPSE : usual;
     if (usual === 0 || !shown.includes(one.set.join(" "))) return one;
-    const [before, after] = [await peopleIn([], k, seeds), await peopleIn(one.set, k, seeds)];
-    const others = [...after].flatMap(([seed, { people, missed }]) => {
-      const unchanged = before.get(seed)?.people;
-      return unchanged === undefined ? [] : [{ ...people, seed, unchanged, missed }];
-    });
+    const before = await trials.runIfAffordable({ sets: [], k, seeds });
+    const after = await trials.runIfAffordable({ sets: one.set, k, seeds });
+    const others = (before && after?.beside(before)) ?? [];
     return others.length === 0 ? one : { ...one, others };
   };
   const { reruns, cures } = own;

@@ -1,4 +1,3 @@
-import { timeOfDay } from "../result/clock-text.ts";
 import { type AnswerFinding, blockedIn } from "../result/findings/answer-text.ts";
 import { durationText } from "../result/number-text.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
@@ -6,7 +5,7 @@ import type { Fault, Scenario } from "../scenario/scenario.ts";
 import { duration as durationUnit } from "../scenario/units/unit.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
-import { namedFault } from "./edge/words.ts";
+import { troubleWords } from "./edge/words.ts";
 import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
 import { runAtAnyPhase } from "./limit/probe-phase.ts";
 import type { TrialOutcome } from "./outcome.ts";
@@ -29,11 +28,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const what = `fault whose duration could be varied${scenario.faults.some(({ kind }) => kind === "restartServers") ? ", apart from restarts, which this question leaves out" : ""}`;
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
-  const { one } = namedFault(fault);
-  const isRepeated = scenario.faults.some(
-    (other) => other !== fault && !other.off && namedFault(other).one === one,
-  );
-  const trouble = isRepeated ? `${one} at ${timeOfDay(scenario.run.from, fault.at)}` : one;
+  const trouble = troubleWords({ kind: "faults", faults: [fault], starts: 1 }, scenario).one;
   const keyOf = (i: number) => `faults.${segmentOf(scenario, i)}`;
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],

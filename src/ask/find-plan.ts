@@ -1,4 +1,5 @@
 import { requestFindings } from "../result/findings/harms.ts";
+import type { Result } from "../result/result.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
@@ -84,7 +85,8 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
-  for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForRush(one, i);
+  const rushMs = lastRushMs(scenario, await trials.result());
+  for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForRush(one, i, rushMs);
   // The coarse scale identifies switches without effect; the others are tried at the scenario's own scale.
   const seen = available.map((_, i) => effectOf(as, first[i] as TrialOutcome).does);
   const active = available.filter((_, i) => seen[i] !== "nothing");
@@ -175,12 +177,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   }
 
   /** Moves a switch to the last rush before the losses, if it loses fewer requests then: a switch that sheds load does so from the start. */
-  async function waitForRush(one: Switch, place: number): Promise<void> {
-    const lost = requestFindings(await trials.result()).find((finding) => finding.kind === "unanswered");
-    const rushes = curvesOf(scenario.traffic).flatMap(([, { rounds }]) => rounds.map(({ at }) => at));
-    const atMs =
-      1000 *
-      Math.floor(Math.max(0, ...rushes.filter((at) => at <= (lost?.spells[0]?.fromMs.value ?? 0))) / 1000);
+  async function waitForRush(one: Switch, place: number, atMs: number): Promise<void> {
     if (atMs <= (moments[place] ?? atMs)) return;
     const [early, [late]] = [
       first[place] as TrialOutcome,
@@ -257,4 +254,12 @@ async function oneByOne(
     sets: all[i] as Overrides,
     outcome: outcomes[i] as TrialOutcome,
   }));
+}
+
+/** The start of the last rush before the first losses, in whole seconds; 0 without one [ms]. */
+function lastRushMs(scenario: Scenario, result: Result): number {
+  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const rushes = curvesOf(scenario.traffic).flatMap(([, { rounds }]) => rounds.map(({ at }) => at));
+  const before = rushes.filter((at) => at <= (lost?.spells[0]?.fromMs.value ?? 0));
+  return 1000 * Math.floor(Math.max(0, ...before) / 1000);
 }

@@ -3,7 +3,7 @@ import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
-import type { CountByName, People } from "../result/people.ts";
+import type { CountByName, OtherSeed, People } from "../result/people.ts";
 import { losesMessages, peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { isMissed, isTooClose } from "../run/goals.ts";
@@ -152,6 +152,18 @@ export class TrialOutcome {
     return Math.min(...mine) <= Math.max(...others) && Math.min(...others) <= Math.max(...mine);
   }
 
+  /** How users fared with each seed, with this change and without it. Runs that ended early have no counts. */
+  beside(unchanged: TrialOutcome): OtherSeed[] {
+    return this.replications.flatMap(({ seed, lost, people }, run) => {
+      const before = unchanged.replications.find(
+        (one) => one.seed === seed && one.lost === undefined,
+      )?.people;
+      return lost === undefined && people && before
+        ? [{ ...people, seed, unchanged: before, missed: this.goalsMissedIn(run) }]
+        : [];
+    });
+  }
+
   /** How users fared in each complete run, that of the first seed first. */
   get peopleBySeed(): People[] {
     return this.replications.flatMap(({ lost, people }) => (lost === undefined ? (people ?? []) : []));
@@ -186,7 +198,7 @@ export function reducedHarms(
   });
 }
 
-/** Goals that a change misses, and that were met without it, or on which seeds disagreed. */
+/** Goals that a change misses, and that were met or undecided without it. */
 export const brokenGoals = (before: TrialOutcome, after: TrialOutcome): string[] =>
   after
     .goalsThatAre("missed")
@@ -210,8 +222,10 @@ export function outcomeOfRun(own: Result, scenario: Scenario, trial: Trial): Tri
   };
   const missed = missedIn(own, scenario);
   const kept = goals.flatMap(({ id, isKept }) => (isKept === true ? [id] : []));
+  const undecided = goals.flatMap(({ id, isKept, value }) => (isKept === null && value !== null ? [id] : []));
   const readingOf = (far: number): Excess[] => [{ plain: far, log: far }];
   const readings = new Map([
+    ...undecided.map((id) => [id, [...readingOf(-1), ...readingOf(1)]] as const),
     ...kept.map((id) => [id, readingOf(Number.NEGATIVE_INFINITY)] as const),
     ...missed.map((id) => [id, readingOf(Number.POSITIVE_INFINITY)] as const),
   ]);

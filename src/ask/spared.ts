@@ -27,6 +27,6 @@ export const keptOrSpared =
     // A late message is better than a lost one.
     const [missing, left] = [before.totalOf("missing"), outcome.totalOf("missing")];
     const savesMessages =
-      harm === "late" && missing >= SPARES * before.people(harm) && left <= SPARES * missing;
+      harm === "late" && missing >= REPORTED_MIN * before.trial.k && left <= SPARES * missing;
     return savesMessages || outcome.people(harm) <= SPARES * before.people(harm);
   };

@@ -166,5 +166,5 @@ function conditionOf(replications: readonly Replication[], verdicts: readonly Ve
     if (need.most > (most.get(need.key)?.most ?? 0)) most.set(need.key, need);
   const conditions = conditionsOf([...most.values()]);
   if (conditions.length === 0) return undefined;
-  return plainText(msg`only if ${needsSentence(conditions, "has")}. ${keysSentence(conditions)}`);
+  return plainText(msg`This assumes that ${needsSentence(conditions, "has")}. ${keysSentence(conditions)}`);
 }

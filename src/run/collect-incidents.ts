@@ -197,10 +197,17 @@ function momentsOf(
   }
   const { sets, service } = incident;
   const parts = service === undefined ? sets.map((set) => world.plan.sets[set]?.name ?? "") : [service];
-  const maskedAfterMs = first(["mask"], parts);
+  // Servers that fail their checks later, or when a campus is lost, have another fault.
+  const lostCampuses = world.incidents.filter((other) => other.idc !== undefined && other.atMs > atMs);
+  const endMs = Math.min(
+    incident.untilMs ?? Number.POSITIVE_INFINITY,
+    ...lostCampuses.map((other) => other.atMs),
+  );
+  const isOwn: IsCounted = (entry) => service === undefined || entry.atMs <= endMs;
+  const maskedAfterMs = first(["mask"], parts, isOwn);
   const isAsked = maskedAfterMs !== null && getsRequests(world, incident, sinceMs + maskedAfterMs, series);
   return {
-    foundAfterMs: first(["mask", "detect"], parts),
+    foundAfterMs: first(["mask", "detect"], parts, isOwn),
     avoidedAfterMs: isAsked ? null : maskedAfterMs,
     returnedAfterMs: last(["unmask"], parts),
   };

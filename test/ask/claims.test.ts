@@ -66,7 +66,7 @@ test.each([
   [
     "a recovery that does not happen",
     "edge",
-    /^The system recovers .+/,
+    /^The system never fully recovers .+/,
     "The system recovers from 20 s of the silent partner provider.",
     /at the end, and /,
   ],
@@ -89,7 +89,9 @@ test.each([
   async (_, question, right, wrong, why) => {
     const answer = await shop.ask(question);
     const findings = (answer.findings ?? []).flatMap(({ kind, text }) =>
-      right.test(text) ? [{ kind, text: text.replace(right, wrong) }] : [],
+      right.test(text)
+        ? [{ kind: kind === "blocked" ? "recovery" : kind, text: text.replace(right, wrong) }]
+        : [],
     );
     expect(await shop.refuted({ ...answer, findings })).toEqual([expect.stringMatching(why)]);
   },

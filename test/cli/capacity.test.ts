@@ -49,7 +49,7 @@ test("capacity prints the limit up to which all budgets hold, and writes it as J
   const { code, stdout } = whole;
   expect(code).toBe(0);
   expect(stdout).toMatch(/^All goals are met up to sources\.users\.arrivals\.poisson [\d.]+\/s\.\n/);
-  expect(stdout).toMatch(/\nThe first goal to break: wait; then full, at about [\d.]+\/s\.\n/);
+  expect(stdout).toMatch(/\nThe first goal to break: wait\. The next, at about [\d.]+\/s: full\.\n/);
   expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s\.\n/);
   expect(stdout).toMatch(/\nAt [\d.]+\/s, the goal was met in 10 simulations, /);
   const found = documents("here");

@@ -148,18 +148,7 @@ export function cureRecord(
         outcome.isKeptInRun(goal) &&
         outcome.replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
     );
-  // Runs that ended early have no counts.
-  const others = outcome.replications.flatMap(({ seed, lost, people }, run) => {
-    const unchanged = own.replications[run];
-    return run > 0 &&
-      lost === undefined &&
-      people &&
-      unchanged?.seed === seed &&
-      unchanged.lost === undefined &&
-      unchanged.people
-      ? [{ ...people, seed, unchanged: unchanged.people, missed: outcome.goalsMissedIn(run) }]
-      : [];
-  });
+  const others = outcome.beside(own).filter(({ seed }) => seed !== outcome.replications[0]?.seed);
   return {
     ...(others.length > 0 && { others }),
     ...(unconfirmedGoals.length > 0 && { unconfirmedGoals }),

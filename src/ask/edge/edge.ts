@@ -1,3 +1,4 @@
+import { groups } from "d3-array";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
 import { type AnswerFinding, blockedIn } from "../../result/findings/answer-text.ts";
@@ -12,8 +13,8 @@ import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { segmentOf } from "../suspects.ts";
 import { type EdgeFound, edgeOfScenario } from "./find-edge.ts";
 import { staysDownMs } from "./stays-down.ts";
-import { type Disturbance, peakRateOf } from "./trouble.ts";
-import { namedFault, type TroubleWords, troubleWords } from "./words.ts";
+import { peakRateOf } from "./trouble.ts";
+import type { TroubleRuns } from "./trouble-runs.ts";
 
 /** Traffic counts as changing if it grows by this factor after the start of a fault. */
 const HIGHER = 1.1;
@@ -29,12 +30,11 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
     const what = "faults, no rush, and no part that others call";
     return { tone: "plain", findings: [{ kind: "lacking", what }], tries: [] };
   }
-  const words = troubleWords(found.disturbance);
   const forMs =
-    isOwnBack(found) === false && found.sets.length === 0 ? undefined : await staysDownMs(trials, scenario);
+    isOwnBack(found) === false && !found.isAssumed ? undefined : await staysDownMs(trials, scenario);
   if (forMs !== undefined) {
     // The search has missed this outage, so its limits would mislead.
-    const { points: _, trouble, ...edge } = dataOf(found, words, null);
+    const { points: _, trouble, ...edge } = dataOf(found, null);
     return {
       ...{ tone: "bad", findings: [{ kind: "staysDown", forMs }], tries: [] },
       more: {
@@ -53,42 +53,44 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
   const sets = proposed !== undefined && trials.isValid(proposed) ? proposed : undefined;
   const all = mergeOverrides(trials.setup.sets, sets ?? []).flatMap((set) => ["--set", set]);
   const check = sets === undefined ? null : aboutFile(commandOf([]), "check", commandText(all));
-  const findings = findingsOf(found, words, scenario);
+  const findings = findingsOf(found, scenario);
   return {
-    tone: toneOf(found, findings),
+    tone: toneOf(found),
     findings,
     tries: [],
-    more: { edge: dataOf(found, words, check) },
+    more: { edge: dataOf(found, check) },
   };
 }
 
 /** Whether the system recovers from the scenario's own trouble; null if that is not sure. */
-function isOwnBack({ limit, disturbance: { lastsMs } }: EdgeFound): boolean | null {
+function isOwnBack({ limit, blocked, disturbance: { lastsMs } }: EdgeFound): boolean | null {
   if (limit === undefined) return false;
   const { below, above, isBelowSure, isAboveSure } = limit;
-  if (below !== null && lastsMs <= below) return isBelowSure ? true : null;
+  if (below !== null && lastsMs <= below) return isBelowSure && !blocked ? true : null;
   return above !== null && lastsMs >= above && isAboveSure ? false : null;
 }
 
-function toneOf(found: EdgeFound, findings: readonly AnswerFinding[]): AnswerDetails["tone"] {
-  const { limit, goal } = found;
+function toneOf(found: EdgeFound): AnswerDetails["tone"] {
+  const { limit, goal, blocked } = found;
   if (isOwnBack(found) === false) return "bad";
-  const isSafe =
-    limit?.above === null && limit.isBelowSure && !findings.some(({ kind }) => kind === "blocked");
+  const isSafe = limit?.above === null && limit.isBelowSure && !blocked && !isAlone(found);
   return isSafe && goal?.kept !== undefined && !goal.missed && !goal.shorter && goal.close.length === 0
     ? "good"
     : "warn";
 }
 
-function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: Scenario): AnswerFinding[] {
-  const { limit, goal, well, otherLoad, lengths, harmless, remedies, changes = [] } = found;
-  const isAssumed = found.sets.length > 0;
-  const without = isAssumed ? "any fault" : trouble;
+/** Whether other faults of the scenario were left out. */
+const isAlone = ({ isAssumed, sets }: EdgeFound): boolean => !isAssumed && sets.length > 0;
+
+function findingsOf(found: EdgeFound, scenario: Scenario): AnswerFinding[] {
+  const { limit, goal, well, otherLoad, lengths, blocked, isAssumed, remedies, changes = [] } = found;
+  const trouble = found.words.one;
+  const without = isAssumed || isAlone(found) ? "any fault" : trouble;
   if (limit === undefined || goal === undefined)
     return [{ kind: "overload", trouble: without, rps: found.ownRps, wellAt: well.holds }];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
-  const recovery = (lastsMs: number, change?: string, of = trouble): AnswerFinding => ({
-    ...{ kind: "recovery", trouble: of, ...(change && { change }) },
+  const recovery = (lastsMs: number, change: string): AnswerFinding => ({
+    ...{ kind: "recovery", trouble, change },
     tried: [
       { lastsMs, isBack: true },
       ...(lastsMs < lengths.longest ? [{ lastsMs: lengths.longest, isBack: false }] : []),
@@ -101,35 +103,26 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
   const ifSlow = (afterMs: number | null) => afterMs !== null && afterMs >= AT_ONCE_MS && { afterMs };
   const { atMs, kind } = found.disturbance;
   // Of a rush, only the height is changed.
+  const traffic = kind === "rush" ? "the extra traffic" : "the current load";
   const atLoad = (load: number) =>
-    kind === "rush"
-      ? recovery(
-          lengths.longest,
-          `${load < 1 ? `${percentText(load, 2)} of` : `${load} times`} the extra traffic`,
-        )
-      : recovery(
-          lengths.longest,
-          `${load < 1 ? `${percentText(load, 2)} of` : `${load} times`} the current load`,
-        );
+    recovery(lengths.longest, `${load < 1 ? `${percentText(load, 2)} of` : `${load} times`} ${traffic}`);
   const between = [peakRateOf(scenario, atMs, atMs), peakRateOf(scenario, atMs, scenario.run.to)] as const;
   const unit = billOf(scenario)?.unit ?? "";
   const isWide = below !== null && above !== null && isBelowSure && isAboveSure && above > WIDE * below;
-  const ofRecovery = [
-    { kind: "recovery", trouble, tried, isWide, ...ifSlow(backAfterMs) } as const,
-    ...(found.recovered === undefined ? [] : blockedIn(found.recovered, below ?? 0, trouble)),
-  ];
+  const ofRecovery = blocked
+    ? blockedIn(blocked, below ?? 0, trouble, isAboveSure ? above : null)
+    : [{ kind: "recovery", trouble, tried, isWide, ...ifSlow(backAfterMs) } as const];
   // A run may end before its goals show that the system stays down.
   const isHidden = above !== null && (goal.kept?.ms ?? 0) > (isBelowSure ? (below ?? 0) : 0);
+  const given = [
+    ...(isAlone(found) ? ["without the other faults"] : []),
+    ...(isHidden ? [`within the run of ${durationText(goal.runMs)}`] : []),
+  ];
   return [
     ...(isHidden ? ofRecovery : []),
     ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
       ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
-      : lastingFindings(
-          trouble,
-          goal,
-          isHidden ? `within the run of ${durationText(goal.runMs)}` : undefined,
-        )),
-    ...stretched(found.disturbance, (goal.kept ?? goal.missed)?.ms ?? found.disturbance.lastsMs),
+      : lastingFindings(trouble, goal, given.join(" and "))),
     ...(isAssumed
       ? [{ kind: "assumedFault", trouble, isInstead: activeFaults(scenario).length > 0 } as const]
       : []),
@@ -145,43 +138,57 @@ function findingsOf(found: EdgeFound, { one: trouble }: TroubleWords, scenario: 
     })),
     ...(remedies.length > 0 || changes.length === 0
       ? []
-      : [{ kind: "helpless", tried: "change" } as const, { kind: "tried", all: changes } as const]),
-    ...(harmless.length === 0
-      ? []
-      : [recovery(lengths.longest, undefined, `no answer from ${listText(harmless, 4, "or")}`)]),
+      : [{ kind: "helpless", tried: "setting or size" } as const, { kind: "tried", all: changes } as const]),
+    ...otherFaults(found),
+    ...(isAlone(found) ? [{ kind: "oneAtATime" } as const] : []),
   ];
 }
 
-/** What a duration means for each of several faults. */
-function stretched({ faults, starts, atMs, lastsMs: ownMs }: Disturbance, lastsMs: number): AnswerFinding[] {
-  const each = faults.map((fault) => ({
-    one: namedFault(fault).one,
-    ms: ((fault.for ?? atMs + ownMs - fault.at) * lastsMs) / ownMs,
-  }));
-  return starts > 1 && each.length > 0 ? [{ kind: "stretched", lastsMs, each }] : [];
+/** The other faults: first the shortest duration of each that was too long, then the faults that the system always recovered from. */
+function otherFaults({ others }: EdgeFound): AnswerFinding[] {
+  const [weak, harmless] = [true, false].map((isWeak) =>
+    others.filter(({ tried }) => tried.down.length > 0 === isWeak),
+  ) as [TroubleRuns[], TroubleRuns[]];
+  const found = (some: readonly TroubleRuns[], lastsMs: number, isBack: boolean): AnswerFinding => ({
+    kind: "recovery",
+    trouble: listText(
+      some.map(({ words }) => words.one),
+      some.length,
+      "or",
+    ),
+    tried: [{ lastsMs, isBack }],
+  });
+  return [
+    ...groups(weak, ({ tried }) => Math.min(...tried.down)).map(([ms, some]) => found(some, ms, false)),
+    ...groups(harmless, ({ tried }) => Math.max(...tried.back)).map(([ms, some]) => found(some, ms, true)),
+  ];
 }
 
 /** Overrides with a budget that fails in CI if the limit comes closer; undefined if the run is too short. */
-function checkOf({ disturbance, sets, limit }: EdgeFound, scenario: Scenario): Overrides | undefined {
+function checkOf(
+  { disturbance, sets, isAssumed, limit, blocked }: EdgeFound,
+  scenario: Scenario,
+): Overrides | undefined {
   const { kind, faults } = disturbance;
   const [first] = faults;
   const called = first?.name ?? first?.kind;
   if (kind === "rush" || called === undefined || limit === undefined) return undefined;
   const { below, backAfterMs } = limit;
-  if (below === null || backAfterMs === null || sets.length > 0) return undefined;
+  if (below === null || backAfterMs === null || isAssumed || blocked) return undefined;
   if (faults.some(({ name, kind: of }) => (name ?? of) !== called)) return undefined;
   const wholeS = Math.max(1, Math.floor(below / 1000));
   const mostS = 30 * Math.ceil((below + backAfterMs + AT_ONCE_MS) / 30_000);
   if (first === undefined || first.at + 1000 * mostS > scenario.run.to) return undefined;
   const places = faults.map((fault) => scenario.faults.indexOf(fault));
   return [
+    ...sets,
     ...places.map((place) => `faults.${segmentOf(scenario, place)}.for=${wholeS}s`),
     `budgets=[{id: comes-back, figure: recovery, fault: ${JSON.stringify(called)}, good: 99%, max: ${mostS}s}]`,
   ];
 }
 
-function dataOf(found: EdgeFound, words: TroubleWords, check: string | null): NonNullable<AskResult["edge"]> {
-  const { disturbance, ownRps, lengths, k, well, safe, limit, goal, remedies } = found;
+function dataOf(found: EdgeFound, check: string | null): NonNullable<AskResult["edge"]> {
+  const { disturbance, words, ownRps, lengths, k, well, safe, limit, blocked, goal, remedies } = found;
   return {
     trouble: {
       ...words,
@@ -197,7 +204,7 @@ function dataOf(found: EdgeFound, words: TroubleWords, check: string | null): No
         : [
             {
               ...{ load: 1, holds: limit.holds, fails: limit.fails },
-              always: limit.isBelowSure ? limit.below : null,
+              always: limit.isBelowSure && !blocked ? limit.below : null,
               never: limit.isAboveSure ? limit.above : null,
             },
           ],

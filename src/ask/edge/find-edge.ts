@@ -1,3 +1,4 @@
+import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
@@ -15,9 +16,10 @@ import {
   SHORTEST_MS,
 } from "./recovery-limit.ts";
 import { type Remedy, remediesFor } from "./remedies.ts";
-import { type Disturbance, disturbanceOf, ownRateOf } from "./trouble.ts";
-import { TroubleRuns } from "./trouble-runs.ts";
-import { weakestPart } from "./weakest-part.ts";
+import { type Disturbance, disturbancesOf, ownRateOf } from "./trouble.ts";
+import type { TroubleRuns } from "./trouble-runs.ts";
+import { eachAlone, silences, weakestOf } from "./weakest.ts";
+import type { TroubleWords } from "./words.ts";
 
 /** Maximum number of long runs of the search. Runs that check its results come on top. */
 const RUNS = 18;
@@ -34,7 +36,10 @@ const TRIED_MIN = 3;
 /** Findings about the limit of recovery. */
 export interface EdgeFound {
   readonly disturbance: Disturbance;
-  /** Overrides that add the fault, if the scenario has none. */
+  readonly words: TroubleWords;
+  /** Whether the scenario lacks the fault. */
+  readonly isAssumed: boolean;
+  /** Overrides that add the fault, or leave out the other faults. */
   readonly sets: Overrides;
   /** First attempts a second at the current load. */
   readonly ownRps: number;
@@ -44,8 +49,8 @@ export interface EdgeFound {
   readonly well: Edge;
   /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
   readonly limit?: Edge & CheckedLimit;
-  /** The run with the longest trouble that the system recovers from. */
-  readonly recovered?: Result;
+  /** The run with the longest trouble after which requests are answered again, if it has blocked threads for good. */
+  readonly blocked?: Result;
   /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
   readonly safe: Edge;
   /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any trouble. */
@@ -56,25 +61,29 @@ export interface EdgeFound {
   readonly remedies: readonly (Remedy & { readonly recoversMs: number; readonly afterMs: number | null })[];
   /** All changes that were tried, in words. */
   readonly changes?: readonly string[];
-  /** Other parts from whose failure the system recovers after the longest duration tried; empty if the scenario has a fault. */
-  readonly harmless: readonly string[];
+  /** The other faults that were tried. */
+  readonly others: readonly TroubleRuns[];
 }
 
 /** Undefined if nothing could fail. */
 export async function edgeOfScenario(trials: Trials, scenario: Scenario): Promise<EdgeFound | undefined> {
   const { fromMs, toMs } = trials.setup.window;
   const left = { left: RUNS };
-  const disturbance = disturbanceOf(scenario, fromMs, toMs);
-  if (disturbance !== undefined) return edgeOf(new TroubleRuns(trials, disturbance, [], left), []);
-  const found = await weakestPart(trials, scenario, left);
-  return found && edgeOf(found.weakest, found.harmless);
+  const own = disturbancesOf(scenario, fromMs, toMs);
+  const isAssumed = own.length === 0;
+  const all = isAssumed ? silences(trials, scenario, left) : await eachAlone(trials, scenario, own, left);
+  if (all[0] === undefined) return undefined;
+  const weakest = await weakestOf(all[0], all.slice(1));
+  // The comparison must not use up the runs for remedies.
+  if (!isAssumed) left.left = RUNS;
+  return { ...(await edgeOf(weakest)), isAssumed, others: all.filter((one) => one !== weakest) };
 }
 
-async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<EdgeFound> {
-  const { disturbance, sets } = runs;
+async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | "others">> {
+  const { disturbance, words, sets } = runs;
   const lengths = lengthsOf(disturbance);
-  const common = { disturbance, sets, lengths, harmless, ownRps: ownRateOf(runs.changed(), disturbance) };
-  const overloaded = async (isWell: (load: number) => Promise<boolean>): Promise<EdgeFound> => {
+  const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
+  const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
     const well = await findEdge(false, isWell, LOADS);
     return { ...common, k: runs.k, well, safe: { holds: null, fails: null }, remedies: [] };
   };
@@ -85,14 +94,18 @@ async function edgeOf(runs: TroubleRuns, harmless: readonly string[]): Promise<E
   if (limit.fails !== null && !(await staysWell(1))) return overloaded(staysWell);
   const goal = await goalLimit(runs);
   const checked = await checkLimit(runs, limit);
-  const safe = await safeLoad(runs, limit.fails === null && checked.isBelowSure);
+  const recovered = checked.below === null ? undefined : await runs.resultAfter(checked.below);
+  const blocked = recovered && blockedThreadsText(recovered) && recovered;
+  const safe = blocked
+    ? { safe: { holds: null, fails: 1 } }
+    : await safeLoad(runs, limit.fails === null && checked.isBelowSure);
   const { remedies = [], changes = [] } =
     limit.fails === null ? {} : await helpfulRemedies(runs, limit.fails);
   return {
     ...{ ...common, k: runs.k, goal, ...safe, remedies, changes },
     well: { holds: 1, fails: null },
     limit: { ...limit, ...checked },
-    ...(checked.below !== null && { recovered: await runs.resultAfter(checked.below) }),
+    ...(blocked && { blocked }),
   };
 }
 

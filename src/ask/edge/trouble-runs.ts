@@ -9,8 +9,8 @@ import { runAtAnyPhase } from "../limit/probe-phase.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
-import { type Disturbance, disturbanceOf, ownRunWith, runOf } from "./trouble.ts";
-import { troubleWords } from "./words.ts";
+import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "./trouble.ts";
+import { type TroubleWords, troubleWords } from "./words.ts";
 
 /** Target number of events of a run. Larger runs use a coarser scale, if it still allows a verdict. */
 const EVENTS = 1e6;
@@ -27,14 +27,14 @@ interface Changes {
 export class TroubleRuns {
   readonly trials: Trials;
   readonly disturbance: Disturbance;
-  /** Overrides that add the fault, if the scenario has none. */
+  /** Overrides that add the fault, or leave out the other faults. */
   readonly sets: Overrides;
   /** The number of runs that the search may still do, together with other searches. */
   readonly runs: { left: number };
   /** The scale 1/k of the search. */
   k: number;
   /** Durations that the system recovers from at today's load, and others [ms]. */
-  private readonly tried = { back: [] as number[], down: [] as number[] };
+  readonly tried = { back: [] as number[], down: [] as number[] };
 
   constructor(trials: Trials, disturbance: Disturbance, sets: Overrides, runs: { left: number }) {
     this.trials = trials;
@@ -42,6 +42,10 @@ export class TroubleRuns {
     this.sets = sets;
     this.runs = runs;
     this.k = trials.setup.window.k;
+  }
+
+  get words(): TroubleWords {
+    return troubleWords(this.disturbance, this.trials.scenarioAt([]) as Scenario);
   }
 
   changed(sets: Overrides = []): Scenario {
@@ -83,8 +87,7 @@ export class TroubleRuns {
       ...(back.length > 0 ? [`recovers from ${durationText(Math.max(...back), 2)}`] : []),
       ...(down.length > 0 ? [`does not recover from ${durationText(Math.min(...down), 2)}`] : []),
     ];
-    const { one } = troubleWords(this.disturbance);
-    this.trials.options.onFinding?.(`the system ${texts.join(", and ")} of ${one}`);
+    this.trials.options.onFinding?.(`the system ${texts.join(", and ")} of ${this.words.one}`);
   }
 
   /** The scenario's own run, with a trouble of another duration. */
@@ -92,7 +95,7 @@ export class TroubleRuns {
     const { window } = this.trials.setup;
     const own = this.changed();
     // The faults to replace are those of this scenario.
-    const disturbance = disturbanceOf(own, window.fromMs, window.toMs) ?? this.disturbance;
+    const [disturbance = this.disturbance] = disturbancesOf(own, window.fromMs, window.toMs);
     const traffic = { ...own.traffic, ...(load !== 1 && { load: load * (own.traffic.load ?? 1) }) };
     const scenario = ownRunWith({ ...own, traffic } as Scenario, disturbance, lastsMs);
     return runAtAnyPhase(this.trials, scenario, [], seeds);

@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
 import { searchSteadyMs } from "../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
 import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
@@ -14,18 +14,18 @@ const WARM_UP_MS = 60 * SECOND_MS;
 /** A backlog is followed for this time at most [ms]. */
 const FOLLOWED_MS = 4 * 3600 * SECOND_MS;
 
-/** A scenario's disturbance: all faults, stretched together, or else its rush. */
+/** Faults that begin and end together, or a scenario's rush. */
 export interface Disturbance {
   readonly kind: "faults" | "rush";
   readonly faults: readonly Fault[];
   readonly atMs: number;
   readonly lastsMs: number;
-  /** Number of different times at which its faults or rounds begin. */
+  /** Number of different times at which its rounds begin. */
   readonly starts: number;
 }
 
-/** The disturbance within a period, if there is one. */
-export function disturbanceOf(scenario: Scenario, fromMs: number, toMs: number): Disturbance | undefined {
+/** The faults within a period, or else its rush. */
+export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number): Disturbance[] {
   const span = { fromMs, toMs };
   // A rolling update has no duration of its own.
   const lasting = activeFaults(scenario).filter(
@@ -34,34 +34,19 @@ export function disturbanceOf(scenario: Scenario, fromMs: number, toMs: number):
   const faults = lasting.filter(({ at, for: lasts }) =>
     isWithin(at, lasts === undefined ? undefined : at + lasts, span),
   );
-  const endOf = ({ at, for: lasts }: Fault) => (lasts === undefined ? toMs : at + lasts);
+  const lastsOf = (fault: Fault) => fault.for ?? toMs - fault.at;
   if (faults.length > 0)
-    return disturbanceUntil(
-      "faults",
-      faults,
-      faults.map(({ at }) => at),
-      faults.map(endOf),
+    return groups(faults, ({ at }) => at, lastsOf).flatMap(([atMs, alike]) =>
+      alike.map(([lastsMs, faults]) => ({ kind: "faults", faults, atMs, lastsMs, starts: 1 }) as const),
     );
   const rounds = curvesOf(scenario.traffic)
     .flatMap(([, { rounds }]) => rounds)
     .filter((round) => round.at >= fromMs && endOfRound(round) <= toMs);
-  if (rounds.length === 0) return undefined;
-  return disturbanceUntil(
-    "rush",
-    [],
-    rounds.map(({ at }) => at),
-    rounds.map(endOfRound),
-  );
-}
-
-function disturbanceUntil(
-  kind: Disturbance["kind"],
-  faults: readonly Fault[],
-  begins: readonly number[],
-  ends: readonly number[],
-): Disturbance {
+  if (rounds.length === 0) return [];
+  const begins = new Set(rounds.map(({ at }) => at));
   const atMs = Math.min(...begins);
-  return { kind, faults, atMs, lastsMs: Math.max(...ends) - atMs, starts: new Set(begins).size };
+  const lastsMs = Math.max(...rounds.map(endOfRound)) - atMs;
+  return [{ kind: "rush", faults: [], atMs, lastsMs, starts: begins.size }];
 }
 
 type Round = TrafficCurve["rounds"][number];
@@ -202,19 +187,8 @@ export function ownRunWith(scenario: Scenario, disturbance: Disturbance, lastsMs
 }
 
 /** The faults of a disturbance with another start and duration; none if it lasts for no time. */
-function stretchedFaults(disturbance: Disturbance, atMs: number, lastsMs: number): Fault[] {
-  if (lastsMs === 0) return [];
-  const stretchMs = (ms: number) => (ms * lastsMs) / disturbance.lastsMs;
-  const overMs = Math.ceil(atMs + lastsMs);
-  return disturbance.faults.map((fault) => {
-    const begins = atMs + stretchMs(fault.at - disturbance.atMs);
-    const ends = Math.min(
-      overMs,
-      fault.for === undefined ? overMs : atMs + stretchMs(fault.at + fault.for - disturbance.atMs),
-    );
-    return { ...fault, at: begins, for: Math.max(1, ends - begins) };
-  });
-}
+const stretchedFaults = ({ faults }: Disturbance, atMs: number, lastsMs: number): Fault[] =>
+  lastsMs === 0 ? [] : faults.map((fault) => ({ ...fault, at: atMs, for: Math.max(1, lastsMs) }));
 
 /** A round of a rush with another start, duration and height; none if it ends before the rush. */
 function stretchedRound(

@@ -1,7 +1,9 @@
+import { timeOfDay } from "../../result/clock-text.ts";
 import { faultWords, GRAY, serverWords } from "../../result/first/fault-words.ts";
 import { listText } from "../../result/listed.ts";
+import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
-import type { Fault } from "../../scenario/scenario.ts";
+import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import type { Disturbance } from "./trouble.ts";
 
 /** Words for a disturbance. */
@@ -14,16 +16,27 @@ export interface TroubleWords {
 
 const HOW: Readonly<Record<string, string>> = { slow: "is slow", silent: "does not answer" };
 
-export function troubleWords({ kind, faults, starts }: Disturbance): TroubleWords {
+/** Faults get their time if the scenario has others that these words would fit. */
+export function troubleWords(
+  { kind, faults, starts }: Pick<Disturbance, "kind" | "faults" | "starts">,
+  scenario: Scenario,
+): TroubleWords {
   const together = (count: number, noun: string) => ({
     one: `the ${count} ${noun}`,
     happens: `the ${noun} last`,
   });
-  if (kind === "rush")
-    return starts === 1 ? { one: "the rush", happens: "the rush lasts" } : together(starts, "rushes");
   const [first] = faults;
-  const isOne = first !== undefined && faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
-  return isOne && starts === 1 ? namedFault(first, faults) : together(faults.length, "faults");
+  if (kind === "rush" || first === undefined)
+    return starts === 1 ? { one: "the rush", happens: "the rush lasts" } : together(starts, "rushes");
+  const isOne = faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
+  const words = isOne ? namedFault(first, faults) : together(faults.length, "faults");
+  const isRepeated = activeFaults(scenario).some(
+    (other) => other.at !== first.at && (!isOne || namedFault(other).one === namedFault(first).one),
+  );
+  const isOwn = scenario.faults.includes(first);
+  return isOwn && isRepeated
+    ? { ...words, one: `${words.one} at ${timeOfDay(scenario.run.from, first.at)}` }
+    : words;
 }
 
 /** Words for a fault, or for several alike, with the parts that they hit: "the loss of servers (stock)", "the fault “failover” (db)". */

@@ -1,3 +1,4 @@
+import { groups } from "d3-array";
 import { listText } from "../../result/listed.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -6,6 +7,7 @@ import { lentThreads } from "../../scenario/services/lent-threads.ts";
 import { callsOfService, type ServiceSpec } from "../../scenario/services/work.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
+import type { Overrides } from "../overrides.ts";
 import {
   type BlockingCalls,
   blockingCalls,
@@ -30,17 +32,11 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
   const terms = blockingCalls(scenario, result).flatMap((calls) => {
     const blocked = calls.filter(({ from }) => full.has(from));
     return [
-      ...together(blocked.map((call) => limitOf(scenario, call))),
+      ...together(blocked, (call) => limitOf(scenario, call)),
+      ...together(blocked, (call) => shorterTimeout(scenario, call)),
       ...together(
-        blocked.map((call): SettingChange => {
-          const { text, sets } = timeoutFor(scenario, call);
-          const { timeout } = call.terms ?? {};
-          const instead = timeout === undefined ? "" : ` instead of ${durationText(timeout)}`;
-          return { what: `a time-out of ${text}${instead} for ${callsText(call)}`, sets };
-        }),
-      ),
-      ...together(
-        blocked.filter(({ to }) => isLimited(services[to])).map((call) => cancelledCalls(scenario, call)),
+        blocked.filter(({ to }) => isLimited(services[to])),
+        (call) => cancelledCalls(scenario, call),
       ),
       ...limitsOfCallee(scenario, calls),
     ];
@@ -87,40 +83,54 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
 
 const callsText = ({ from, to }: Pick<BlockingCalls, "from" | "to">) => `calls from ${from} to ${to}`;
 
+/** A change of one caller. Its words take the names of all callers with the same change. */
+interface CallerChange {
+  readonly what: (from: string) => string;
+  readonly sets: Overrides;
+}
+
 /** At most half of a server's threads for one callee. A call that is lost would keep its place for good, so it gets a time-out, too. */
-function limitOf(scenario: Scenario, call: BlockingCalls): SettingChange {
-  const { from, to, terms } = call;
-  const { threads = "none" } = scenario.services?.[from] ?? {};
+function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
+  const { to, terms } = call;
+  const { threads = "none" } = scenario.services?.[call.from] ?? {};
   const places = threads === "none" ? 0 : lentThreads(threads);
   const { pool, whenFull } = terms ?? {};
-  const [key, calls] = [`services.${from}.calls.${to}`, callsText(call)];
+  const key = `services.${call.from}.calls.${to}`;
   const { text, sets } = timeoutFor(scenario, call);
   const isEndless = partsLosingCalls(scenario).has(to) && sets.length > 0;
   const [within, limits] = isEndless ? [` and a time-out of ${text} for them`, sets] : ["", []];
   if (places > 0 && (pool === undefined || pool > places))
     return {
-      what: `a limit of ${places} concurrent calls from each server of ${from} to ${to}${within}`,
+      what: (from) => `a limit of ${places} concurrent calls from each server of ${from} to ${to}${within}`,
       sets: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
     };
   return pool === undefined || places === 0 || whenFull === "fail"
-    ? { what: "", sets: [] }
+    ? undefined
     : {
-        what: `${calls} that fail at once when their pool is full${within}`,
+        what: (from) => `${callsText({ from, to })} that fail at once when their pool is full${within}`,
         sets: [`${key}.whenFull=fail`, ...limits],
       };
+}
+
+function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
+  const { text, sets } = timeoutFor(scenario, call);
+  const { timeout } = call.terms ?? {};
+  const instead = timeout === undefined ? "" : ` instead of ${durationText(timeout)}`;
+  return { what: (from) => `a time-out of ${text}${instead} for ${callsText({ from, to: call.to })}`, sets };
 }
 
 const isLimited = (service: ServiceSpec | undefined): boolean =>
   service !== undefined && service.threads !== "none";
 
 /** A time-out that ends the work of the called service, too, such as a database's statement time-out. */
-function cancelledCalls(scenario: Scenario, call: BlockingCalls): SettingChange {
+function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
   const { text, sets } = timeoutFor(scenario, call);
-  const { from, to, terms } = call;
-  if (terms?.cancel === true) return { what: "", sets: [] };
+  const { to, terms } = call;
+  if (terms?.cancel === true) return undefined;
   return {
-    what: `a time-out of ${text} for ${callsText(call)}, after which ${to} stops working on them`,
-    sets: [...sets, `services.${from}.calls.${to}.cancel=true`],
+    what: (from) =>
+      `a time-out of ${text} for ${callsText({ from, to })}, after which ${to} stops working on them`,
+    sets: [...sets, `services.${call.from}.calls.${to}.cancel=true`],
   };
 }
 
@@ -146,8 +156,22 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
 }
 
 /** One change of several callers; none if nothing is left to change. */
-function together(changes: readonly SettingChange[]): SettingChange[] {
-  const some = changes.filter(({ sets }) => sets.length > 0);
-  if (some.length === 0) return [];
-  return [{ what: listText(some.map(({ what }) => what)), sets: some.flatMap(({ sets }) => sets) }];
+function together(
+  calls: readonly BlockingCalls[],
+  changeOf: (call: BlockingCalls) => CallerChange | undefined,
+): SettingChange[] {
+  const some = calls.flatMap((call) => {
+    const change = changeOf(call);
+    return change === undefined || change.sets.length === 0 ? [] : [{ ...change, from: call.from }];
+  });
+  const texts = groups(some, ({ what }) => what("")).flatMap(
+    ([, alike]) =>
+      alike[0]?.what(
+        listText(
+          alike.map(({ from }) => from),
+          alike.length,
+        ),
+      ) ?? [],
+  );
+  return some.length === 0 ? [] : [{ what: texts.join(", and "), sets: some.flatMap(({ sets }) => sets) }];
 }

@@ -26,7 +26,7 @@ export function isEssential(
 
 /** How much requests need the calls of one service to another. */
 export type Need =
-  /** Without an answer, the request would be pointless: the call changes data, reaches a partner, or is nearly all that it does. */
+  /** Without an answer, the request would be pointless: the call may change data, reaches a partner, or is nearly all that it does. */
   | "always"
   /** The request makes no other call, so that it needs an answer, but perhaps not a new one. */
   | "someAnswer"
@@ -35,6 +35,12 @@ export type Need =
 /** A request that spends a larger share of its time on a single call does nothing else. */
 const ALL = 0.9;
 
+/** The work of a database does not say which of its transactions change data. */
+const isDatabase = (name: string, { services = {}, faults }: Scenario): boolean =>
+  services[name]?.is === "database" ||
+  services[name]?.maxConnections !== undefined ||
+  faults.some((fault) => fault.kind === "lockTable" && fault.service === name);
+
 export function needOf(from: string, to: string, scenario: Scenario): Need {
   const { requests = {}, services = {} } = scenario;
   const calls = [...kindsOfWork(services).values()].flatMap(({ service, work }) =>
@@ -42,7 +48,7 @@ export function needOf(from: string, to: string, scenario: Scenario): Need {
   );
   const work = calls.map((call) => ({ call: call.to }));
   // A fallback is called instead of other work, which it does for the request.
-  if (work.length === 0 || isEssential(work, scenario)) return "always";
+  if (work.length === 0 || isEssential(work, scenario) || isDatabase(to, scenario)) return "always";
   const shares = Object.values(requests).map(({ does }) => shareOfOnlyCall(does, from, to, scenario));
   const most = Math.max(0, ...shares);
   return most > ALL ? "always" : most > 0 ? "someAnswer" : "perhaps";

@@ -1,5 +1,4 @@
 import { sum } from "d3-array";
-import { coreStepsOf } from "../../result/steps.ts";
 import { fewest } from "../causes.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
@@ -34,8 +33,6 @@ export async function settingFixes(
     trials.run(groups.map((group) => ({ sets: setsOf(group), k: as.trial.k, seeds: 1 })));
   const keptIn = (outcome: TrialOutcome, refuses?: readonly string[]) =>
     isRegression(as, outcome, refuses) ? [] : goals.filter((goal) => isKept(outcome, goal));
-  const core = coreStepsOf(await trials.result());
-  const lostCoreIn = (outcome: TrialOutcome) => sum(core, (step) => outcome.people("unanswered", step));
   const missed = goals.filter((goal) => goal !== MOST_ANSWERED_GOAL);
   const ways: SettingFix[] = [];
   const harmless: SettingChange[] = [];
@@ -62,7 +59,7 @@ export async function settingFixes(
     if (isOnlyMoved) continue;
     const way = {
       ...{ ...wayOf([change]), goals: kept },
-      ...{ lost: outcome.people("unanswered"), lostCore: lostCoreIn(outcome) },
+      ...{ lost: outcome.people("unanswered"), lostCore: outcome.lostCore },
     };
     const isHarmless = isUnconditional && !isRegression(as, outcome);
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);

@@ -65,7 +65,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       ]),
       ...(callers !== "" && {
         condition: isOlder
-          ? `${callers} always has an older answer of ${failing}, and may use it`
+          ? `these calls only read, and ${callers} always has an older answer that it may use`
           : `${callers} may answer without ${failing === to ? to : "it"}, or with an older answer`,
       }),
     };

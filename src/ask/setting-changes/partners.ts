@@ -1,5 +1,6 @@
 import { max, sum } from "d3-array";
 import { durationText, wholeText } from "../../result/number-text.ts";
+import { roundedUp } from "../../result/parts/needs.ts";
 import type { Result } from "../../result/result.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -85,14 +86,13 @@ export function standbyLimits(scenario: Scenario, result: Result): SettingChange
       call.endsWith(` > ${name}`),
     );
     const peak = sum(calls, ([, { callsRps = [] }]) => max(callsRps, Number));
-    const enough = Math.ceil(HEADROOM * peak);
+    const enough = roundedUp(HEADROOM * peak);
     if (!full.has(name) || enough <= limit) return [];
-    return [
-      {
-        what: `a limit of ${wholeText(enough)} calls a second at ${name} instead of ${wholeText(limit)}`,
-        sets: [`partners.${name}.limit=${enough}/s`],
-        condition: `${name} agrees`,
-      },
-    ];
+    const at = (count: number): SettingChange => ({
+      what: `a limit of ${wholeText(count)} calls a second at ${name} instead of ${wholeText(limit)}`,
+      sets: [`partners.${name}.limit=${count}/s`],
+      condition: `${name} agrees`,
+    });
+    return [{ ...at(enough), less: { from: Math.ceil(limit), to: enough, at } }];
   });
 }

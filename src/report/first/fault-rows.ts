@@ -1,8 +1,8 @@
 import { least } from "d3-array";
 import { lateWords } from "../../result/findings/count-text.ts";
-import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
+import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/harm-at-time.ts";
 import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";

@@ -1,7 +1,7 @@
 import { cumsum, greatest } from "d3-array";
 import { perSecond, shareText } from "../../result/findings/count-text.ts";
-import { harmAtTimeOf } from "../../result/findings/fault-harm.ts";
 import type { Finding } from "../../result/findings/finding.ts";
+import { harmAtTimeOf } from "../../result/findings/harm-at-time.ts";
 import { type Columns, columnsLike, columnsOf } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { degradedAnswers, missingFeatureText } from "../../result/first/left-out.ts";

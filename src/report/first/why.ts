@@ -85,6 +85,12 @@ export function why(
   const isMixed = counted.some(
     ({ comparison }) => comparison.measure !== measure || comparison.before.value !== before.value,
   );
+  // A row that needs more digits is compared with as many.
+  const exact = counted
+    .flatMap(({ comparison: one }) =>
+      one.effect !== "none" && one.before.value === before.value ? [pairOf(one.after, before)[1]] : [],
+    )
+    .find(({ text }) => text !== roundedCountText(before.value));
   const missed = countAt(result, ["goals", "*", "isKept"], ["<", 0.5]);
   const missedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === false ? [id] : []));
   const goalsText = (count: number) => (count === 0 ? "none" : countText(count));
@@ -119,7 +125,7 @@ ${tableMarkup({
       html`As it was${lasting.length === 0 ? null : html`<small>${sentence(joined(lasting, " "), TEXT_MAX)}</small>`}`,
       counted.length === 0
         ? html`<span class="by-goals">${sentence(msg`Misses ${{ name: namedGoals(missedIds) }}`, TEXT_MAX)}</span>`
-        : html`${barOf(LONGEST, "cost")}${sentence(msg`${withText(before, roundedCountText)}${isMixed ? msg` ${unitOf(whole)}` : []}`)}`,
+        : html`${barOf(LONGEST, "cost")}${sentence(msg`${exact ?? withText(before, roundedCountText)}${isMixed ? msg` ${unitOf(whole)}` : []}`)}`,
       ...(missed.value > 0 ? [[withText(missed, goalsText)]] : []),
     ],
     ...rows.map((row): PageCell[] => [

@@ -44,6 +44,6 @@ export function firstText(result: CapacityResult, named = (id: string) => goalTe
   const later =
     then === undefined || then.breaks === null
       ? ""
-      : `; then ${named(then.id)}, at about ${valueTexts(result, then.breaks)[1]}`;
+      : `. The next, at about ${valueTexts(result, then.breaks)[1]}: ${named(then.id)}`;
   return [`The first goal to break: ${named(first)}${later}.`];
 }

@@ -98,7 +98,7 @@ export function sureText(result: CapacityResult): string[] {
   return [
     low === high ? `The limit is ${most}.` : `The limit lies between ${low} and ${most}.`,
     proven === null
-      ? "A check near the limit may be undecided. More runs (--runs), or longer ones, may find a value that passes."
+      ? "That is an estimate. The runs were too few (--runs) or too short to promise that a check passes."
       : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there. Nearer the limit, it may be undecided.`,
   ];
 }

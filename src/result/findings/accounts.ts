@@ -66,7 +66,7 @@ export function accountAt(
         ? undefined
         : sumAt(result, ...path, "late", ...(typeof late === "object" ? ["*"] : [])),
     missing:
-      countsAt("missing") !== undefined || path.includes("others")
+      countsAt("missing") !== undefined || countsAt("messages") !== undefined || path.includes("others")
         ? sumAt(result, ...path, "missing")
         : undefined,
     twice:

@@ -25,7 +25,12 @@ export type AnswerFinding =
   | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
   | { readonly kind: "noneMissed" }
   /** Threads that were still blocked long after a trouble: "8 s of the silent partner tax". */
-  | { readonly kind: "blocked"; readonly after: string; readonly threads: string }
+  | {
+      readonly kind: "blocked";
+      readonly after: string;
+      readonly threads: string;
+      readonly downMs: number | null;
+    }
   /** Values that miss no further goal, and lose not many more requests. */
   | { readonly kind: "noWorse"; readonly holds: string }
   /** No change of this kind helps without other harm: "switch". */
@@ -111,11 +116,20 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
   findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
 
-/** A system that answers again has not recovered if a trouble has blocked threads for good. */
-export function blockedIn(result: Result, lastsMs: number, trouble: string): AnswerFinding[] {
+/**
+ * A system that answers again has not recovered if a trouble has blocked threads for good.
+ *
+ * @param downMs a longer duration, after which requests keep failing
+ */
+export function blockedIn(
+  result: Result,
+  lastsMs: number,
+  trouble: string,
+  downMs: number | null = null,
+): AnswerFinding[] {
   const threads = blockedThreadsText(result);
   const after = `${durationText(lastsMs, 2)} of ${trouble}`;
-  return threads === undefined ? [] : [{ kind: "blocked", after, threads: plainText(threads) }];
+  return threads === undefined ? [] : [{ kind: "blocked", after, threads: plainText(threads), downMs }];
 }
 
 /** A finding as the document of an answer holds it. */
@@ -143,14 +157,14 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "overload":
     case "staysDown":
     case "heldTraffic":
-    case "stretched":
+    case "oneAtATime":
     case "assumedFault":
       return recoveryText(finding);
     case "messages":
     case "inTime":
       return switchTexts(finding);
     case "blocked":
-      return `But long after ${finding.after}, ${finding.threads}. Each such fault takes more threads, unless these calls get a time-out.`;
+      return `The system never fully recovers from ${finding.after}: long afterwards, ${finding.threads}. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
       return "No goal is clearly missed.";
     case "noWorse":

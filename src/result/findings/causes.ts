@@ -22,9 +22,9 @@ import {
   weightOf,
 } from "./comparison.ts";
 import { areManyRequests } from "./count-text.ts";
-import { endOfFault, harmAtTimeOf } from "./fault-harm.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { isAfterTraffic } from "./finding-text.ts";
+import { endOfFault, harmAtTimeOf } from "./harm-at-time.ts";
 import { requestFindings } from "./harms.ts";
 import { requests, windowAt } from "./moments/moment.ts";
 import { shortageText } from "./shortage.ts";

@@ -117,8 +117,8 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
     [
       msg`${outcome(result, comparison)}.`,
       ...alsoText(result, comparison),
-      ...worseAfterOutcome(result, comparison),
       ...meets,
+      ...worseAfterOutcome(result, comparison),
       ...doubtText(comparison),
     ],
     " ",
@@ -209,7 +209,7 @@ export function doubtText(comparison: Comparison): Sentence[] {
 }
 
 /** Follows the outcome of a change. If a kind that fares worse has the count of that sentence, the count is not repeated, which would read as a slip. */
-function worseAfterOutcome(result: Result, comparison: Comparison): Sentence[] {
+function worseAfterOutcome(result: Result, comparison: Comparison, word = "But"): Sentence[] {
   const {
     worse: [first, ...worse],
     measure,
@@ -218,10 +218,10 @@ function worseAfterOutcome(result: Result, comparison: Comparison): Sentence[] {
   } = comparison;
   const isSame =
     first?.how === "unanswered" && measure === first.how && count(after).text === count(first.after).text;
-  if (!isSame || effect !== "better") return worseText(result, comparison);
+  if (!isSame || effect !== "better") return worseText(result, comparison, word);
   const [, was] = pairOf(first.after, first.before);
   return [
-    msg`But ${first.after.value < after.value ? "nearly all" : "all"} of these would have been ${requestNoun(result, first.step)}, up from ${was}.`,
+    msg`${word} ${first.after.value < after.value ? "nearly all" : "all"} unanswered requests would have been ${requestNoun(result, first.step)}, up from ${was}.`,
     ...worseText(result, { ...comparison, worse }, "And"),
   ];
 }
@@ -339,15 +339,23 @@ function stillLostText(result: Result, { effect, measure, only, after }: Compari
 /** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
 export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
   const { changed, goals } = finding;
-  const counts = (word: string) => [
+  const isStillMissed = finding.kind === "remedy" && finding.missed.length + finding.undecided.length > 0;
+  const isBroken = finding.kind === "remedy" && finding.broken.length > 0;
+  // "But" follows good news only.
+  const [beforeBroken, beforeHarm] = [isStillMissed, isStillMissed || isBroken].map((isBad) =>
+    isBad ? "And" : "But",
+  ) as [string, string];
+  // A verdict follows the gain, because "this" after a harm would refer to the harm.
+  const counts = (word: string, verdicts: readonly Sentence[] = []) => [
     ...(changed.effect === "none"
       ? []
       : [msg`${word} ${outcome(result, changed)}.`, ...alsoText(result, changed)]),
+    ...verdicts,
     ...(changed.effect === "worse"
       ? []
       : changed.effect === "none"
         ? worseText(result, changed, word)
-        : worseAfterOutcome(result, changed)),
+        : worseAfterOutcome(result, changed, beforeHarm)),
   ];
   if (finding.kind === "harmful")
     return joined(
@@ -358,16 +366,16 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     ...verdict(verdictText("remedy", changed, goals, finding.missed, finding.undecided)),
     ...(finding.broken.length === 0
       ? []
-      : [
-          msg`${goals.length > 0 ? "But" : "And"} with it, ${{ name: goalsText(finding.broken) }} would have been missed.`,
-        ]),
+      : [msg`${beforeBroken} with it, ${{ name: goalsText(finding.broken) }} would have been missed.`]),
   ];
   // A change that sheds requests on purpose is told by their kind.
   const harms =
-    changed.effect === "worse" && changed.worse.length > 0 ? worseText(result, changed) : counts("But");
+    changed.effect === "worse" && changed.worse.length > 0
+      ? worseText(result, changed, beforeHarm)
+      : counts(beforeHarm);
   return joined(
     changed.effect === "better"
-      ? [...counts("Then"), ...verdicts]
+      ? counts("Then", verdicts)
       : [...verdicts, ...harms, ...stillLostText(result, changed)],
     " ",
   );

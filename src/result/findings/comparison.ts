@@ -195,9 +195,11 @@ function compare(result: Result, after: Account, set: readonly string[], isAdvic
   // A late message is better than a lost one.
   const missing = isOf(before.missing, after.missing, "missing");
   const moreLost = missing.find((one) => one.effect === "worse" || runs.isNotablyMore(one));
+  const isMainlyOfMissing = (one: (typeof missing)[number]) =>
+    savedBy(one) > LOST_FIRST * sum(late, savedBy) ||
+    (one.after.value < MINOR * one.before.value && sum(late, savedBy) < MINOR * (before.late?.value ?? 0));
   const fewerMissing = missing.filter(
-    (one) =>
-      one.effect === "better" && requests.effect === "none" && savedBy(one) > LOST_FIRST * sum(late, savedBy),
+    (one) => one.effect === "better" && requests.effect === "none" && isMainlyOfMissing(one),
   );
   // A request without an answer is not slow, so a change that loses more requests is not told by slow answers.
   const faster = (requests.effect === "worse" ? [] : slowAnswers(result))

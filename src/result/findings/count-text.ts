@@ -1,7 +1,7 @@
-import { magnitudeText, roundedCountText } from "../first/people-text.ts";
+import { countWithDigits, magnitudeText, roundedCountText } from "../first/people-text.ts";
 import { requestNoun } from "../first/words.ts";
 import { LOSS_SHARES } from "../losses.ts";
-import { joined, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
+import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
 import { countText, wholeText } from "../number-text.ts";
 import type { Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
@@ -99,14 +99,16 @@ interface Part {
 const roughCount = ({ scale: { k } }: Result, { count: part, of }: Part) =>
   isRough(part.value, of.value, k) ? withText(part, magnitudeText) : count(part);
 
+/** "21,700 of 22,400" */
+export function exactPartOf(part: Part): Sentence {
+  const [some, all] = pairOf(part.count, part.of);
+  return msg`${some} of ${all}`;
+}
+
 /** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
 export function partOf(result: Result, part: Part): Sentence {
   const some = roughCount(result, part);
-  if (some.text === count(part.of).text)
-    return joined(
-      pairOf(part.count, part.of).map((one) => [one]),
-      " of ",
-    );
+  if (some.text === count(part.of).text) return exactPartOf(part);
   return msg`${some}${/\d/.test(some.text) ? "" : " out"} of ${count(part.of)}`;
 }
 
@@ -120,10 +122,13 @@ export function several(result: Result, part: Part, noun: Sentence): Sentence {
 export const perSecond = (number: SourcedNumber) =>
   withText(number, (value) => (value < 10 ? countText(value, 2) : roundedCountText(value)));
 
-/** Two counts, with all digits if two digits do not distinguish them. */
+/** Two counts, with as many digits as distinguish them. */
 export function pairOf(a: SourcedNumber, b: SourcedNumber) {
-  const isSame = a.value !== b.value && roundedCountText(a.value) === roundedCountText(b.value);
-  const text = isSame ? (value: number) => wholeText(Math.round(value)) : roundedCountText;
+  const digits = [2, 3].find(
+    (digits) => a.value === b.value || countWithDigits(a.value, digits) !== countWithDigits(b.value, digits),
+  );
+  const text = (value: number) =>
+    digits === undefined ? wholeText(Math.round(value)) : countWithDigits(value, digits);
   return [withText(a, text), withText(b, text)] as const;
 }
 

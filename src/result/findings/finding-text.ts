@@ -30,6 +30,7 @@ import { cause, effectText, moreText, outcomeAndGoals, overText, remedy, sameTex
 import { savedBy } from "./comparison.ts";
 import {
   count,
+  exactPartOf,
   inNumber,
   kinds,
   lateWords,
@@ -40,8 +41,8 @@ import {
   SHARE_MIN,
   shareText,
 } from "./count-text.ts";
-import type { HarmAtTime } from "./fault-harm.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import type { HarmAtTime } from "./harm-at-time.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** Losses during this share of a run have no time of their own. */
@@ -64,10 +65,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;
     }
     case "reduced":
-      return msg`${joined(
-        pairOf(finding.count, finding.of).map((one) => [one]),
-        " of ",
-      )} ${requestNoun(result, finding.step)} were answered ${missingFeatureText(result, finding.step)}.`;
+      return msg`${exactPartOf(finding)} ${requestNoun(result, finding.step)} were answered ${missingFeatureText(result, finding.step)}.`;
     case "late": {
       // Older results lack the number of all messages.
       const late = finding.of.value === 0 ? [count(finding.count)] : partOf(result, finding);

@@ -107,7 +107,7 @@ function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Fi
   const isElsewhere = (step: Step) =>
     lostOf(step) - sum(ofWorst.spells, (spell) => lostIn(result, step, spellOf(result, spell)).value) >
     OTHER_OUTAGE * count.value;
-  const elsewhere = told.filter((step) => !ofWorst.steps.includes(step) && isElsewhere(step));
+  const elsewhere = lostSteps.filter((step) => !ofWorst.steps.includes(step) && isElsewhere(step));
   const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
   // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
   const { hardHit: _, ...times } = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
@@ -185,6 +185,7 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
     (lostByWindow[last] ?? 0) > 0 &&
     shareIn([[to, last + 1]], steps).value >= STILL_BAD * shareIn(all.slice(-1), steps).value;
   const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad();
+  const [lastBegins] = all.at(-1) as Spell;
   /** Requests that waited through an outage were answered after it, and count, too. */
   const toldShare = (some: readonly Spell[], kinds: readonly Step[]) => {
     const all = some.flatMap((spell) => kinds.map((step) => [step, spell] as const));
@@ -193,9 +194,8 @@ function timesOf(result: Result, steps: readonly Step[], others: readonly Step[]
       .map(([step, spell]) => sumAt(result, "series", "steps", step, "offered", spell))
       .reduce(plus);
     const [ofEnded, ofOffered] = [shareIn(some, kinds), dividedBy(lost, offered)];
-    return !isOpenEnded && offered.value > 0 && ofOffered.value < WAITED * ofEnded.value
-      ? ofOffered
-      : ofEnded;
+    const isOver = !isOpenEnded || some.every(([, end]) => end <= lastBegins);
+    return isOver && offered.value > 0 && ofOffered.value < WAITED * ofEnded.value ? ofOffered : ofEnded;
   };
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
     ([first, end]): Spell => [
@@ -396,13 +396,12 @@ function whyUndecided(goals: readonly Goal[]): string | undefined {
       return open.length === 1 ? unsettled.replace(`“${id}” is`, "it is") : unsettled;
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
-    // A fix that "only just meets" a goal has these words in its own run, too.
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
-    return `this run only just ${isWithin ? "meets" : "misses"} ${them}`;
+    return `this run ${isWithin ? "meets" : "misses"} ${them}, but others may not`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
-  return reasons.every((why) => why?.startsWith("this run only just")) && reasons.length > 0
-    ? "this run is too close to their limits"
+  return reasons.length > 0 && reasons.every((why) => why?.endsWith("others may not"))
+    ? "other runs may decide them differently"
     : undefined;
 }
 

@@ -27,12 +27,8 @@ export type RecoveryFinding =
   | { readonly kind: "staysDown"; readonly forMs: number }
   /** The traffic of runs for recovery, which differs from the scenario's [1/s]. */
   | { readonly kind: "heldTraffic"; readonly rps: number; readonly between: readonly [number, number] }
-  /** Several faults whose durations are varied together, and their durations in an example. */
-  | {
-      readonly kind: "stretched";
-      readonly lastsMs: number;
-      readonly each: readonly { readonly one: string; readonly ms: number }[];
-    }
+  /** The scenario has several faults, and each run has only one of them. */
+  | { readonly kind: "oneAtATime" }
   /** A fault that the scenario lacks. */
   | { readonly kind: "assumedFault"; readonly trouble: string; readonly isInstead: boolean };
 
@@ -51,8 +47,8 @@ export function recoveryText(finding: RecoveryFinding): string {
       return `The system does not recover in the scenario’s own run. If its last traffic goes on, requests still fail ${durationText(finding.forMs)} later. Ask “why” and “cure”.`;
     case "heldTraffic":
       return `Recovery was tried at a steady ${countText(finding.rps, 2)} requests a second. The scenario has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")}.`;
-    case "stretched":
-      return `The faults are shortened or stretched together. ${durationText(finding.lastsMs, 2)} from the first start to the last end means ${listText(finding.each.map(({ one, ms }) => `${durationText(ms, 2)} of ${one}`))}.`;
+    case "oneAtATime":
+      return "Faults were tried one at a time. Together they may do more harm.";
     case "assumedFault":
       return `The scenario has no fault with a duration, so one was ${finding.isInstead ? "tried instead of its own faults" : "added"}: ${finding.trouble}.`;
   }

@@ -43,7 +43,21 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
     Spell,
     ...Spell[],
   ];
-  return others.length > 0 ? [first, ...others] : inPhases(first, lost, answered);
+  if (others.length === 0) return inPhases(first, lost, answered);
+  const all = [first, ...others];
+  for (const [i, spell] of all.entries())
+    all[i] = widened(spell, [all[i - 1]?.[1] ?? 0, all[i + 1]?.[0] ?? lost.length], lost, answered);
+  return all;
+}
+
+/** A spell beside a worse one may be only the peak of a mild outage. So its edges are found anew within the time between its neighbours. */
+function widened(spell: Spell, around: Spell, lost: readonly number[], answered: readonly number[]): Spell {
+  if (sumIn(lost, spell) >= EDGE * sumIn(lost, around)) return spell;
+  const [from] = around;
+  const found = spellsOf(lost.slice(...around), answered.slice(...around))
+    .map(([first, end]): Spell => [from + first, from + end])
+    .find(([first, end]) => first <= spell[0] && end >= spell[1]);
+  return found ?? spell;
 }
 
 /** Two phases differ if one loses this many times the share of the other. */

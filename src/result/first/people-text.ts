@@ -9,10 +9,13 @@ const SIZES = [
 ] as const;
 
 /** "2.8 billion", "32 million", "41,000", "7". */
-export function roundedCountText(count: number): string {
-  const rounded = Number(count.toPrecision(2));
+export const roundedCountText = (count: number): string => countWithDigits(count, 2);
+
+/** "11,400", "2.84 billion" */
+export function countWithDigits(count: number, digits: number): string {
+  const rounded = Number(count.toPrecision(digits));
   const size = SIZES.find(([from]) => rounded >= from);
-  if (size !== undefined) return `${Number((rounded / size[0]).toPrecision(2))} ${size[1]}`;
+  if (size !== undefined) return `${Number((rounded / size[0]).toPrecision(digits))} ${size[1]}`;
   return wholeText(count < 100 ? Math.round(count) : rounded);
 }
 

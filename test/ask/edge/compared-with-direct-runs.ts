@@ -1,6 +1,6 @@
 import { windowOf } from "../../../src/ask/base-run.ts";
 import { type CheckedLimit, checkLimit, recoveryLimit } from "../../../src/ask/edge/recovery-limit.ts";
-import { disturbanceOf } from "../../../src/ask/edge/trouble.ts";
+import { disturbancesOf } from "../../../src/ask/edge/trouble.ts";
 import { TroubleRuns } from "../../../src/ask/edge/trouble-runs.ts";
 import { memoryStore } from "../../../src/ask/memory-store.ts";
 import { Trials } from "../../../src/ask/trials.ts";
@@ -23,7 +23,7 @@ export async function comparedWithDirectRuns(
   const window = windowOf(scenario);
   const setup = { sets: [], read, window, seeds: ["0", "1", "2"] };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
-  const disturbance = disturbanceOf(scenario, window.fromMs, window.toMs);
+  const [disturbance] = disturbancesOf(scenario, window.fromMs, window.toMs);
   if (disturbance === undefined) throw new Error("the scenario has no trouble");
   const runs = new TroubleRuns(trials, disturbance, [], { left: 30 });
   if (!(await runs.isWell())) return undefined;

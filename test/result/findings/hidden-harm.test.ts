@@ -89,7 +89,9 @@ budgets: [{id: finds, figure: availability, steps: [find], min: 99%}]
 
 test("A limit on the duration of a fault tells of threads that the fault blocks for good.", async () => {
   expect(await checkedAnswer(whole(leaking("at: 10s, for: 6s"), "90s"), "duration")).toContainEqual(
-    matching(/^But long after [\d.]+ s of the silent partner tags, .* of web were still blocked on tags\./),
+    matching(
+      /^The system never fully recovers from [\d.]+ s of the silent partner tags: .* of web were still blocked on tags\./,
+    ),
   );
 });
 
@@ -183,11 +185,11 @@ services: {db: {servers: 1, threads: none, cores: 1, does: {read: [logic: {expon
 queues: {points: {consumers: 2, calls: db/store}}
 budgets:
   - {id: fresh, figure: queueAge, queue: points, max: 5s}
-  - {id: dash, figure: latency, step: dash, quantile: 0.9, max: 60ms, clock: service}
+  - {id: dash, figure: latency, step: dash, quantile: 0.99, max: 60ms, clock: service}
 `);
   expect(all).toContainEqual(
     matching(
-      /^What would help: \d+ consumers .* But more dash requests would have taken over 60 ms at the servers: /,
+      /^What would help: \d+ consumers .* And more dash requests would have taken over 60 ms at the servers: /,
     ),
   );
 });

@@ -50,7 +50,7 @@ test("A fix that is told by one kind of requests names the kind that loses as ma
   };
   expect(texts({ ...own, cures: [cure] })).toContainEqual(
     matching(
-      /Then all pay requests would have been answered\. But more search requests would have gone unanswered/,
+      /Then all pay requests would have been answered\. This meets the goal “paid”\. But more search requests would have gone unanswered/,
     ),
   );
 });

@@ -28,6 +28,8 @@ test.each([
   ["300 s: 3 %", "0-300", 5],
   // The mean of a bad phase and a long, mild one would describe neither.
   ["60 s: 100 %, 600 s: 10 %", "0-60 60-660", 10],
+  // The peak of a second, mild outage is not all of it.
+  ["60 s: 0 %, 27 s: 100 %, 50 s: 0 %, 10 s: 20 %, 1 s: 100 %, 10 s: 20 %, 80 s: 0 %", "60-87 137-158", 2],
   ["60 s: 0 %", "0-60", 0],
 ])(
   "A sentence about losses names the times in which nearly all of them happened: %s",

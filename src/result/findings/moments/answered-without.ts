@@ -1,4 +1,4 @@
-import { min } from "d3-array";
+import { max, min } from "d3-array";
 import { failuresOf, optionalCalls } from "../../first/gone-without.ts";
 import { serviceMissing } from "../../first/left-out.ts";
 import { REPORTED_MIN } from "../../loss-windows.ts";
@@ -6,6 +6,7 @@ import { msg, sumAt, withText } from "../../message.ts";
 import { countText } from "../../number-text.ts";
 import type { Result } from "../../result.ts";
 import type { Span } from "../../span.ts";
+import { TENTH } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { moment, sinceFault, startOf, windowAt } from "./moment.ts";
 
@@ -18,16 +19,13 @@ export function answeredWithout(result: Result): Moment[] {
     step.degraded.findIndex((count) => count > 0),
   );
   const noticed = startOf(result, "stepWindowMs", min(firsts.filter((window) => window >= 0)) ?? 0);
-  const hasDegraded = ({ fromMs: from, toMs: to }: Span) =>
-    sumAt(result, "series", "steps", "*", "degraded", [
-      windowAt(result, from),
-      windowAt(result, to + partWindowMs),
-    ]).value > 0;
+  const degradedIn = ({ fromMs: from, toMs: to }: Span) =>
+    sumAt(result, "series", "steps", "*", "degraded", [windowAt(result, from), windowAt(result, to)]).value;
   return optionalCalls(result).flatMap((call) => {
-    // A retry may have made up for a failed call.
-    const [first] = failuresOf(result, call)
-      .filter(hasDegraded)
-      .sort((a, b) => a.fromMs - b.fromMs);
+    // A retry may have made up for a failed call, and single calls fail at any time.
+    const failures = failuresOf(result, call);
+    const least = TENTH * (max(failures, degradedIn) ?? 0);
+    const [first] = failures.filter((span) => degradedIn(span) > least).sort((a, b) => a.fromMs - b.fromMs);
     if (first === undefined) return [];
     const window = Math.round((first.fromMs - fromMs) / partWindowMs);
     const start = sinceFault(result, startOf(result, "partWindowMs", window), partWindowMs);

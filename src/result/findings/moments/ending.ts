@@ -56,11 +56,13 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const next = windows[windows.indexOf(last) + 1];
   const after = isOver ? { span: [end, trafficEnd] as const } : next;
   if (after === undefined || requests(result, after.span, "full", "degraded").value === 0)
-    return [
-      moment(result, at, "end", [
-        at.value > clock.toMs ? "With the traffic over, the last requests fail" : "No more requests fail",
-      ]),
-    ];
+    return lostBetween(result, at.value, clock.endedMs).value > 0
+      ? []
+      : [
+          moment(result, at, "end", [
+            at.value > clock.toMs ? "With the traffic over, the last requests fail" : "No more requests fail",
+          ]),
+        ];
   const share = answeredIn(result, after);
   const isNearlyAll = share.value >= LOSS_SHARES.nearlyAll;
   // The first finding leaves out the few losses after an outage.

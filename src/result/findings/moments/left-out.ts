@@ -21,7 +21,7 @@ export function leftOut(result: Result): Moment[] {
     const event = result.timeline.findIndex(({ kind, part }) => kind === "mask" && part === name);
     const first = eventAt(result, event);
     const isRestarted = scenarioValue(result, "services", name, "health", "restart") === true;
-    const then = isRestarted ? "are started again" : "get no requests";
+    const then = isRestarted ? "are restarted" : "are taken out of use";
     const called = { name: partLabel(result, name) };
     return [
       {

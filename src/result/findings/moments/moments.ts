@@ -30,6 +30,7 @@ export function moments(result: Result): Moment[] {
   const late = lateQueues(result).map(({ queue }) => queue);
   const isHarmed =
     troubled.length + late.length > 0 || result.goals?.some(({ isKept }) => isKept === false) === true;
+  const withoutServers = leftOut(result);
   const earlier = [
     ...faultMoments,
     ...byHand(result),
@@ -38,7 +39,9 @@ export function moments(result: Result): Moment[] {
           ...scaled(result, troubled),
           ...surges(result, troubled),
           ...refusedConnections(result),
-          ...failedChecks(result),
+          ...failedChecks(result).filter(
+            ({ part }) => !withoutServers.some((one) => one.part?.split(":")[0] === part),
+          ),
         ]
       : []),
     ...throttled(result),
@@ -54,7 +57,7 @@ export function moments(result: Result): Moment[] {
         : []),
     ...givenUp(result),
     ...masks(result),
-    ...leftOut(result),
+    ...withoutServers,
     ...answeredWithout(result),
     ...money(result),
   ];

@@ -287,7 +287,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `But (nearly )?all of these would have been (.+), up from ${COUNT}`,
+    `But (nearly )?all unanswered requests would have been (.+), up from ${COUNT}`,
     ({ own, changed }, nearly, who, was) => {
       const [before, after] = [own, changed].map((run) => lostOf(run, kindsIn(own, who))) as [number, number];
       const isAll = after >= (nearly === "" ? 1 : 0.9) * lostOf(changed);

@@ -123,6 +123,15 @@ export function areTimesWhole(own: Json, text: string): Verdict {
   );
 }
 
+/** Some metrics of a part, in the last window of the traffic and in the last one of the run. */
+function lastValues({ series, clock }: Json, family: string, name: string, metric: RegExp): number[] {
+  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  return Object.entries(series.parts[family] ?? {})
+    .filter(([part]) => part.split(/[:/]/)[0] === name)
+    .flatMap(([, metrics]) => Object.entries(metrics).filter(([key]) => metric.test(key)))
+    .flatMap(([, values]) => [values[last] ?? 0, values.at(-1) ?? 0]);
+}
+
 /** Sentences that follow from the figures of the run alone. */
 export const COUNTS: readonly Form<Json>[] = [
   [
@@ -264,9 +273,30 @@ export const COUNTS: readonly Form<Json>[] = [
     "The last second with under .+ answered(?: in full)? came after (.+), and the goal “(.+)” allows (.+)",
     (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
+  [
+    `At the end, ${COUNT} messages? of (.+) (?:was|were) (?:lost or given up|still not handled)`,
+    (own, count, queue) => {
+      const { owed = 0, written = 0 } = own.books?.[queue] ?? {};
+      return isNear(count, owed - written) || `${owed - written} are left`;
+    },
+  ],
+  [
+    String.raw`At the end, (?:about (\d+) %|nearly all) of the threads of (\S+) were still blocked on (\S+)`,
+    (own, percent, from, to) => {
+      const shares = lastValues(own, "calls", `${from} > ${to}`, /^threadsShare$/);
+      return shares.some((share) => Math.abs(100 * share - Number(percent || 100)) <= 10) || `${shares}`;
+    },
+  ],
+  [
+    String.raw`At the end, (\S+) was saturated, so a longer run may miss goals`,
+    (own, service) => {
+      const shares = lastValues(own, "services", service, /tilisation$/);
+      return shares.some((share) => share > 0.95) || `${shares}`;
+    },
+  ],
   // These sentences repeat members of the result, or tell what was tried.
   [
-    "(?:At the end, |This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
+    "(?:At the end, .+ (?:were still owe|too much was in wallet)|This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
     () => true,
   ],
   [

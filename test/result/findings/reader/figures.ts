@@ -50,6 +50,7 @@ export interface Json {
         readonly late: number;
         readonly missing: number;
         readonly owed: number;
+        readonly written: number;
         readonly publishedTwice?: number;
         readonly writtenTwice?: number;
       }

@@ -121,9 +121,12 @@ const HELD =
 /** "Without the faults, all goals are met with about 17 % more load. Above that, the goal “core” is missed." */
 export function isLimit(asked: Asked, text: string): Promise<Verdict> {
   const [, given, rest = ""] =
-    /^(?:Without the (other )?faults, |Within the run of [^,]+, )?(.+)\.$/.exec(text) ?? [];
+    /^(?:Without the (other )?faults(?: and within [^,]+)?, |Within the run of [^,]+, )?(.+)\.$/.exec(text) ??
+    [];
   const [kept] = given === undefined ? [] : troubleIn(asked, "").faults;
-  const also = text.startsWith("Without the ") ? withoutFaults(asked, kept) : [];
+  // Every variant of `edge` leaves out the other faults.
+  const also =
+    text.startsWith("Without the ") && asked.answer.question !== "edge" ? withoutFaults(asked, kept) : [];
   const sentences = rest
     .split(/\. (?=[A-Z])/)
     .map((one) => one.replace(/^./, (letter) => letter.toLowerCase()));

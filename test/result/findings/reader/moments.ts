@@ -113,6 +113,13 @@ export const MOMENTS: readonly Form<Moment>[] = [
         between(own, atMs - WINDOW_MS, Number.POSITIVE_INFINITY).lost > 0) ||
       "none fail then",
   ],
+  [
+    "No more requests fail|With the traffic over, the last requests fail",
+    ({ own, atMs }) => {
+      const { lost, waiting } = between(own, atMs, Number.POSITIVE_INFINITY);
+      return lost === waiting || `${lost} fail later`;
+    },
+  ],
   // Actions and deployments have durations of their own.
   ["(?:By hand|Scaling rule): .+|.+: (?:rolling update|restarted in).*", () => true],
   [`[^;]+: [^;]+ for ${DURATION}(?:;.*)?`, isFault],

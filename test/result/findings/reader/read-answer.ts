@@ -31,7 +31,7 @@ import {
 } from "./figures.ts";
 import { isLimit, isNoWorse, times } from "./limits.ts";
 import { falseClaims } from "./read-claims.ts";
-import { failsLater, isOverloaded, isRecovery } from "./recoveries.ts";
+import { failsLater, isOverloaded, isRecovery, staysDown } from "./recoveries.ts";
 import { troubleIn } from "./troubles.ts";
 
 /** What is wrong with the sentences of an answer; empty if all are true. */
@@ -203,8 +203,8 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   ["The system does not recover in the scenario’s own run\\. .+ still fail (.+) later\\. Ask .+", failsLater],
   [
-    `But long after ${DURATION} of (.+), (?:about \\d+ %|nearly all) of the threads of (\\S+) were still blocked on (\\S+)\\. Each such fault takes more threads, unless these calls get a time-out`,
-    async (asked, time, words, from, to) => {
+    `The system never fully recovers from ${DURATION} of (.+): long afterwards, (?:about \\d+ %|nearly all) of the threads of (\\S+) were still blocked on (\\S+)\\. Each such fault takes more threads, unless these calls get a time-out(?:\\. If the fault lasts ${DURATION}, the system stays down)?`,
+    async (asked, time, words, from, to, down) => {
       const set = troubleIn(asked, words).lasting(msIn(time));
       // A goal for the time after a fault may allow no fault of this length.
       const run = asked.isValid(set) ? await asked.simulate(set) : asked.own;
@@ -212,12 +212,13 @@ const FORMS: readonly Form<Asked>[] = [
       const shares = Object.entries(calls).flatMap(([call, { threadsShare = [] }]) =>
         call.startsWith(`${from} > ${to}`) ? threadsShare.slice(-1) : [],
       );
-      return shares.some((share) => (share ?? 0) > 0) || "no thread is blocked at the end";
+      if (!shares.some((share) => (share ?? 0) > 0)) return "no thread is blocked at the end";
+      return down === "" || staysDown(asked, words, down);
     },
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|At the end, .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|The faults are shortened .+|No change that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
+    "Tried: .+|At the end, .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

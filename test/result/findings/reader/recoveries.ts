@@ -101,7 +101,7 @@ async function recovers(
   return isBack || `${JSON.stringify(end)} at the end, and ${JSON.stringify(before)} before`;
 }
 
-async function staysDown(asked: Asked, words: string, time: string): Promise<Verdict> {
+export async function staysDown(asked: Asked, words: string, time: string): Promise<Verdict> {
   const { before, earlier, end } = await minutesAround(asked, words, msIn(time), []);
   const isDown = [earlier, end].some(
     ({ share, waiting }) => share > before.share + 0.005 || waiting > 2 * before.waiting + 3,
@@ -114,18 +114,20 @@ interface Recovered extends Asked {
   readonly afterMs: number;
 }
 
+const eachIn = (faults: string): string[] => faults.split(/(?:,| or) (?=the )/);
+
 const RECOVERIES: readonly Form<Recovered>[] = [
   [
     `The system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from ${DURATION})?`,
     (asked, back, words, down) =>
       allOf(
-        () => recovers(asked, words, back, [], asked.afterMs),
+        ...eachIn(words).map((one) => () => recovers(asked, one, back, [], asked.afterMs)),
         () => down === "" || staysDown(asked, words, down),
       ),
   ],
   [
     `The system does not recover from ${DURATION} of (.+)`,
-    (asked, time, words) => staysDown(asked, words, time),
+    (asked, time, words) => allOf(...eachIn(words).map((one) => () => staysDown(asked, one, time))),
   ],
   [
     `With ${COUNT} (%|times) (?:of )?the current load, the system recovers (?:even )?from ${DURATION} of (.+)`,

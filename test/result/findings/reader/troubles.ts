@@ -1,5 +1,6 @@
+import { greatest, groups } from "d3-array";
 import { type Asked, type Changes, faultsOf, msText } from "./answer-runs.ts";
-import type { Fault, Round } from "./figures.ts";
+import { type Fault, msAt, type Round, sum } from "./figures.ts";
 
 /** The fault or rush that a sentence is about. */
 export interface Trouble {
@@ -12,16 +13,47 @@ export interface Trouble {
 export const curvesOf = ({ own }: Asked) =>
   Object.entries(own.scenario.resolved.traffic).filter(([, { background }]) => background !== undefined);
 
-/** `duration` varies the first fault; `edge` all faults, or else the rush, or else a silence that its words name. */
+/** Words that tell kinds of faults apart. */
+const KINDS: Readonly<Record<string, RegExp>> = {
+  grayService: /(slow|silent|failing) (service|server|shard)/,
+  grayPartner: /partner/,
+  loseServers: /loss of/,
+  restartServers: /deployment/,
+  degradeCalls: /calls/,
+  lockTable: /locked/,
+};
+
+/** The faults that begin and end together, and that fit these words best. */
+function faultsIn({ own }: Asked, all: readonly Fault[], words: string): Fault[] {
+  const time = / at (\d\d:\d\d:\d\d)/.exec(words)?.[1];
+  const count = Number(/^the (\d+) faults/.exec(words)?.[1]);
+  const best = greatest(
+    groups(all, (fault) => `${fault.at} ${fault.for}`),
+    ([, faults]) => {
+      const [{ at, kind, name }] = faults as [Fault];
+      return sum([
+        4 * Number(time !== undefined && Math.abs(msAt(own, time) - at) < 1000),
+        2 * Number(words.includes(`“${name}”`) || faults.length === count),
+        Number(KINDS[String(kind)]?.test(words) === true),
+        Number(namesPart({ faults: faults.slice(0, 1) }, words)),
+      ]);
+    },
+  );
+  return best?.[1] ?? [];
+}
+
+/** `duration` varies the first fault; `edge` the faults that its words name, or else the rush, or else a silence. */
 export function troubleIn(asked: Asked, words: string): Trouble {
   const { toMs } = asked.own.clock;
   const all = faultsOf(asked).filter(({ at }) => at < toMs);
-  const faults =
-    asked.answer.question === "edge" ? all : all.filter(({ kind }) => kind !== "restartServers").slice(0, 1);
+  const isEdge = asked.answer.question === "edge";
+  const faults = isEdge
+    ? faultsIn(asked, all, words)
+    : all.filter(({ kind }) => kind !== "restartServers").slice(0, 1);
   const rounds = curvesOf(asked).flatMap(([name, curve]) =>
     curve.rounds.map((round, i) => ({ key: `traffic.${name}.rounds.${i}`, ...round })),
   );
-  if (faults.length > 0) return ofFaults(asked, faults);
+  if (faults.length > 0) return ofFaults(asked, faults, isEdge ? all : faults);
   if (rounds.length > 0) return ofRush(rounds);
   const part = words.split(" ").at(-1) ?? "";
   const target =
@@ -33,19 +65,15 @@ export function troubleIn(asked: Asked, words: string): Trouble {
   return { atMs: toMs / 2, faults: [], lasting };
 }
 
-function ofFaults(asked: Asked, faults: readonly Fault[]): Trouble {
-  const endOf = ({ at, for: lasts }: Fault) => (lasts === undefined ? asked.own.clock.toMs : at + lasts);
-  const firstMs = Math.min(...faults.map(({ at }) => at));
-  const lastsMs = Math.max(...faults.map(endOf)) - firstMs;
+/** @param all faults that are left out, apart from the varied ones */
+function ofFaults(asked: Asked, faults: readonly Fault[], all: readonly Fault[]): Trouble {
+  const firstMs = faults[0]?.at ?? 0;
   const lasting = (ms: number, atMs = firstMs) =>
-    faults.flatMap((fault) => {
+    all.flatMap((fault) => {
       const key = `faults.${faultsOf(asked).indexOf(fault)}`;
-      const [after, lasts] = [fault.at - firstMs, endOf(fault) - fault.at].map(
-        (time) => (time * ms) / lastsMs,
-      ) as [number, number];
-      return ms === 0
+      return ms === 0 || !faults.includes(fault)
         ? [`${key}.off=true`]
-        : [`${key}.at=${msText(atMs + after)}`, `${key}.for=${msText(lasts)}`];
+        : [`${key}.at=${msText(atMs)}`, `${key}.for=${msText(ms)}`];
     });
   return { atMs: firstMs, faults, lasting };
 }
@@ -65,7 +93,7 @@ function ofRush(rounds: readonly (Round & { readonly key: string })[]): Trouble 
 }
 
 /** Whether the words for a single fault name the part that it hits. */
-export const namesPart = ({ faults }: Trouble, words: string): boolean =>
+export const namesPart = ({ faults }: Pick<Trouble, "faults">, words: string): boolean =>
   faults.length !== 1 ||
   faults.every(({ partner, service, queue, from }) =>
     words.includes(String(partner ?? service ?? queue ?? from)),
