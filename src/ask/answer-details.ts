@@ -80,7 +80,10 @@ export const testedAt = (at: string, outcome: TrialOutcome, goals?: readonly str
     [...outcome.readings.keys()].filter(
       (goal) => stateOf(goal) === state && (goals?.includes(goal) ?? state !== "kept"),
     );
-  return { at, missed: having("missed"), met: having("kept"), undecided: having("edge") };
+  const missed = having("missed");
+  // A goal counts as missed if a longer run would miss it.
+  const why = missed.length > 0 && !missed.some((goal) => outcome.hasMissed(goal)) && outcome.unsettled;
+  return { at, missed, met: having("kept"), undecided: having("edge"), ...(why && { why }) };
 };
 
 /** The goals that all these outcomes meet, except those that a search has left out. */

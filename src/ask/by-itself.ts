@@ -7,9 +7,11 @@ import { firstFindings } from "../result/findings/findings.ts";
 import { requestFindings } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
+import { sumAt } from "../result/message.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result, Tried } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
+import { coreStepsOf } from "../result/steps.ts";
 import { unansweredRequests } from "../result/unanswered.ts";
 import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -259,10 +261,15 @@ function trialsOf(
   return new Trials(setup, { version: "", store, executor, signal, own, ...limit });
 }
 
+/** Whether a goal is missed, many requests of some kind went unanswered, or messages are missing. */
 function wentWrong(own: Result): boolean {
   const { goals = [], totals, scale } = own;
   if (goals.some(({ isKept }) => isKept === false)) return true;
-  const offered = Object.values(totals).reduce((sum, counts) => sum + counts.offered, 0);
-  const lost = unansweredRequests(own).value;
-  return lost >= LOSS_SHARES.some * offered && lost / scale.k >= REPORTED_MIN;
+  const isMany = (count: number, of: number) =>
+    count >= Math.max(LOSS_SHARES.some * of, REPORTED_MIN * scale.k);
+  return (
+    isMany(unansweredRequests(own).value, sumAt(own, "totals", "*", "offered").value) ||
+    coreStepsOf(own).some((step) => isMany(unansweredRequests(own, step).value, totals[step].offered)) ||
+    Object.values(own.books ?? {}).some(({ missing, owed }) => isMany(missing, owed))
+  );
 }

@@ -49,6 +49,10 @@ export interface Room {
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
   /** Harm without a goal at a load that meets the goals, as clauses: "most answers are degraded". */
   readonly uncovered?: readonly string[];
+  /** The same at the current load. */
+  readonly uncoveredNow: readonly string[];
+  /** The loads that the answer names, as they were run. */
+  readonly shown?: readonly { readonly load: number; readonly outcome: TrialOutcome }[];
   /** The outcome at the lowest load, if it was run. */
   readonly least: TrialOutcome | undefined;
   /** Why there is no verdict at `unsafe`, if that is the reason. */
@@ -106,7 +110,8 @@ export async function roomOf(
   const judged = [...own.readings.keys()].filter((id) =>
     limits.some((limit) => limit.id === budgetIdOf({ id }) && limit.severity === "error"),
   );
-  const known = { never, ofRate, needingLoad, byChance, close, judged, own, least };
+  const uncoveredNow = missed.length === 0 ? uncoveredHarm(scenario, own) : [];
+  const known = { never, ofRate, needingLoad, byChance, close, judged, own, least, uncoveredNow };
   if (judged.length === 0) return { ...known, limit: undefined, beyond: undefined };
 
   const runsAt = (k: number, limits: readonly Limit[], isComplete = false) =>
@@ -145,6 +150,7 @@ export async function roomOf(
         ...known,
         limit: undefined,
         beyond: "most",
+        shown: [{ load: MOST, outcome: await outcomeAt(MOST, 1) }],
         uncovered: uncoveredHarm(scenario, await outcomeAt(MOST, 1)),
       };
     const [least] = await trials.run([trialAt(1 / MOST, asked, SEEDS)]);
@@ -187,17 +193,32 @@ export async function roomOf(
   return {
     ...{ ...known, limit, first: brokenFirst, unclear, why, beyond: undefined },
     uncovered: uncoveredHarm(scenario, await outcomeAt(limit.safe, 1)),
+    shown: [
+      { load: limit.safe, outcome: await outcomeAt(limit.safe, 1) },
+      { load: limit.unsafe, outcome: await outcomeAt(limit.unsafe, seedsAbove) },
+    ],
     ...(missedBelow.length > 0 && { gap: { load: half, missed: missedBelow } }),
   };
 }
 
-function uncoveredHarm({ budgets }: Scenario, outcome: TrialOutcome): string[] {
+function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutcome): string[] {
   const { late = {}, messages = 0 } = outcome.peopleBySeed[0] ?? {};
   const least = Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages);
   const hasGoal = (queue: string) => budgets.some((budget) => Object.values(budget).includes(queue));
   const queues = Object.keys(late).filter((queue) => (late[queue] ?? 0) > least && !hasGoal(queue));
   const isDegraded = outcome.totalOf("degraded") > LOSS_SHARES.most * outcome.people("asked");
+  const steps = Object.keys(requests);
+  // A goal on all requests hides the losses of a rare kind.
+  const failing = steps.filter(
+    (step) =>
+      steps.length > 1 &&
+      requests[step]?.core !== false &&
+      outcome.people("unanswered", step) >=
+        Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.many * outcome.people("asked", step)) &&
+      !budgets.some((budget) => "steps" in budget && String(budget.steps) === step),
+  );
   return [
+    ...(failing.length > 0 ? [`over a tenth of the ${listText(failing)} requests go unanswered`] : []),
     ...(queues.length > 0 ? [`messages of ${listText(queues)} are late or lost`] : []),
     ...(isDegraded ? ["most answers are degraded"] : []),
   ];

@@ -86,7 +86,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const others = turning.slice(LISTED_MAX).map(({ dial }) => dial.path);
   const close = own.goalsThatAre("edge");
   return {
-    tone: turning.length + unsure.length + close.length === 0 ? "good" : "plain",
+    tone: turning.length + unsure.length + close.length + untried === 0 ? "good" : "plain",
     findings: [
       ...listed.map(({ dial, text, goals, outcome }, i) => {
         const at = i === 0 ? `check ${dial.path} first: if it` : `if ${dial.path}`;
@@ -104,7 +104,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
           // Without a goal that could be judged, nothing is known of any effect.
           quiet.length === 0 || screen.goals.length === 0
             ? []
-            : [`any one of the ${quiet.length}${quiet.length < all ? " other" : ""} assumed values`],
+            : [
+                `any one of the ${quiet.length}${quiet.length + untried < all ? " other" : ""} assumed values${untried > 0 ? " that were tried" : ""}`,
+              ],
       },
       { kind: "close", all: close },
       { kind: "fixed", all: ["traffic", "faults", "servers", "shards", "published values"] },

@@ -2,13 +2,13 @@ import { sum } from "d3-array";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
-import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { LONG_MS, REPORTED_MIN } from "../result/loss-windows.ts";
 import type { CountByName, OtherSeed, People } from "../result/people.ts";
 import { losesMessages, peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { isMissed, isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
-import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
+import type { AnyScenario, Budget, Scenario } from "../scenario/scenario.ts";
 import { SEEDS, SEEDS_AT_LIMIT, type Trial } from "./base-run.ts";
 import { type Excess, hasFigure } from "./excess.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./goals.ts";
@@ -17,6 +17,9 @@ import { type GoalState, missedIn, readingsOf, stateOf } from "./goals.ts";
 const QUICK = 300_000;
 /** Runs with fewer events are tried only at scales fine enough for a verdict. */
 const SHORT = 1_500_000;
+
+/** A figure is far from its limit if it differs by this logarithm. */
+const FAR = Math.log(2);
 
 /** The outcome of a trial: its goals, and how users fared. */
 export class TrialOutcome {
@@ -70,9 +73,17 @@ export class TrialOutcome {
     return readings === undefined ? "kept" : stateOf(readings);
   }
 
-  isOfLatency(id: string): boolean {
+  isOf(figure: Budget["figure"], id: string): boolean {
     const { budgets = [] } = this.scenario as Partial<Scenario>;
-    return budgets.some((budget) => budget.id === budgetIdOf({ id }) && budget.figure === "latency");
+    return budgets.some((budget) => budget.id === budgetIdOf({ id }) && budget.figure === figure);
+  }
+
+  /** Whether the scenario has a goal that allows answers of over 10 s, and meets it. */
+  get allowsLongWaits(): boolean {
+    const { budgets = [] } = this.scenario as Partial<Scenario>;
+    return budgets.some(
+      ({ id, figure, max = 0 }) => figure === "latency" && max > LONG_MS && this.stateOf(id) === "kept",
+    );
   }
 
   /** Whether `hongbao run` would call a goal undecided, because the first seed's figure is close to its limit. */
@@ -83,6 +94,11 @@ export class TrialOutcome {
   /** Whether `hongbao run` would call a goal met. */
   isKeptInRun(id: string): boolean {
     return !this.goalsMissedIn(0).includes(id) && !this.isClose(id) && this.unsettled === undefined;
+  }
+
+  /** Whether the first seed's figure is beyond the limit of a goal. */
+  hasMissed(id: string): boolean {
+    return this.isClose(id) || this.missedInRun.includes(id);
   }
 
   /** Goals that `hongbao run` would call missed. */
@@ -109,6 +125,13 @@ export class TrialOutcome {
   /** Goals so close to their limits that chance decides them: seeds disagree, or a single run cannot tell. */
   get marginalGoals(): string[] {
     return [...this.goalsThatAre("edge"), ...this.closeGoals];
+  }
+
+  /** Whether one seed meets a goal by far, and another one misses it by far. */
+  get isTipping(): boolean {
+    return [...this.readings.values()].some(
+      (all) => all.some(({ log }) => log < -FAR) && all.some((one) => hasFigure(one) && one.log > FAR),
+    );
   }
 
   /** Distance of a goal from its limit with the first seed, as a logarithm; below 0 it is met. */

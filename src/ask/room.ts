@@ -46,10 +46,17 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tries: [
       { what: "as it was", outcome: as.own },
       ...(without === undefined ? [] : [{ what: "without its faults", outcome: without.own }]),
+      ...triesOf(as, ""),
+      ...triesOf(without, ", without its faults"),
     ],
     more: { room: { as: roomData(as), without: without === undefined ? null : roomData(without) } },
   };
 }
+
+const triesOf = (room: Room | undefined, given: string): AnswerDetails["tries"] =>
+  (room?.shown ?? []).flatMap(({ load, outcome }) =>
+    load === 1 ? [] : [{ what: `${loadText(load)}${given}`, outcome }],
+  );
 
 function toneOf(room: Room): AnswerDetails["tone"] {
   const { never, byChance, close, limit, beyond } = room;
@@ -84,7 +91,8 @@ function findingsOf(room: Room, given?: string): AnswerFinding[] {
           },
         ]
       : []),
-    { kind: "uncovered", all: room.uncovered ?? [] },
+    { kind: "uncovered", all: room.uncoveredNow, tried: "even at the current load" },
+    { kind: "uncovered", all: (room.uncovered ?? []).filter((harm) => !room.uncoveredNow.includes(harm)) },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
     { kind: "needingLoad", all: room.needingLoad },
     { kind: "noLimit", all: missedNow(room) },

@@ -4,6 +4,7 @@ import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts
 import { cure, remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
 import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
+import { pathOf } from "./overrides.ts";
 import { rejectionOf } from "./setting-changes/regression.ts";
 import { settings } from "./setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedText } from "./setting-words.ts";
@@ -35,6 +36,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const cures = [...(await settingCures(trials, scenario, unmetBy(better))), ...better];
   const left = unmetBy(cures);
   const close = own.marginalGoals;
+  const advised = cures.flatMap(({ cure }) => cure.set.map(pathOf));
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
     { kind: "unmet", all: left, tried: "single setting" },
@@ -54,7 +56,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     {
       kind: missed.length > 0 ? "noFix" : "idle",
       // Without a goal that could be judged, nothing is known of any effect.
-      all: screen.goals.length === 0 ? [] : free.map(({ path }) => path),
+      all:
+        screen.goals.length === 0
+          ? []
+          : free.map(({ path }) => path).filter((path) => !advised.includes(path)),
     },
     { kind: "unjudged", all: screen.unjudged },
     { kind: "close", all: close },

@@ -17,6 +17,7 @@ import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides, type Overrides } from "./overrides.ts";
 import { safeFactor } from "./safe-size.ts";
 import { missingTimeouts } from "./setting-changes/blocking-calls.ts";
+import { isDatabase } from "./setting-changes/essential-work.ts";
 import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "./setting-changes/trouble.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "./spared.ts";
 import { RunLimitError, type Trials } from "./trials.ts";
@@ -53,8 +54,10 @@ export function lastResorts(scenario: Scenario, result: Result): (size: SizePara
 }
 
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */
-export function conditionOf({ services = {} }: Scenario, { key, name = "" }: SizeParameter) {
-  const service = services[name];
+export function conditionOf(scenario: Scenario, { key, name = "" }: SizeParameter) {
+  const service = scenario.services?.[name];
+  if (key === `services.${name}.servers` && service?.servers === 1 && isDatabase(name, scenario))
+    return `the work of ${name} can be spread over replicas or shards`;
   if (/^partners\..+\.connections$/.test(key)) return `${name} can take as many`;
   return key.endsWith(".threads") && service?.cores === undefined && callsOfService(service).length === 0
     ? `${name} has CPU time to spare`

@@ -21,12 +21,30 @@ export const keptOrSpared =
     const before = asItWas(outcome.trial.k);
     if (before !== undefined && outcome.losesMoreMessages(before)) return false;
     if (goal !== MOST_ANSWERED_GOAL) return outcome.stateOf(goal) === "kept";
-    const harm = before && lossOf(before);
-    if (!outcome.replications.every(({ complete }) => complete)) return false;
-    if (before === undefined || harm === undefined) return false;
-    // A late message is better than a lost one.
-    const [missing, left] = [before.totalOf("missing"), outcome.totalOf("missing")];
-    const savesMessages =
-      harm === "late" && missing >= REPORTED_MIN * before.trial.k && left <= SPARES * missing;
-    return savesMessages || outcome.people(harm) <= SPARES * before.people(harm);
+    return (
+      before !== undefined &&
+      outcome.replications.every(({ complete }) => complete) &&
+      spares(before, outcome)
+    );
   };
+
+/** Whether a change halves the harm: the losses, or else the late messages or slow answers by which a goal is missed. */
+function spares(before: TrialOutcome, after: TrialOutcome): boolean {
+  const isHalved = (was: number, is: number) => was >= REPORTED_MIN * before.trial.k && is <= SPARES * was;
+  const harm = lossOf(before);
+  if (harm !== undefined && isHalved(before.people(harm), after.people(harm))) return true;
+  // A late message is better than a lost one.
+  if (harm === "late" && isHalved(before.totalOf("missing"), after.totalOf("missing"))) return true;
+  const countOf = (outcome: TrialOutcome, goal: string) =>
+    outcome.isOf("queueAge", goal) ? outcome.people("late") : (outcome.peopleBySeed[0]?.tooSlow?.[goal] ?? 0);
+  return (
+    after.people("unanswered") < before.people("unanswered") + REPORTED_MIN * before.trial.k &&
+    before
+      .goalsThatAre("missed")
+      .some(
+        (goal) =>
+          countOf(before, goal) > before.people("unanswered") &&
+          isHalved(countOf(before, goal), countOf(after, goal)),
+      )
+  );
+}

@@ -12,7 +12,7 @@ import {
   type CapacityResult,
   type Place,
 } from "../result/capacity/capacity-result.ts";
-import { nounAt } from "../result/capacity/size-words.ts";
+import { nounAt, partText } from "../result/capacity/size-words.ts";
 import type { System } from "../result/capacity/system.ts";
 import { isVague } from "../result/capacity/vague.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
@@ -108,8 +108,9 @@ export async function findLimit(
     budgets,
     runs: tested.runs,
     notes: [
-      ...notes,
-      ...overloads(tested, isDownwards ? tested.values.reverse() : tested.values),
+      ...[...notes, ...overloads(tested, isDownwards ? tested.values.reverse() : tested.values)].map((note) =>
+        withUnit(note, axis),
+      ),
       ...(broken.length > 0 ? [`broken before the limit, as warnings may be: ${broken.join(", ")}`] : []),
     ],
     ...(system && { system }),
@@ -117,6 +118,16 @@ export async function findLimit(
     tested: table,
   };
 }
+
+/** The search knows its values only as numbers: "at 2 times the traffic," for "at 2". */
+const withUnit = (note: string, axis: string): string =>
+  note.replace(/^at ([\d.]+) /, (bare, value: string) =>
+    axis === LOAD
+      ? `at ${value} times the traffic, `
+      : nounAt(axis)
+        ? `with ${partText(axis, value)}, `
+        : bare,
+  );
 
 /** Up to this many sizes, each is run, so that the answer can say what it would mean. */
 const SIZES_MAX = 6;

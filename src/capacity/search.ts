@@ -64,7 +64,7 @@ function noLimit(tested: SearchRuns, status: NoLimit): Found {
     const ids = [...new Set(blank.map(({ limit }) => limit.id))].join(", ");
     if (ids === "") return [];
     return [
-      `at ${span.text(x)} too little was seen of ${ids}, or a run was cut short: try longer runs, or another end`,
+      `at ${span.text(x)} too little was seen of ${ids}, or a run was cut short: try longer runs, or another range (--vary)`,
     ];
   });
   return { status, notes: status === "no data" ? notes : [] };

@@ -9,12 +9,15 @@ import { alphaOf, isJudged, type Limit, limitCount } from "./limit.ts";
 /** From fewer seeds, a figure on the wrong side of its limit proves nothing, even if a queue grows. */
 const SEEDS_MIN = 20;
 
+/** Runs with fewer events take about a second. */
+const SHORT_EVENTS = 1.5e6;
+
 const isMissed = ({ estimate, max, min }: Verdict): boolean =>
   estimate !== null && marginOf(estimate, max, min) < 0;
 
 /**
  * Judges the budgets of a scenario while replications finish. It evaluates them after 5, 10 and 20 replications, for example. Each
- * evaluation is a *look*, and the schedule is fixed before the first run. A pass or fail is final.
+ * evaluation is a *look*, and the schedule is fixed before the first run. A fail is final, and usually a pass is, too.
  */
 export class Decision {
   readonly looks: readonly number[];
@@ -49,10 +52,17 @@ export class Decision {
   private isSettled(judged: Verdict): boolean {
     const { id, verdict, samples, samplesMin, replications } = judged;
     if (verdict === "undecided") return this.isGrowing(id) && !isMissed(judged);
-    if (verdict !== "no data") return true;
+    if (verdict !== "no data") return !this.mayTip(judged);
     if (seedWithoutLevel(id, this.seen) !== undefined) return true;
     const most = this.looks.at(-1) ?? 0;
     return (2 * samples * most) / replications < samplesMin;
+  }
+
+  /** Retries may bring a system down with some seeds only, of which the others show nothing. So if runs are short, a pass needs all looks. */
+  private mayTip({ verdict }: Verdict): boolean {
+    return (
+      verdict === "pass" && this.seen.some(({ isRetrying, events }) => isRetrying && events < SHORT_EVENTS)
+    );
   }
 
   private isGrowing(id: string): boolean {
@@ -83,8 +93,8 @@ export class Decision {
     for (const { ids, ...asked } of figures) {
       const alpha = alphaOf(asked.budget.confidence, this.looks.length, limits);
       for (const id of ids) {
-        const before = this.verdicts.get(id)?.verdict;
-        if (before === "pass" || before === "fail") continue;
+        const before = this.verdicts.get(id);
+        if (before?.verdict === "fail" || (before?.verdict === "pass" && !this.mayTip(before))) continue;
         const judged = judge(asked, id, replications, alpha);
         this.verdicts.set(id, this.isLost(judged) ? { ...judged, verdict: "fail" } : judged);
       }

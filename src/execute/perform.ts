@@ -4,6 +4,7 @@ import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
@@ -36,13 +37,13 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
     },
   };
   try {
-    const { result, budgets, figures, people, needs, encode } = await byKind<AnyScenario, Promise<RunData>>(
-      scenario,
-      {
-        architecture: (architecture) => runOf(architecture, settings, watch),
-        lab: (lab) => runOfLab(lab, settings, watch),
-      },
-    );
+    const { result, budgets, figures, people, needs, isRetrying, encode } = await byKind<
+      AnyScenario,
+      Promise<RunData>
+    >(scenario, {
+      architecture: (architecture) => runOf(architecture, settings, watch),
+      lab: (lab) => runOfLab(lab, settings, watch),
+    });
     const { events, complete, incompleteBecause } = result;
     const lost = task.until?.find((loss) => incompleteBecause.includes(lostText(loss)))?.goal;
     const replication = {
@@ -53,6 +54,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
         : { recovery: recovery.found ?? { how: "neither" as const, afterMs: null } }),
       ...(people === undefined ? {} : { people }),
       ...(needs === undefined ? {} : { needs }),
+      ...(isRetrying === true && { isRetrying }),
     };
     return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
   } catch (error) {
@@ -69,6 +71,7 @@ interface RunData {
   figures: Figure[];
   people?: People;
   needs?: Result["needs"];
+  isRetrying?: boolean;
   /** The text of result.json. */
   encode: () => string;
 }
@@ -85,6 +88,9 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     figures: standardFigures(result),
     people: peopleOf(result),
     needs: result.needs,
+    isRetrying: Object.values(result.services ?? {}).some(
+      ({ calls, tries }) => tries - calls >= REPORTED_MIN * result.scale.k,
+    ),
     encode: () => encodeResult(result),
   };
 }

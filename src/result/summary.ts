@@ -113,11 +113,12 @@ function nextLines(result: Result): string[] {
   const remedies = firstFindings(result, ["help"]).filter((finding) => finding.kind === "remedy");
   const commands = remedies.map(({ command }, i) => `${i === 0 ? "Try it" : "Or try"}: ${command}`);
   const isLeft = remedies[0]?.missed.some((goal) => remedies.every(({ missed }) => missed.includes(goal)));
+  const isExplained = findings.some(({ kind }) => kind === "cause" || kind === "tooSmall");
   if (isLeft === true) return [...commands, `To search longer: ${askCommand(result, "cure")}`];
-  if (commands.length > 0) return commands;
+  if (commands.length > 0)
+    return isExplained ? commands : [...commands, `${NEXT.why}: ${askCommand(result, "why")}`];
   const question = nextQuestion(result);
   if (question === undefined) return [];
-  const isExplained = findings.some(({ kind }) => kind === "cause" || kind === "tooSmall");
   const next = question === "cure" && !isExplained ? "why" : question;
   return [`${NEXT[next]}: ${askCommand(result, next)}`];
 }

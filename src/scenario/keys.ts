@@ -170,6 +170,13 @@ function keysOf(schema: z.core.$ZodType, path: readonly string[]): Key[] {
   switch (def.type) {
     case "array":
       return keysOf((def as z.core.$ZodArrayDef).element, [...path, NAMED]);
+    case "tuple": {
+      // All tuples are pairs of names.
+      const [first, second] = (def as z.core.$ZodTupleDef).items.flatMap((item) => keysOf(item, path));
+      if (first === undefined || second === undefined) return [];
+      const description = `First: ${first.leaf.description}. Second: ${second.leaf.description}`;
+      return [{ ...first, leaf: { ...first.leaf, unit: "list", description, example: ["a", "b"] } }];
+    }
     case "union": {
       const discriminator = discriminatorOf(schema);
       return (def as z.core.$ZodUnionDef).options.flatMap((option) =>

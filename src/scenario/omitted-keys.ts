@@ -2,6 +2,7 @@ import { isWritten, nodeAt, type SourceNode } from "./located.ts";
 import { customTraffic } from "./parts/traffic.ts";
 import { usualCallTimeout } from "./patience.ts";
 import type { Scenario } from "./scenario.ts";
+import { share } from "./units/unit.ts";
 
 /** Keys whose defaults can decide a verdict, so that verdicts name them if the file omits them. */
 const OF_USERS = ["client.retries", "client.timeout", "run.drain"];
@@ -26,3 +27,11 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const network = { ...scenario.network, callTimeout: usualCallTimeout(scenario) };
   return { ...scenario, network, silent: [...silent, "network.callTimeout"] };
 }
+
+/** Any key of the cache gives a neutral scenario a cache, which nobody expects of a key such as its latency. */
+export const notesOnAssumedCache = ({ silent = [], sets }: Scenario): string[] =>
+  silent.includes("sets.cache.hit")
+    ? [
+        `sets.cache.hit: the file has a cache without a hit rate, so ${share.print(sets.cache.hit)} of the reads are assumed to hit it`,
+      ]
+    : [];

@@ -192,3 +192,11 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(first).toMatch(/^What would help: .*threads.*, and .*retr.* This meets the goal “up”/);
 }, 300_000);
+
+test("Where some seeds collapse, a duration is promised only a fifth below the first collapse.", async () => {
+  const { duration } = await madeUp("duration", (one, seed) => ({
+    core: lastsMs(one) > (seed === 1 ? 5000 : 8000) ? 0.4 : 0.9999,
+  }));
+  expect(duration?.longestMs).toBeGreaterThan(3500);
+  expect(duration?.longestMs).toBeLessThanOrEqual(4000);
+});

@@ -122,7 +122,7 @@ test("If seeds disagree about the limit, the answer names a load on each side, a
   });
   const { headline } = await asked("room", { trials, scenario });
   const [, met, missed] =
-    /^All goals are met at up to (\d+) % of the current load\. At (\d+) % of the current load, the goal “core” is missed\. Chance decides in between\.$/.exec(
+    /^All goals are met at up to (\d+) % of the current load\. At (\d+) % of the current load, the goal “core” is missed\. The limit lies in between\.$/.exec(
       headline,
     ) ?? [];
   expect([...loads]).toEqual(expect.arrayContaining([Number(met) / 100, Number(missed) / 100]));

@@ -56,6 +56,16 @@ function decide(budgets: readonly Budget[], make: (n: number) => Replication[], 
 }
 
 describe("a budget", () => {
+  test("of a system that retries passes only after all seeds, because one of them may collapse", () => {
+    const collapsing = (isRetrying: boolean) => (n: number) =>
+      [...runs(5, 0.1)(7), ...runs(500, 0.1)(n).slice(7)]
+        .slice(0, n)
+        .map((run): Replication => ({ ...run, ...(isRetrying && { isRetrying }) }));
+    const verdictOf = (isRetrying: boolean) =>
+      decide([budget("a", { max: 10 })], collapsing(isRetrying)).verdicts[0]?.verdict;
+    expect([verdictOf(false), verdictOf(true)]).toEqual(["pass", "fail"]);
+  });
+
   test("under a permanent overload never passes, and fails if its figure grows without end", () => {
     const overloaded = (changes: Partial<Figure>) => (n: number) =>
       runs(

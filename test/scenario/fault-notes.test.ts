@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { notesOnFaults } from "../../src/scenario/fault-notes.ts";
+import { notesOnFaults, notesOnPlacement } from "../../src/scenario/fault-notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 test("a cache that is lost without an end is reported, because most users want to empty it once", () => {
@@ -44,4 +44,22 @@ faults: [{kind: loseServers, service: web, servers: 1, at: 10s, for: 10s}${fault
   expect(notesFor("{}", "")).toEqual([]);
   const flushed = ", {kind: loseCallCache, service: web, share: 25%, at: 10s, for: 1s}";
   expect(notesFor(cached, flushed)).toEqual([]);
+});
+
+test("a note says that the loss of a campus depends on the place of a single server", () => {
+  const notesFor = (servers: number) =>
+    notesOnPlacement(
+      scenarioOf(`
+version: 1
+name: zones
+defaults: neutral
+regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+traffic: {ask: {background: [{from: 0s, to: 1min, rate: 10/s}]}}
+requests: {ask: {does: [call: pg]}}
+services: {pg: {servers: ${servers}, threads: 10, does: [logic: 1ms]}}
+faults: [{kind: loseIdc, idc: a, at: 10s}]
+`),
+    );
+  expect(notesFor(1)).toEqual([expect.stringMatching(/^faults\.0\.idc: .* pg, .* Try each: a, b, c$/)]);
+  expect(notesFor(3)).toEqual([]);
 });

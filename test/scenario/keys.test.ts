@@ -52,3 +52,7 @@ test("every description fits a terminal", () => {
   expect(described.filter((line) => line.length > 80)).toEqual([]);
   expect(described.length).toBeGreaterThan(100);
 });
+
+test("a key that takes a pair of names is listed", () => {
+  expect(text("faults.partitionRegions")).toMatch(/^between: \[a, b\] {4}# required\n {4}First: A region/m);
+});

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
@@ -112,10 +113,11 @@ export class CureList {
     const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
     if (added("unanswered") <= 0) return false;
     if (goals.length === 0 && added("unanswered") > -added("late")) return true;
-    return (
-      own.people("unanswered") > LOSS_SHARES.many * own.people("asked") &&
-      goals.every((goal) => own.isOfLatency(goal))
-    );
+    const isOutage =
+      own.people("unanswered") > LOSS_SHARES.many * own.people("asked") ||
+      (added("unanswered") >= REPORTED_MIN * own.trial.k &&
+        this.missed.some((goal) => own.isOf("availability", goal)));
+    return isOutage && goals.every((goal) => own.isOf("latency", goal));
   }
 }
 

@@ -7,6 +7,8 @@ import { findEdge, twoDigits } from "./edge.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
 const CLOSE = 1.1;
+/** Where chance decides whether a system collapses, it rarely does so a little below the limit, too. So the limit is lowered by this factor. */
+const MARGIN = 1.25;
 /** How often a limit is lowered if more seeds do not confirm it. */
 const STEPS_MAX = 6;
 /** Shares of a limit that are tried, too: a goal for the time of a fault may be harder to meet in a short one. */
@@ -74,11 +76,20 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
     close: CLOSE,
   });
   const seeds = (holds !== null && fails !== null && tries.get(msOf(holds))?.outcome.seedsAtLimit) || SEEDS;
-  for (let step = 0; step < STEPS_MAX && holds !== null && !(await isKept(holds, seeds)); step++) {
-    const next: number = holds / CLOSE ** (step + 1);
-    const isPossible = msOf(next) < msOf(holds) && isValid(msOf(next));
-    [holds, fails] = [isPossible && step + 1 < STEPS_MAX ? next : null, holds];
-  }
+  const lowerUntilKept = async (first: number): Promise<number | null> => {
+    let at = first;
+    for (let step = 1; !(await isKept(at, seeds)); step++) {
+      const next = at / CLOSE ** step;
+      fails = at;
+      if (step === STEPS_MAX || msOf(next) >= msOf(at) || !isValid(msOf(next))) return null;
+      at = next;
+    }
+    return at;
+  };
+  if (holds !== null) holds = await lowerUntilKept(holds);
+  const isTipping = [...tries.values()].some(({ outcome }) => outcome.isTipping);
+  if (isTipping && holds !== null && fails !== null && isValid(msOf(holds / MARGIN)))
+    holds = await lowerUntilKept(holds / MARGIN);
   const confirmed = (factor: number | null) => {
     const known = factor === null ? undefined : tries.get(msOf(factor));
     return known?.outcome.trial.seeds === 1 ? tried(known.ms, SEEDS) : known;

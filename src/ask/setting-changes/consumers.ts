@@ -10,8 +10,8 @@ import { duration } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 
-/** Share of the time that consumers work if there are just enough of them for the messages of the run. */
-const BUSY = 0.8;
+/** Shares of the time that consumers would work on idle services: with room for slower calls, and just enough for the messages of the run. */
+const BUSY = [0.2, 0.8];
 
 /** Fewer consumers of queues whose calls saturate a service that users need: the messages are then done later, but the users are answered. */
 export function fewerConsumers(scenario: Scenario, result: Result): SettingChange[] {
@@ -28,14 +28,13 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
     const { fromMs, toMs } = result.clock;
     const messagesRps = (1000 * (result.books?.[name]?.published ?? 0)) / (toMs - fromMs);
     const busy = (messagesRps * usualMs(scenario, serviceOf(calls ?? ""))) / 1000;
-    const enough = Math.max(1, Math.ceil(busy / BUSY / queueCount(spec, scenario)));
-    if (enough >= consumers) return [];
-    return [
-      {
-        what: `${enough === 1 ? "one consumer" : `${wholeText(enough)} consumers`} of ${name} instead of ${wholeText(consumers)}`,
-        sets: [`queues.${name}.consumers=${isShared ? `{all: ${enough}}` : enough}`],
-      },
-    ];
+    const counts = BUSY.map((share) => Math.max(1, Math.ceil(busy / share / queueCount(spec, scenario))));
+    return [...new Set(counts)]
+      .filter((count) => count < consumers)
+      .map((count) => ({
+        what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${wholeText(consumers)}`,
+        sets: [`queues.${name}.consumers=${isShared ? `{all: ${count}}` : count}`],
+      }));
   });
 }
 

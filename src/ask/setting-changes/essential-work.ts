@@ -36,7 +36,7 @@ export type Need =
 const ALL = 0.9;
 
 /** The work of a database does not say which of its transactions change data. */
-const isDatabase = (name: string, { services = {}, faults }: Scenario): boolean =>
+export const isDatabase = (name: string, { services = {}, faults }: Scenario): boolean =>
   services[name]?.is === "database" ||
   services[name]?.maxConnections !== undefined ||
   faults.some((fault) => fault.kind === "lockTable" && fault.service === name);

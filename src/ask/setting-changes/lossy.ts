@@ -8,7 +8,7 @@ import { customNamesIn } from "../../scenario/custom-names.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import { isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
-import { listsOf } from "../../scenario/services/work.ts";
+import { listsOf, serviceOf } from "../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { LONGER } from "../harder-trouble.ts";
 import { answerableShare, partsWithoutHeadroom } from "../lacking.ts";
@@ -57,8 +57,12 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     // The other shards still answer.
     const failing = areShardsHit(scenario, to) ? `a shard of ${to}` : to;
     const isOlder = some.some(({ need }) => need === "someAnswer");
+    // Health checks make their calls on the same terms.
+    const isChecked = some.some(
+      ({ from }) => serviceOf(scenario.services?.[from]?.health.needs ?? "") === to,
+    );
     return {
-      what: `answering without ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}`,
+      what: `answering${isChecked ? " requests and health checks" : ""} without ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         `services.${from}.calls.${to}.whenFailed=goOn`,

@@ -67,7 +67,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
           ]
         : []),
       {
-        what: `the “${name}” requests at another time of day`,
+        what: `the “${name}” requests spread over another time of day`,
         sets: [`traffic.${name}.${part.path}`],
         jobAlone: withOnlyTraffic(scenario, name),
         condition: "there is a time of day with hardly any other traffic",

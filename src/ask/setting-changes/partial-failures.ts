@@ -1,6 +1,9 @@
+import { listText } from "../../result/listed.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { activeFaults } from "../../scenario/names.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import { serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
 import { type BlockingCalls, blockingCalls, timeoutFor } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -13,14 +16,20 @@ const AVOIDED = { failures: 3, restMs: 30_000 };
 export function badServerChanges(scenario: Scenario, result: Result): SettingChange[] {
   const { faults, services = {} } = scenario;
   const blocking = blockingCalls(scenario, result);
-  return [...partsHit({ faults: faults.filter(areSomeBad) })].flatMap((name) => {
+  const ofServices = [...partsHit({ faults: faults.filter(areSomeBad) })].flatMap((name) => {
     if (services[name] === undefined || services[name].health.passive !== undefined) return [];
     const calls = blocking.find(([call]) => call?.to === name);
     return [
-      withoutBadServers(name),
+      withoutBadServers([name]),
       ...(calls === undefined ? [] : [withoutSlowServers(scenario, name, calls)]),
     ];
   });
+  // A lost campus takes some servers of every service with it.
+  const spread = Object.entries(services).flatMap(([name, service]) =>
+    serverCount(service, scenario) > service.shards && service.health.passive === undefined ? [name] : [],
+  );
+  const isCampusLost = activeFaults(scenario).some(({ kind }) => kind === "loseIdc");
+  return [...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []), ...ofServices];
 }
 
 /** Where a network or a service loses a few calls, callers call again. */
@@ -47,9 +56,9 @@ const passiveChecks = (name: string): string =>
   `services.${name}.health.passive={failures: ${AVOIDED.failures}, rest: ${duration.print(AVOIDED.restMs)}}`;
 
 /** A load balancer that avoids a server whose answers are errors, although it passes its health checks. */
-const withoutBadServers = (name: string): SettingChange => ({
-  what: `passive health checks that take out a server of ${name} for ${durationText(AVOIDED.restMs)} after ${AVOIDED.failures} failures in a row`,
-  sets: [passiveChecks(name)],
+const withoutBadServers = (names: readonly string[]): SettingChange => ({
+  what: `passive health checks that take out a server of ${listText(names, names.length, "or")} for ${durationText(AVOIDED.restMs)} after ${AVOIDED.failures} failures in a row`,
+  sets: names.map(passiveChecks),
 });
 
 /** Callers that avoid a slow server, because it still passes its health checks. */

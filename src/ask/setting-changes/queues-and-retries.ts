@@ -120,9 +120,10 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
   return [...poisoned, ...stopped, ...givenUp];
 };
 
-/** Single-flight reads, if databases had too many. */
+/** Single-flight reads, if databases had too many. Without a cache, any of its keys would add one. */
 const ofReads = ({ sets }: Scenario, result: Result): SettingChange[] =>
   !sets.cache.singleFlight &&
+  sets.cache.hit > 0 &&
   headroomByPart(result).some((room) => hasNoHeadroom(room) && READS.has(room.load.kind.metric))
     ? [
         {

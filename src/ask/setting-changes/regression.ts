@@ -16,7 +16,9 @@ function regressionOf(
 ): string | undefined {
   const { k } = before.trial;
   const spared = before.people("unanswered") - after.people("unanswered");
-  const broken = brokenGoals(before, after).filter((goal) => !isMetByOutage(before, goal, spared));
+  const broken = brokenGoals(before, after).filter(
+    (goal) => !isMetByOutage(before, goal, spared) && !isMetByLosses(before, after, goal),
+  );
   if (broken.length > 0) return `misses ${goalsText(broken)}`;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
   const sells = after.totalOf("sold");
@@ -33,7 +35,7 @@ function regressionOf(
     return "makes more messages late";
   // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
   const waiting = after.people("waited") - before.people("waited");
-  return waiting > Math.max(REPORTED_MIN * k, WAITING * spared)
+  return waiting > Math.max(REPORTED_MIN * k, WAITING * spared) && !after.allowsLongWaits
     ? "makes more users wait for over 10 s"
     : undefined;
 }
@@ -52,7 +54,17 @@ export const isRegression = (...runs: Parameters<typeof regressionOf>): boolean 
 /** A goal on latency may be met only because most requests had no answer. It does not stand in the way of a change that answers most of them. */
 function isMetByOutage(before: TrialOutcome, goal: string, spared: number): boolean {
   const lost = before.people("unanswered");
-  return before.isOfLatency(goal) && 2 * lost > before.people("asked") && 2 * spared > lost;
+  return before.isOf("latency", goal) && 2 * lost > before.people("asked") && 2 * spared > lost;
+}
+
+/** A goal on the age of messages may be met only because many were lost. A late message is better than a lost one. */
+function isMetByLosses(before: TrialOutcome, after: TrialOutcome, goal: string): boolean {
+  const lost = before.totalOf("missing");
+  return (
+    before.isOf("queueAge", goal) &&
+    lost >= REPORTED_MIN * before.trial.k &&
+    2 * after.totalOf("missing") < lost
+  );
 }
 
 const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>

@@ -169,7 +169,7 @@ function independentChecks(scenario: Scenario, result: Result): SettingChange[] 
       ...(health.whenMore === "askNone"
         ? [
             {
-              what: `requests to all servers of ${name} while all fail their health checks`,
+              what: `keeping the servers of ${name} in use when all of them fail their health checks`,
               sets: [`${key}.whenMore=askAll`],
             },
           ]

@@ -68,7 +68,7 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
   if (ofA === undefined) return notCompared("only B has it");
   if (ofB === undefined) return notCompared("only A has it");
   if (ofA.unit !== ofB.unit || ofA.text !== ofB.text || ofA.take !== ofB.take)
-    return notCompared(`it is something else in A: ${ofA.text}`);
+    return notCompared(`A measures “${ofA.text}”, but B “${ofB.text}”`);
   if (a.length !== b.length) return notCompared("not all runs have it");
   const [inA, inB] = [jackknifed(a), jackknifed(b)];
   if (inA === undefined || inB === undefined)

@@ -1,6 +1,7 @@
 import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
 import { judgementOf } from "../../result/judgement.ts";
+import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, constant, msg, type Sentence, sumAt, times, withText } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
@@ -104,7 +105,7 @@ function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
   if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
     return isFull || isGrowing
       ? [withText(full, () => "fell behind")]
-      : msg`at ${share} of the load that it can handle in time`;
+      : msg`at ${share} of the load that it can handle in time${lateQueues(result).some(({ queue }) => queue === load.name) ? ", but messages were late for another reason" : ""}`;
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
   const lasts = withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
   return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? " for" : ", averaged over"} ${lasts}`;

@@ -1,5 +1,6 @@
 import { amountText, costText } from "../../result/bill.ts";
 import { aboutFile } from "../../result/command-text.ts";
+import { lateQueues } from "../../result/late-messages.ts";
 import { withText } from "../../result/message.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { kindText } from "../../result/parts/kinds.ts";
@@ -20,13 +21,14 @@ function row(view: View, room: Headroom): PageCell[] {
   const { load, full, span, lost } = room;
   const { fromMs, partWindowMs } = view.result.series;
   const { driver, rps } = fullAt(view, room);
+  const isLate = load.late !== undefined && lateQueues(view.result).some(({ queue }) => queue === load.name);
   const [from, to] = span.map((window) => view.clock.second(fromMs + window * partWindowMs));
   return [
     load.part,
     kindText(load.kind),
     html`<span class="gauge">${bar(Math.min(1, full.value), full.value >= 0.9 ? "var(--failed)" : "var(--full)")} ${sentence([withText(full, share)])}</span>`,
     `${from} to ${to}`,
-    lost > 0 ? share(lost) : "nothing",
+    lost > 0 ? share(lost) : isLate ? "late messages" : "nothing",
     rps === null ? "no load then" : `${rate(rps)} ${driver}`,
     hasNoHeadroom(room) ? "none" : [roomTold(room)],
   ];

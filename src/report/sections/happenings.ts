@@ -141,12 +141,21 @@ function cells(view: View, row: Row): string[] {
   return [at, EVENT_WORDS[kind], listText([...parts]), text === part ? "" : words(row), durationCell(row)];
 }
 
+/** A rolling update has no end of its own: it ends when all servers are replaced. */
+function withEndOfUpdate({ result }: View, event: TimelineEvent): TimelineEvent {
+  const { updatedAfterMs } =
+    result.incidents?.find(({ part, atMs }) => part === event.part && atMs === event.atMs) ?? {};
+  return event.kind === "fault" && updatedAfterMs != null
+    ? { ...event, untilMs: event.atMs + updatedAfterMs }
+    : event;
+}
+
 /** All events in order. Probes are only counted, and equal events at about the same time share a row. */
 export function happenings(view: View): Markup {
   const timeline = view.result.timeline.filter(({ kind }) => kind !== "probe");
   const probes = view.result.timeline.length - timeline.length;
   if (timeline.length === 0) return html`<p>No events were recorded.</p>`;
-  const rows = gathered(timeline);
+  const rows = gathered(timeline.map((event) => withEndOfUpdate(view, event)));
   const shownRows = rows.slice(0, ROWS_MAX);
   const counts = [
     counted(timeline.length, "event"),

@@ -84,8 +84,8 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   if (limit === null)
     return answer(
       "warn",
-      `It is undecided whether ${figure} requests/s meet all goals`,
-      "A goal has too few requests for a figure.",
+      "The limit is not known",
+      "At an end of the tested range, a goal has too few requests for a figure.",
     );
   const [low, high] = [limit.low.number, limit.high.number];
   if (isVague({ low, high }))
@@ -152,11 +152,13 @@ function addedText({ parts }: System, to: Larger["to"]): string {
 function stepText({ parts, larger, bill, ...system }: System): string[] {
   const [first] = parts;
   if (first === undefined || first.full === null) return [];
-  const full = `${capitalised(theName(first.name))} ${isMany(first.name) ? "are" : "is"} ${fullWord(first)} first`;
+  const state =
+    first.full.busy >= NEARLY ? "full first" : `the bottleneck, at ${percentText(first.full.busy, 2)} busy`;
+  const full = `${capitalised(theName(first.name))} ${isMany(first.name) ? "are" : "is"} ${state}`;
   if (larger === null) {
     const most = first.size?.most;
     return [
-      `${full}.${most === undefined ? "" : ` More than ${countText(most.count)} would not help: ${most.why}.`}`,
+      `${full}.${most === undefined ? "" : ` More than ${countText(most.count)} ${first.size?.what} would not help: ${most.why}.`}`,
     ];
   }
   const added = addedText({ parts, larger, bill, ...system }, larger.to);

@@ -99,7 +99,7 @@ export function sureText(result: CapacityResult): string[] {
     low === high ? `The limit is ${most}.` : `The limit lies between ${low} and ${most}.`,
     proven === null
       ? "That is an estimate. The runs were too few (--runs) or too short to promise that a check passes."
-      : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there. Nearer the limit, it may be undecided.`,
+      : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.${proven.at.number === limit.at.number ? "" : " Nearer the limit, it may be undecided."}`,
   ];
 }
 

@@ -1,8 +1,16 @@
 import type { Answer } from "../answer.ts";
 import { amountText, costText } from "../bill.ts";
 import { LOAD } from "./axis.ts";
+import { brokenThroughout } from "./budget-used.ts";
 import type { CapacityResult, Place } from "./capacity-result.ts";
-import { missedText, perSecondText, requestsText, type SearchAnswer, valueTexts } from "./search-words.ts";
+import {
+  missedText,
+  numbersOf,
+  perSecondText,
+  requestsText,
+  type SearchAnswer,
+  valueTexts,
+} from "./search-words.ts";
 import { nounAt, partText } from "./size-words.ts";
 import { isVague } from "./vague.ts";
 
@@ -44,6 +52,13 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
           elsewhere,
         )
       : answer("good", to, `All goals are met from ${from.text} to ${valueWords(to)}`, elsewhere);
+  if (status === "none holds" && brokenThroughout(result).length === 0)
+    return answer(
+      "warn",
+      to,
+      `No tested value of ${axis} from ${from.text} to ${to.text} meets all goals`,
+      "They miss different goals, so a value between them may meet all. To find it, search a narrower range.",
+    );
   if (status === "none holds")
     return answer(
       "bad",
@@ -74,6 +89,19 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   // Without proof, the answer is the safer end of the interval.
   const sure = proven !== null ? at : find === "largest" ? low : high;
   const tone = proven === null ? "warn" : "good";
+  if (
+    isCounted &&
+    find !== "largest" &&
+    proven !== null &&
+    proven.at.number !== sure.number &&
+    isCloseAt(result, sure)
+  )
+    return answer(
+      "warn",
+      sure,
+      `${valueWords(sure)} may be enough${forLoad}, and ${proven.at.text} are`,
+      ...differenceFromToday(result, sure),
+    );
   if (find === "largest") return answer(tone, sure, `All goals are met up to ${valueWords(sure)}`);
   return answer(
     tone,
@@ -83,6 +111,19 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       : `All goals are met from ${valueWords(sure)} on`,
     ...differenceFromToday(result, sure),
   );
+}
+
+/** Whether the interval of a required goal's figure contains its limit at a tested value. */
+function isCloseAt(result: CapacityResult, { number }: Place): boolean {
+  const { budgets, tested } = result;
+  const figures = tested.points[numbersOf(result).indexOf(number)]?.figures ?? [];
+  return budgets.some(({ id, severity, max, min }) => {
+    const { low, high } =
+      figures[tested.figures.findIndex((figure) => figure.budgeted && figure.id === id)] ?? {};
+    return (
+      severity === "error" && ((max !== null && (high ?? max) > max) || (min !== null && (low ?? min) < min))
+    );
+  });
 }
 
 const enoughText = (what: string, { text }: Place): string => `${what} ${text === "1" ? "is" : "are"} enough`;

@@ -1,11 +1,12 @@
-import { greatest, group as groupBy, sum } from "d3-array";
+import { greatest, group as groupBy, min, sum } from "d3-array";
 import { timeOfDay } from "../clock-text.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { culprit, faultClause, faultId, faultWordsIn, ownFaultName } from "../first/fault-words.ts";
 import { budgetIdOf, budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
+import { isLatenessAllowed, lateMessageCount } from "../late-messages.ts";
 import { listText } from "../listed.ts";
-import { RECOVERY_MS, REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
+import { REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
 import { countAt, plainText, type Sentence } from "../message.ts";
 import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
@@ -23,10 +24,9 @@ import {
 } from "./comparison.ts";
 import { areManyRequests } from "./count-text.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
-import { isAfterTraffic } from "./finding-text.ts";
 import { endOfFault, harmAtTimeOf } from "./harm-at-time.ts";
-import { requestFindings } from "./harms.ts";
 import { requests, windowAt } from "./moments/moment.ts";
+import { endOfRushes, isOutlasted } from "./outlasted.ts";
 import { shortageText } from "./shortage.ts";
 import { slowAnswers } from "./slow-answers.ts";
 
@@ -100,8 +100,9 @@ export function causes(result: Result): Finding[] {
   return [
     ...shown,
     ...lossesUnexplained(result, proven),
-    // If a larger size helps, "no cause was found" would contradict the advice.
-    ...(shown.length > 0 || runs.value === 0 || result.cures?.some(({ more }) => more.length > 0)
+    ...latenessUnexplained(result, proven, tried),
+    // If a change helps, "no cause was found" would contradict the advice.
+    ...(shown.length > 0 || runs.value === 0 || result.cures?.some(({ standby }) => standby === undefined)
       ? []
       : [{ question: "why", kind: "notFound", weight: 0, runs } as const]),
     ...groups
@@ -126,6 +127,17 @@ function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[
     comparisonOf(cause)?.measure === "slow" ||
     ("goals" in cause && cause.goals.some((id) => budgetIdOf({ id }) === slow?.id));
   return slow === undefined || proven.some(explainsSlow) ? [] : [{ ...found, harm: "slow" }];
+}
+
+/** The same for late and missing messages, if they are the first harm, and no cause accounts for them. */
+function latenessUnexplained(result: Result, proven: readonly Finding[], tried: readonly Tried[]): Finding[] {
+  const late = lateMessageCount(result).value;
+  const isFirst = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
+  const runs = tried.filter(({ comparison }) => proven.some((cause) => comparisonOf(cause) === comparison));
+  const isExplained = runs.some(({ rerun }) => sum(Object.values(rerun.late)) < ALIKE * late);
+  return isFirst && runs.length > 0 && !isExplained && !isLatenessAllowed(result)
+    ? [{ question: "why", kind: "lossesUnexplained", weight: 0, harm: "late" }]
+    : [];
 }
 
 /** Whether hardly any harm is left without a cause. */
@@ -161,24 +173,15 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   const whole = causes
     .filter((cause) => cause.without.effect === "better" && explainsAll(cause))
     .sort((a, b) => b.weight - a.weight);
-  const [first] = whole;
-  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
   const places = whole.flatMap(({ faults }) => faults);
-  const endOf = (place: number) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY;
-  const last = greatest(places, endOf);
-  const isLasting =
-    last !== undefined &&
-    lost?.isOpenEnded === true &&
-    !isAfterTraffic(result, lost) &&
-    // An outage that began before its faults is not their aftermath.
-    places.some(
-      (place) =>
-        (result.incidents?.[place]?.atMs ?? 0) <=
-        (lost.spells.at(-1)?.fromMs.value ?? 0) + result.series.stepWindowMs,
-    ) &&
-    // Neither is an outage that began long after its faults.
-    (lost.spells.at(-1)?.fromMs.value ?? 0) <= endOf(last) + WINDOW_MS &&
-    endOf(last) + RECOVERY_MS <= result.clock.toMs;
+  const last = greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY);
+  const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;
+  const endOf = ({ faults, without }: FindingOf<"cause">) =>
+    last === undefined
+      ? endOfRushes(result, without.set)
+      : faults.includes(last)
+        ? endOfFault(result, last)
+        : undefined;
   return causes.map((cause) => {
     const isPart = causes.some(
       (other) =>
@@ -188,15 +191,16 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         isWithin(cause.without, other.without),
     );
     if (isPart && cause.goals.length === 0) return { ...cause, isPart };
-    if (first === undefined || !whole.includes(cause)) return cause;
+    if (!whole.includes(cause)) return cause;
     const { measure, set } = cause.without;
-    const isPartner =
-      measure === first.without.measure && !set.some((change) => first.without.set.includes(change));
-    const overMs =
-      isLasting && measure === "unanswered" && cause.faults.includes(last) && endOfFault(result, last);
+    const partner = whole.find(
+      ({ without }) => without.measure === measure && !set.some((change) => without.set.includes(change)),
+    );
+    const end = measure === "unanswered" ? endOf(cause) : undefined;
+    const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
     return {
       ...cause,
-      ...(isPartner && { partner: first.what }),
+      ...(partner && { partner: partner.what }),
       ...(overMs && { overMs }),
     };
   });
@@ -398,6 +402,7 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   // Without lost requests, their count says nothing about a goal that is not met.
   const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept !== true) === true;
   if ((!isSame || isUnproven) && missed.length === 0) return [];
+  if (missed.length === 0 && isSavedAtItsTime(result, unblamed, savedBy(proof.comparison))) return [];
   return [
     {
       ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },
@@ -409,6 +414,15 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
       faults: unblamed.flatMap(({ places }) => places),
     },
   ];
+}
+
+/** A difference that chance could explain is no chance if about as many requests were lost at the time of the faults. */
+function isSavedAtItsTime(result: Result, groups: readonly FaultGroup[], saved: number): boolean {
+  const lost = sum(groups, (group) => {
+    const { harm, count } = harmAtTimeOf(result, group) ?? {};
+    return harm?.kind === "unanswered" ? count?.value : 0;
+  });
+  return lost >= Math.max(REPORTED_MIN, LEFT * unansweredRequests(result).value) && 2 * saved >= lost;
 }
 
 function during(result: Result, group: FaultGroup): Finding[] {

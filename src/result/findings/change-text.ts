@@ -1,6 +1,6 @@
 import { amountText } from "../bill.ts";
 import { requestNoun } from "../first/words.ts";
-import { LONG_MS } from "../loss-windows.ts";
+import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import {
   constant,
   joined,
@@ -8,14 +8,17 @@ import {
   msg,
   plainText,
   type Sentence,
+  type SourcedNumber,
   sumAt,
   withText,
   withTimeText,
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
+import { repeatedMessages } from "../people-of.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { type Comparison, isMinor, isRefuted, savedBy } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
@@ -45,6 +48,12 @@ function outcome(result: Result, comparison: Comparison): Sentence {
   const isNone = after.value === 0;
   const troubled = Object.values(result.books ?? {}).filter(({ late, missing }) => late + missing > 0);
   const messages = counted(["messages"]);
+  const queues = Object.keys(result.books ?? {});
+  const [repeating, ...alsoRepeating] = queues.filter((queue) => repeatedMessages(result, queue).value > 0);
+  const ofQueue =
+    repeating && queues.length > 1 && alsoRepeating.length === 0 && !hasPackets(result)
+      ? msg` of ${{ name: repeating }}`
+      : [];
   const ofAll =
     troubled.length > 1 && !hasPackets(result) && !isNone ? msg`${messages} of all queues` : messages;
   switch (measure) {
@@ -59,7 +68,7 @@ function outcome(result: Result, comparison: Comparison): Sentence {
         ? msg`the ${was} missing messages would have arrived`
         : msg`${ofAll} would have been missing at the end instead of ${was}`;
     case "twice":
-      return msg`${messages} would have been handled twice${isNone ? [] : msg` instead of ${was}`}`;
+      return msg`${messages}${ofQueue} would have been handled twice${isNone ? [] : msg` instead of ${was}`}`;
     case "slow": {
       const { limit } = comparison;
       const slow = counted(limit === undefined ? ["answers"] : requestNoun(result, limit.step));
@@ -111,14 +120,18 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
   const hasOtherGoal =
     missed.some(({ unit }) => unit !== "share") && (comparison.set.length > 1 || missed.length > 1);
   const isObvious =
-    after.value === 0 && goals.length === missed.length && !hasOtherGoal && unconfirmed.length === 0;
+    after.value === 0 &&
+    goals.length === missed.length &&
+    !hasOtherGoal &&
+    unconfirmed.length === 0 &&
+    (measure === "unanswered" || unansweredRequests(result).value < REPORTED_MIN);
   const meets = isObvious ? [] : verdict(met);
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
       ...alsoText(result, comparison),
       ...meets,
-      ...worseAfterOutcome(result, comparison),
+      ...worseText(result, comparison),
       ...doubtText(comparison),
     ],
     " ",
@@ -161,18 +174,20 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 export function contextText({ goals = [] }: Result, { partner, missed }: FindingOf<"cause">): Sentence[] {
   const areAll = missed.length > 1 && missed.length === goals.filter(({ isKept }) => isKept === false).length;
   return [
+    ...(partner === undefined ? [] : [msg`The harm needed ${partner}, too.`]),
     ...(missed.length === 0
       ? []
       : [msg`Even so, ${{ name: areAll ? "the same goals" : goalsText(missed) }} would have been missed.`]),
-    ...(partner === undefined ? [] : [msg`It did this harm only together with ${partner}.`]),
   ];
 }
 
 /** No sentence if the outage ended with its cause. */
-export const lastingText = (result: Result, { overMs }: FindingOf<"cause">): Sentence[] =>
+export const lastingText = (result: Result, { overMs, faults }: FindingOf<"cause">): Sentence[] =>
   overMs === undefined
     ? []
-    : [msg`The fault ended at ${withTimeText(result, overMs)}, but the system did not recover.`];
+    : [
+        msg`The ${faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,
+      ];
 
 const COUNTED = {
   unanswered: "unanswered requests",
@@ -208,24 +223,6 @@ export function doubtText(comparison: Comparison): Sentence[] {
   return [msg`With other random numbers, ${effect}.`];
 }
 
-/** Follows the outcome of a change. If a kind that fares worse has the count of that sentence, the count is not repeated, which would read as a slip. */
-function worseAfterOutcome(result: Result, comparison: Comparison, word = "But"): Sentence[] {
-  const {
-    worse: [first, ...worse],
-    measure,
-    effect,
-    after,
-  } = comparison;
-  const isSame =
-    first?.how === "unanswered" && measure === first.how && count(after).text === count(first.after).text;
-  if (!isSame || effect !== "better") return worseText(result, comparison, word);
-  const [, was] = pairOf(first.after, first.before);
-  return [
-    msg`${word} ${first.after.value < after.value ? "nearly all" : "all"} unanswered requests would have been ${requestNoun(result, first.step)}, up from ${was}.`,
-    ...worseText(result, { ...comparison, worse }, "And"),
-  ];
-}
-
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
@@ -248,15 +245,12 @@ export function worseText(
 }
 
 /** A remedy is not charged with answers that were degraded without it, too. */
-function degradedText(
-  result: Result,
-  { count: now, of }: NonNullable<FindingOf<"remedy">["degraded"]>,
-): Sentence {
+function degradedText(result: Result, now: SourcedNumber, word: string): Sentence {
   const before = sumAt(result, "totals", "*", "answered", "degraded");
-  const [some, other] = pairOf(now, before.value > TENTH * now.value ? before : of);
+  const [is, was] = pairOf(now, before);
   return before.value > TENTH * now.value
-    ? msg`But more answers would have been degraded: ${some} instead of ${other}.`
-    : msg`${some} of ${other} requests would have got a degraded answer.`;
+    ? msg`${word} more answers would have been degraded: ${is} instead of ${was}.`
+    : msg`${word} ${count(now)} requests would have got a degraded answer.`;
 }
 
 /** What else a reader has to know of a remedy: its price and its limits. */
@@ -275,7 +269,15 @@ export function conditionsText(
   }: FindingOf<"remedy">,
 ): Sentence[] {
   return [
-    ...(degraded === undefined ? [] : [degradedText(result, degraded)]),
+    ...(degraded === undefined
+      ? []
+      : [
+          degradedText(
+            result,
+            degraded,
+            missed.length + undecided.length + changed.worse.length > 0 ? "And" : "But",
+          ),
+        ]),
     ...(unsettled === undefined ? [] : [msg`However, ${{ name: unsettled }}.`]),
     ...(cost === undefined
       ? []
@@ -292,8 +294,8 @@ export function conditionsText(
       ? [["The command makes their pools smaller, to stay within the connection limit."]]
       : []),
     ...(isGenerous &&
-    missed.length + undecided.length + (changed.unconfirmedGoals?.length ?? 0) === 0 &&
-    (goals.length > 0 || changed.after.value === 0)
+    !changed.unconfirmedGoals?.length &&
+    ((goals.length > 0 && missed.length + undecided.length === 0) || changed.after.value === 0)
       ? [["A smaller increase may be enough."]]
       : []),
     // A shorter fault is the change itself.
@@ -353,9 +355,7 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     ...verdicts,
     ...(changed.effect === "worse"
       ? []
-      : changed.effect === "none"
-        ? worseText(result, changed, word)
-        : worseAfterOutcome(result, changed, beforeHarm)),
+      : worseText(result, changed, changed.effect === "none" ? word : beforeHarm)),
   ];
   if (finding.kind === "harmful")
     return joined(

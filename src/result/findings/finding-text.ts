@@ -3,6 +3,7 @@ import { figureText } from "../figure-text.ts";
 import { missingFeatureText } from "../first/left-out.ts";
 import { numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
+import { lateQueues } from "../late-messages.ts";
 import { listText } from "../listed.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import {
@@ -107,11 +108,16 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "notFound": {
       if (finding.runs === undefined) return ["No fix was found."];
       const runs = withText(finding.runs, (all) => (all === 1 ? "1 run" : `${all} runs`));
-      return msg`No ${finding.question === "why" ? "cause" : "fix"} was found in ${runs} with changes.`;
+      // A change that was tried may well have helped late messages.
+      const isOfRequests =
+        finding.question === "help" &&
+        lateQueues(result).length > 0 &&
+        unansweredRequests(result).value >= REPORTED_MIN * result.scale.k;
+      return msg`No ${finding.question === "why" ? "cause" : "fix"}${isOfRequests ? " for the unanswered requests" : ""} was found in ${runs} with changes.`;
     }
     case "lossesUnexplained":
       return [
-        `No cause was found for the ${finding.harm === "slow" ? "slow answers" : "unanswered requests"}.`,
+        `No cause was found for the ${{ slow: "slow answers", unanswered: "unanswered requests", late: `${lateWords(result)} messages` }[finding.harm]}.`,
       ];
     case "tried":
       return [{ name: triedText(finding.changes, NAMED_MAX) }];
@@ -120,7 +126,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
         seeds === 1 ? "one more run" : `${numberWord(seeds)} more runs`,
       );
       return finding.isConfirmed
-        ? msg`Other random numbers confirm ${finding.isOfCause ? "the cause" : "this"} in ${runs}.`
+        ? msg`Other random numbers confirm ${finding.isOfCause ? `the cause${finding.isOfSeveral ? "s" : ""}` : finding.isOfSeveral ? "all of this" : "this"} in ${runs}.`
         : ["Other random numbers were not tried."];
     }
     case "moment":
@@ -212,7 +218,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const noun = areClaims ? "expectation" : "goal";
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
-    return msg`${metText(of, noun)}, at up to ${perSecond(peak)} ${requestNoun(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
+    return msg`${metText(of, noun)}${atScaleText(result)}, at up to ${perSecond(peak)} ${requestNoun(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
   const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const others =

@@ -206,8 +206,8 @@ export type Finding = {
       readonly broken: readonly string[];
       /** Ids of missed goals that it neither meets nor clearly misses. */
       readonly undecided: readonly string[];
-      /** Degraded answers and all requests with it, if it degrades clearly more answers. */
-      readonly degraded?: { readonly count: SourcedNumber; readonly of: SourcedNumber };
+      /** Degraded answers with it, if it degrades clearly more answers. */
+      readonly degraded?: SourcedNumber;
       /** Why a longer run with it would fare worse. */
       readonly unsettled?: string;
       /** Additional cost by the scenario's prices. */
@@ -234,7 +234,7 @@ export type Finding = {
       readonly runs?: SourcedNumber;
     }
   /** Causes were found, but only of other harm than the many unanswered requests, or the slow answers that miss a goal. */
-  | { readonly kind: "lossesUnexplained"; readonly harm: "unanswered" | "slow" }
+  | { readonly kind: "lossesUnexplained"; readonly harm: "unanswered" | "slow" | "late" }
   | {
       /** Changes of which none was enough, in words. */
       readonly kind: "tried";
@@ -248,6 +248,8 @@ export type Finding = {
       readonly seeds: number;
       /** Whether only a cause was tried, because there is no fix. */
       readonly isOfCause: boolean;
+      /** Whether it follows several fixes, or several causes without a fix. */
+      readonly isOfSeveral: boolean;
     }
   | {
       /** Parts that failed as a whole, which no setting replaces. */

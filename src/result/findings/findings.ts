@@ -69,19 +69,25 @@ export function firstFindings(
   });
 }
 
-/** The first remedy, the first one without a condition, and one that meets more goals than these. What is no remedy, such as a standby, stays. */
+/** The first remedy, the first one without a condition, one that meets more goals than these, and one for lost messages. What is no remedy, such as a standby, stays. */
 function firstRemedies(all: readonly Finding[]): Finding[] {
   const remedies = all.filter((finding) => finding.kind === "remedy");
   const first = [remedies[0], remedies.find(({ condition }) => condition === undefined)];
   const most = Math.max(...first.map((remedy) => remedy?.goals.length ?? 0));
-  const shown = [...first, remedies.find(({ goals }) => goals.length > most)];
+  const shown = [
+    ...first,
+    remedies.find(({ goals }) => goals.length > most),
+    remedies.find(({ changed }) => changed.measure === "missing"),
+  ];
   return all.filter((finding) => finding.kind !== "remedy" || shown.includes(finding));
 }
 
 /** Whether other seeds confirm the causes and remedies that a reader sees first. Those that they do not confirm say so themselves. */
 function certainty(result: Result): Finding[] {
   const first = firstFindings(result, ["why", "help"]);
-  const isOfCause = !first.some(({ kind }) => kind === "remedy");
+  const fixes = first.filter(({ kind }) => kind === "remedy").length;
+  const isOfCause = fixes === 0;
+  const isOfSeveral = isOfCause ? first.filter(comparisonOf).length > 1 : fixes > 1;
   // "The cause" would follow the sentence that none was found.
   if (isOfCause && first.some(({ kind }) => kind === "lossesUnexplained")) return [];
   const states = first.flatMap((finding) => {
@@ -95,5 +101,5 @@ function certainty(result: Result): Finding[] {
     states.some((state = false) => state !== isConfirmed) ||
     states.includes(false)
     ? []
-    : [{ question: "sure", kind: "certainty", weight: 0, isConfirmed, isOfCause, seeds }];
+    : [{ question: "sure", kind: "certainty", weight: 0, isConfirmed, isOfCause, isOfSeveral, seeds }];
 }

@@ -33,7 +33,9 @@ const NOTABLE = 0.1;
 export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGroup): HarmAtTime | undefined {
   const all = places.flatMap((place) => {
     const { harm, part } = result.incidents?.[place] ?? {};
-    return harm === undefined || harm.count === 0 ? [] : [{ place, part, harm }];
+    // Nobody waits for the messages of a queue, so slow answers at the time of its fault have another cause.
+    const isApart = harm?.kind === "slow" && result.books?.[part ?? ""] !== undefined;
+    return harm === undefined || harm.count === 0 || isApart ? [] : [{ place, part, harm }];
   });
   const [worst] = all.toSorted((a, b) => b.harm.count - a.harm.count);
   if (worst === undefined || isOfLaterFault(result, atMs, worst.harm)) return undefined;
@@ -46,8 +48,8 @@ export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGro
       )
     : [worst];
   const count = some.map(({ place }) => sumAt(result, "incidents", place, "harm", "count")).reduce(plus);
-  // At a coarse scale, a few simulated requests may be chance.
-  const isFew = result.scale.k > 1 && count.value < REPORTED_MIN * result.scale.k;
+  // At a coarse scale, a few simulated requests may be chance, and so may a few slow answers.
+  const isFew = (result.scale.k > 1 || kind === "slow") && count.value < REPORTED_MIN * result.scale.k;
   if (isFew) return undefined;
   const over = some.map(({ harm }) => harm);
   const after = sum(over, ({ fromMs, windowMs, counts }) =>
@@ -61,7 +63,7 @@ export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGro
   };
 }
 
-/** A fault has done no harm if nearly all requests of its time were lost only when a later fault came, which counts them, too. */
+/** A fault has done no harm if nearly all harm of its time began only when a later fault came, which counts them, too. */
 function isOfLaterFault(
   result: Result,
   sinceMs: number,
@@ -69,7 +71,6 @@ function isOfLaterFault(
 ): boolean {
   const lostBefore = (ms: number) => sum(counts.slice(0, Math.max(0, Math.floor((ms - fromMs) / windowMs))));
   return (
-    kind === "unanswered" &&
     !hasPackets(result) &&
     (result.incidents ?? []).some(
       ({ atMs, harm }) =>

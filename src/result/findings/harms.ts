@@ -29,8 +29,9 @@ import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
-import { areManyRequests, SHARE_MIN } from "./count-text.ts";
+import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import { idleFaultText } from "./idle-fault.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { lossWeight, slowAnswers } from "./slow-answers.ts";
@@ -99,14 +100,21 @@ function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Fi
   // Other requests may be refused on purpose, and would hide the outage.
   const core = lostSteps.filter((step) => coreStepsOf(result).includes(step));
   const told = sum(core, lostOf) >= CORE_MIN * count.value ? core : lostSteps;
-  const ofWholeRun = mostAffected(told, lostOf, (step) => result.totals[step].offered);
+  const shareOf = (step: Step) => lostOf(step) / result.totals[step].offered;
+  // A kind that always fails would blur the outage of another one.
+  const ofWholeRun = mostAffected(told, lostOf, (step) => result.totals[step].offered).filter(
+    (step, _, [most = step]) => shareOf(step) < 1 - TENTH || shareOf(most) >= ALIKE,
+  );
   // A kind with steady traffic has a small share in the whole run, even if it fares as badly during the outage.
-  const { hardHit } = timesOf(result, ofWholeRun, lostSteps);
-  const ofWorst = timesOf(result, [...new Set([...ofWholeRun, ...hardHit])]);
+  const { hardHit, spells } = timesOf(result, ofWholeRun, lostSteps);
+  const lostDuring = (step: Step, some: Times["spells"]) =>
+    sum(some, (spell) => lostIn(result, step, spellOf(result, spell)).value);
+  // A kind that mostly fails at other times has an outage of its own.
+  const alike = hardHit.filter((step) => 2 * lostDuring(step, spells) >= lostOf(step));
+  const ofWorst = timesOf(result, [...new Set([...ofWholeRun, ...alike])]);
   // A frequent kind of requests may have had an outage at another time, which is a small share of its whole run.
   const isElsewhere = (step: Step) =>
-    lostOf(step) - sum(ofWorst.spells, (spell) => lostIn(result, step, spellOf(result, spell)).value) >
-    OTHER_OUTAGE * count.value;
+    lostOf(step) - lostDuring(step, ofWorst.spells) > OTHER_OUTAGE * count.value;
   const elsewhere = lostSteps.filter((step) => !ofWorst.steps.includes(step) && isElsewhere(step));
   const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
   // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
@@ -149,9 +157,11 @@ function mostAffected(
   const shareOf = (step: Step) => lost(step) / all(step);
   const least = NAMED_MIN * sum(steps, lost);
   const [most, ...others] = steps.filter((step) => lost(step) > least).sort((a, b) => lost(b) - lost(a));
+  const isAlike = (step: Step) => most === undefined || shareOf(step) >= ALIKE * shareOf(most);
+  // Rare kinds are not named, but if all kinds fared alike, none is.
   return most === undefined
     ? [...steps]
-    : [most, ...others.filter((step) => shareOf(step) >= ALIKE * shareOf(most))];
+    : [most, ...(steps.every(isAlike) ? steps.filter((step) => step !== most) : others.filter(isAlike))];
 }
 
 /**
@@ -246,12 +256,25 @@ function late(result: Result): FindingOf<"late">[] {
     const count = counts.reduce(plus);
     const of = sumAt(result, "books", queue, "owed");
     if (count.value === 0 || isFew(result, count)) return [];
-    const isNeverHandled = !isGala && result.books?.[queue]?.late === 0;
+    const [, missing] = counts as [SourcedNumber, SourcedNumber];
+    // Beside many lost messages, a few late ones would only blur the loss.
+    const isNeverHandled = !isGala && missing.value >= (1 - TENTH) * count.value;
     const limitMs = allowedLagMs(result, queue);
     const weight = isLatenessAllowed(result) ? 1 : count.value;
-    const [, missing] = counts;
-    const some = !isGala && !isNeverHandled && missing !== undefined && missing.value > 0 && { missing };
-    return [{ question: "what", kind: "late", queue, count, of, limitMs, isNeverHandled, weight, ...some }];
+    const some = !isGala && !isNeverHandled && missing.value > 0 && { missing };
+    return [
+      {
+        question: "what",
+        kind: "late",
+        queue,
+        count: isNeverHandled ? missing : count,
+        of,
+        limitMs,
+        isNeverHandled,
+        weight,
+        ...some,
+      },
+    ];
   });
 }
 
@@ -332,6 +355,10 @@ function goals(result: Result): Finding[] {
   const isGood = missed.length === 0 && !hasClaims && judgementOf(result).tone !== "bad";
   const weight = isGood ? Number.MAX_VALUE : 0;
   const alone = partlyMet(result);
+  const partly =
+    alone === undefined
+      ? idleFaultText(result)
+      : msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`;
   const slow = slowAnswers(result);
   const byLosses = goals.flatMap((goal) =>
     goal.isKept === false && goal.inTime !== undefined && !slow.some(({ id }) => id === budgetIdOf(goal))
@@ -345,11 +372,7 @@ function goals(result: Result): Finding[] {
       ...(whyOpen === undefined ? {} : { whyOpen }),
       ...measuredGoal(result),
       byLosses,
-      ...(alone === undefined
-        ? {}
-        : {
-            partly: msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`,
-          }),
+      ...(partly && { partly }),
     },
   ];
 }

@@ -29,6 +29,7 @@ import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "
 import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, isAfterTraffic, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
+import { idleFaultText } from "./idle-fault.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** A headline that a person would say aloud has at most this many words. */
@@ -172,6 +173,8 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
     const isNearly = unansweredRequests(result).value > 0;
     return requestsAnswered(sumAt(result, "totals", "*", "offered"), isNearly);
   }
+  const idle = idleFaultText(result);
+  if (idle !== undefined) return [msg`${met}, but ${idle}`, idle];
   const clause = clauseOf(result, first);
   if (groups.length === 1)
     return [
@@ -219,7 +222,12 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
   const [first, second, ...others] = main;
   const saved = main.reduce((sum, { without }) => sum + savedBy(without), 0);
   if (first === undefined || others.length > 0 || saved < MOST * harm(first)) return [];
-  if (second === undefined) return causeText(result, first, saved / harm(first));
+  // The rest of the harm may be that of the requests which were left out.
+  const isAll =
+    first.faults.length === 0 &&
+    first.without.after.value === 0 &&
+    first.without.set.every((set) => set.startsWith("traffic."));
+  if (second === undefined) return causeText(result, first, isAll ? 1 : saved / harm(first));
   const clauses = main.flatMap(({ happened }) => (happened === undefined ? [] : [happened]));
   const parts = hitParts(
     result,

@@ -29,7 +29,7 @@ export type LimitFinding = {
   readonly kind: "limit";
   /** A condition of all these runs: "without the faults". */
   readonly given?: string;
-  /** Whether the two values are far apart, because runs disagree between them. */
+  /** Whether the two values are far apart. */
   readonly isWide?: boolean;
 } & (
   | { readonly holds: Held; readonly fails?: Tested }
@@ -47,7 +47,7 @@ export function limitText({ given, holds, fails, isWide }: LimitFinding): string
   const [first = "", ...others] = [
     ...(holds ? [heldText(holds)] : []),
     ...(fails ? [testedText(fails)] : []),
-    ...(holds && fails && isWide ? ["chance decides in between"] : []),
+    ...(holds && fails && isWide ? ["the limit lies in between"] : []),
   ];
   const sentences = [given === undefined ? first : `${given}, ${first}`, ...others].map(capitalised);
   return `${sentences.join(". ")}.`;

@@ -49,11 +49,8 @@ function found(result: Result): Finding[] {
     if (met.length === 0 && changed.only?.length === 1 && 2 * savedInAll < savedBy(changed)) return [];
     // A goal that all seeds meet is worth a change whose other effect depends on chance.
     if (isRefuted(changed) && !met.some((id) => !changed.unconfirmedGoals?.includes(id))) return [];
-    const degraded = {
-      count: sumAt(result, "cures", at, "degraded"),
-      of: sumAt(result, "cures", at, "askedBy", "*"),
-    };
-    const moreDegraded = degraded.count.value - sumAt(result, "totals", "*", "answered", "degraded").value;
+    const degraded = sumAt(result, "cures", at, "degraded");
+    const moreDegraded = degraded.value - sumAt(result, "totals", "*", "answered", "degraded").value;
     const unit = result.costs?.unit;
     return [
       {
@@ -62,7 +59,9 @@ function found(result: Result): Finding[] {
         isGenerous:
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
-        ...(moreDegraded > LOSS_SHARES.some * degraded.of.value && { degraded }),
+        ...(moreDegraded > LOSS_SHARES.some * sumAt(result, "cures", at, "askedBy", "*").value && {
+          degraded,
+        }),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
         undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
           isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],

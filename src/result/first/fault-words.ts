@@ -87,8 +87,18 @@ const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRecord[] 
     (fault) => textMember(fault, "kind") === kind && fault.at === atMs && Object.values(fault).includes(part),
   );
 
+/** " in Frankfurt", if a fault hit a service in only one of several regions. */
+export function inRegionText(result: Result, incident: Incident): string {
+  const [region, ...others] = new Set(faultsOf(result, incident).map((fault) => textMember(fault, "region")));
+  const isOfService = scenarioValue(result, "services", incident.part) !== undefined;
+  return region && others.length === 0 && isOfService && scenarioList(result, "regions").length > 1
+    ? ` in ${regionName(result, region)}`
+    : "";
+}
+
 /** The part that a fault hit, or both sides of a split: "Shenzhen and Shanghai". */
-function labelOf(result: Result, { kind, part, atMs }: Incident): string {
+function labelOf(result: Result, incident: Incident): string {
+  const { kind, part, atMs } = incident;
   const sides = scenarioList(result, "faults").flatMap(({ kind: other, at, between }) =>
     other === kind && at === atMs && Array.isArray(between) && between.join("-") === part
       ? between.map(String)
@@ -96,7 +106,7 @@ function labelOf(result: Result, { kind, part, atMs }: Incident): string {
   );
   return sides.length === 2
     ? sides.map((id) => regionName(result, id)).join(" and ")
-    : partLabel(result, part);
+    : `${partLabel(result, part)}${inRegionText(result, incident)}`;
 }
 
 /** How many servers or shards of a service a fault hit, and of how many if neither scaling nor an action changes that; undefined if it hit the whole service. */

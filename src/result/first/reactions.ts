@@ -152,9 +152,24 @@ function scaled(result: Result): Reaction[] {
 function failedOver(result: Result, faults: readonly FaultGroup[]): Reaction[] {
   const [first] = result.failovers ?? [];
   if (first === undefined) return [];
+  const after = timeText(sumAt(result, "failovers", 0, "servesAfterMs"));
+  const isBack = (result.incidents ?? []).some(
+    ({ part, atMs, untilMs }) =>
+      part === first.from &&
+      atMs <= first.atMs &&
+      (untilMs ?? Number.POSITIVE_INFINITY) <= first.atMs + first.servesAfterMs,
+  );
+  const { fromMs, partWindowMs, parts } = result.series;
+  const { commitsUtilisation: commits = [] } = parts.sets?.[first.set] ?? {};
+  const windowAt = (ms: number) => Math.floor((ms - fromMs) / partWindowMs);
+  const isStuck =
+    (commits[windowAt(first.atMs) - 1] ?? 0) > 0 &&
+    commits[windowAt(first.atMs + first.servesAfterMs) + 1] === 0;
   return [
     {
-      text: msg`A replica took over, after ${timeText(sumAt(result, "failovers", 0, "servesAfterMs"))}`,
+      text: isBack
+        ? msg`No replica took over until the failed one was back, after ${after}`
+        : msg`A replica took over, after ${after}${isStuck ? ", but committed no writes at first" : ""}`,
       spans: [{ fromMs: first.atMs, toMs: first.atMs + first.servesAfterMs }],
       fault: faultAt(result, faults, (part) => part.startsWith(first.set)),
     },

@@ -1,4 +1,5 @@
 import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../message.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { allowedLagMs, FULL, type PartLoad, partLoads } from "./part-loads.ts";
 
@@ -43,7 +44,8 @@ export function headroomByPart(
   const all = partLoads(result).flatMap((load): Headroom[] => {
     const stretches = stretchesOf(load.full, isIncluded);
     const fullest = load.kind.mayLag === undefined ? busiest : fullestQueue;
-    const found = fullest(result, load, stretches);
+    const mean = fullest(result, load, stretches);
+    const found = mean && load.kind.mayLag ? ofBusiestConsumer(result, load, mean) : mean;
     if (found === undefined || found.full.value <= 0) return [];
     let [lost, lostIn] = [0, 0];
     load.lost.forEach((share, window) => {
@@ -128,6 +130,18 @@ function noiseOf(full: PartLoad["full"], stretches: readonly Span[]): number {
   const middle = steps[Math.floor(steps.length / 2)] ?? 0;
   // The median difference of two normal values is 0.954 of their deviation.
   return (middle / 0.954) * (1 + Math.sqrt(2 * Math.log(steps.length + 1)));
+}
+
+/** If each partition has an owner, idle consumers cannot help the one with the largest partition. */
+function ofBusiestConsumer(result: Result, { name }: PartLoad, mean: NonNullable<FullestSpan>): FullestSpan {
+  const setting = (...keys: string[]) => scenarioValue(result, "queues", name, ...keys);
+  const [partitions, largest = 0] = [setting("partitions"), setting("largest")];
+  const consumers = setting("consumers", "all") ?? setting("consumers");
+  if (setting("readBy") !== "owner" || typeof partitions !== "number" || typeof consumers !== "number")
+    return mean;
+  const working = Math.min(consumers, partitions);
+  const share = Number(largest) + ((1 - Number(largest)) * Math.ceil(partitions / working)) / partitions;
+  return { ...mean, full: times(mean.full, constant(share * working)) };
 }
 
 /** A steady load can grow only until the consumers are busy all the time, whatever lag is allowed. */

@@ -100,7 +100,7 @@ const BUSY_ROWS = { blamed: "the busiest rows of *", shared: "items.*.stock" };
 const CROWDED_OUT = {
   metric: "crowdedOutShare",
   how: "overloaded, and calls to it fail",
-  verb: "turned away",
+  verb: "not served",
   count: "crowdedOutCount",
 };
 

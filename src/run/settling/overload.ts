@@ -52,6 +52,8 @@ const CERTAINLY_MORE = 1 + 1e-9;
 /** Minimum load and capacity of a part [1/s], and the number of requests that can wait for it. */
 interface Overload {
   id: string;
+  /** The shard or region that the rates are of, if they are not those of the whole part: "a shard of store". */
+  label?: string;
   leastRps: number;
   capacityRps: number;
   room: number;
@@ -76,7 +78,10 @@ export function overloadMessage(scenario: Scenario, window: Span): string | unde
       (1000 * room) / (leastRps - capacityRps) >= window.toMs - window.fromMs &&
       !isHelped(id, scenario),
   );
-  if (overloaded?.isBurst !== true) return overloaded && overloadText({ ...overloaded, isTemporary: false });
+  if (overloaded?.isBurst !== true)
+    return (
+      overloaded && overloadText({ ...overloaded, id: overloaded.label ?? overloaded.id, isTemporary: false })
+    );
   const { id, leastRps, capacityRps, room } = overloaded;
   const [asked, can] = ratesApart(leastRps, capacityRps);
   const lastsMs = (1000 * room) / (leastRps - capacityRps);
@@ -151,12 +156,13 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
       ({ calls }) => calls !== undefined && serviceOf(calls) === id,
     );
     // Users call the servers of their region, and of the shard with their data.
-    return scenario.regions.flatMap(({ users }, region) =>
+    return scenario.regions.flatMap(({ users, id: regionId }, region) =>
       serversIn({ scenario }, region, most).flatMap((servers, shard) => {
         const asked = askedOf(sharedBy(serviceLoad, users * (shares[shard] ?? 0)), { ...places, servers });
-        return asked.filter(
-          ({ leastRps, capacityRps }) => !isFedByQueue || leastRps > CERTAINLY_MORE * capacityRps,
-        );
+        const label = `${shares.length > 1 ? "a shard of " : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
+        return asked
+          .filter(({ leastRps, capacityRps }) => !isFedByQueue || leastRps > CERTAINLY_MORE * capacityRps)
+          .map((overload) => ({ ...overload, label }));
       }),
     );
   });

@@ -30,6 +30,8 @@ const PROCESSED = 0.8;
 /** A backlog drains if its length and age have fallen to this share of their peaks, and fell in this many windows at the end. */
 const DRAINED = 0.5;
 const FALLING_MIN = 3;
+/** It also drains if it is shorter than this share of its length at the last change. */
+const SHORTER = 0.9;
 
 const isFalling = (values: readonly number[]): boolean =>
   values.length >= FALLING_MIN && pairs(values).every(([before, after]) => after <= before);
@@ -121,7 +123,7 @@ export class Waits {
 
   private ofQueue(queue: string): Omit<Wait, "of"> | undefined {
     const { scenario, fromMs, k } = this.world.params;
-    const { calls, order } = queuesByName(scenario.queues).get(queue) ?? {};
+    const { calls, order, readBy } = queuesByName(scenario.queues).get(queue) ?? {};
     const met = new Set([queue, ...(calls === undefined ? [] : [calls])]);
     const steady = steadySpan(this.world, this.result, met);
     const span = inPartWindows(steady, fromMs);
@@ -155,18 +157,22 @@ export class Waits {
     const busiest =
       max(setQueues, ({ utilisation = [] }) => max(utilisation.slice(first, end), (share) => share ?? 0)) ??
       0;
-    // Consumers that are sometimes idle keep up, unless messages of the same user wait for each other, or the queue is blocked. The age
+    // Consumers that are sometimes idle keep up, unless messages wait for each other or for the owner of their partition, or the queue is blocked. The age
     // of messages then varies only because of retries: the oldest may be in a long pause before its next try.
     const isBlocked =
       after - before >= apartMs / 2 && messages("doneRps") + messages("creditedRps") < PROCESSED * published;
-    const keepsUp = order !== "user" && busiest < BUSY && !isBlocked;
+    const keepsUp = order !== "user" && readBy !== "owner" && busiest < BUSY && !isBlocked;
     // A backlog that came later than the last change, as replayed messages do, may be older than before and yet nearly gone.
-    const isDraining = (["depth", "oldestAgeMs"] as const).every((metric) =>
-      setQueues.every(({ [metric]: values = [] }) => {
-        const some = values.slice(first, end).map(Number);
-        return (some.at(-1) ?? 0) <= DRAINED * (max(some) ?? 0) && isFalling(some.slice(-FALLING_MIN));
-      }),
-    );
+    const isDraining = setQueues.every(({ depth = [], oldestAgeMs = [] }) => {
+      const [depths, ages] = [depth, oldestAgeMs].map((values) => values.slice(first, end).map(Number)) as [
+        number[],
+        number[],
+      ];
+      const isHalved = [depths, ages].every((some) => (some.at(-1) ?? 0) <= DRAINED * (max(some) ?? 0));
+      // The oldest message of a shrinking backlog gets older until the last one of the burst is reached.
+      const isShorter = (depths.at(-1) ?? 0) < SHORTER * (depths[0] ?? 0);
+      return (isHalved || isShorter) && [depths, ages].every((some) => isFalling(some.slice(-FALLING_MIN)));
+    });
     return keepsUp || isDraining
       ? undefined
       : { grownMs: after - before, apartMs, samples: (published * partWindowMs) / 1000 / k };

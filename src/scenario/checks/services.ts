@@ -172,7 +172,16 @@ function checkServersOf(name: string, { servers, shards }: ServiceSpec, { region
   if (unknown.length > 0)
     return unknown.map((id) => badReference([...path, id], id, "id of a region", ids, [["regions"]]));
   return ids.flatMap((id) =>
-    (servers[id] ?? 0) >= shards ? [] : [contradiction(path, `at least ${shards} for ${id}: ${each}`, uses)],
+    (servers[id] ?? 0) >= shards
+      ? []
+      : [
+          contradiction(
+            path,
+            `servers in every region, at least ${each}`,
+            uses,
+            `${servers[id] ?? "none"} in ${id}`,
+          ),
+        ],
   );
 }
 

@@ -1,11 +1,12 @@
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
-import { notesOnFaults } from "../fault-notes.ts";
+import { notesOnFaults, notesOnIdleDatabase, notesOnPlacement } from "../fault-notes.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { notesOnIdle } from "../idle-keys.ts";
 import { notesOnDefaults } from "../inherited.ts";
 import type { ScenarioSource } from "../load.ts";
+import { notesOnAssumedCache } from "../omitted-keys.ts";
 import { notesOnOpenLimits } from "../open-limits.ts";
 import { notesOnConsumersApart, notesOnPartitions, notesOnQueues } from "../queue-notes.ts";
 import { notesOnScale } from "../scale-notes.ts";
@@ -84,6 +85,9 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnScalingLimits), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnBursts) },
   { notes: notesOnFaults },
+  { notes: oneKind(notesOnIdleDatabase), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnPlacement), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnOpenLimits) },
   { notes: oneKind(notesOnUncoveredRequests), alsoIn: ["check"] },
   {

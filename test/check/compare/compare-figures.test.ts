@@ -77,7 +77,7 @@ test("a figure is compared only if both sides have it, with the same meaning and
   expect(figures.map(({ id }) => id)).toEqual(["both"]);
   expect(leftOut.map(({ id, why }) => `${id}: ${why}`)).toEqual([
     "mine: only A has it",
-    "other: it is something else in A: p99 of grab",
+    "other: A measures “p99 of grab”, but B “p99 of open”",
     "few: too few samples in B, 2 needed",
     "its: only B has it",
   ]);

@@ -113,7 +113,9 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
 `);
   expect(all[0]).toMatch(/^From \S+ to the end, /);
   expect(all).toContainEqual(
-    matching(/^Cause: store was slow\. .* The fault ended at 12:00:15, but the system did not recover\.$/),
+    matching(
+      /^Cause: store was slow\. .* The fault ended at 12:00:15, but the system had not recovered when the run ended\.$/,
+    ),
   );
   expect(all).toContainEqual(matching(/^What would help: a queue of .* This still misses the goal “up”\./));
   expect(all.at(-1)).toBe("12:01:00 The traffic ends while requests still fail");
@@ -142,9 +144,7 @@ faults: [{kind: grayService, service: ads, delay: 10s, at: 20s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
   expect(all).toContainEqual(
-    matching(
-      /^What would help: answering without ads .* 1,\d00 of \d,\d00 requests would have got a degraded answer\./,
-    ),
+    matching(/^What would help: answering without ads .* 1,\d00 requests would have got a degraded answer\./),
   );
 });
 

@@ -114,7 +114,7 @@ faults: [{kind: grayService, service: gw, failures: 90%, at: 30s, for: 20s}]
     "to: 240s",
   );
   expect(all[0]).toMatch(/^From 12:00:30 to 12:00:5\d, 9 in 10 requests went unanswered\. From /);
-  expect(all.join()).not.toContain("did not recover");
+  expect(all.join()).not.toContain("had not recovered");
 });
 
 test("Saved requests that publish nothing excuse no lost messages.", async () => {

@@ -100,7 +100,7 @@ test("A single shard or region is reported as overloaded, even if the whole serv
   };
   expect(asked("4", "shards: 1")).toBeUndefined();
   expect(asked("4", "shards: 3")).toBe(
-    "feeds receives 110/s and can serve 100/s, so its queue grows without limit",
+    "a shard of feeds receives 110/s and can serve 100/s, so its queue grows without limit",
   );
 });
 

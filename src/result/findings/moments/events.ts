@@ -73,9 +73,16 @@ export function refusedConnections(result: Result): Moment[] {
       (end) =>
         isEnd(end) && end.part === event.part && end.atMs >= event.atMs && end.atMs < event.atMs + NOTICED_MS,
     );
-  return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(({ at, part, text }) =>
-    moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}`, [], part),
-  );
+  return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(({ at, part, text }) => {
+    // The timeline has an event whenever more servers lack connections.
+    const since = result.timeline.filter(
+      (event) => event.kind === "connections" && event.part === part && event.atMs >= at.value,
+    );
+    const end = since.findIndex(isEnd);
+    const most = since.slice(0, end < 0 ? undefined : end).at(-1)?.text ?? text;
+    const said = most === text ? text : most.replace(" on ", " on up to ");
+    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: said }}`, [], part);
+  });
 }
 
 /**

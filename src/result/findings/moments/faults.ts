@@ -1,5 +1,5 @@
 import { groups } from "d3-array";
-import { serversHitText } from "../../first/fault-words.ts";
+import { inRegionText, serversHitText } from "../../first/fault-words.ts";
 import { approximateCountText } from "../../first/people-text.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN } from "../../loss-windows.ts";
@@ -34,7 +34,8 @@ export function faults(result: Result): Moment[] {
     incidents.map((incident, place) => ({ ...incident, place })),
     ({ text, atMs, untilMs }) => JSON.stringify([text, atMs, untilMs]),
   );
-  const nameOf = (incident: Incident) => serversHitText(result, incident) ?? incident.part;
+  const nameOf = (incident: Incident) =>
+    `${serversHitText(result, incident) ?? incident.part}${inRegionText(result, incident)}`;
   const faultsByPart = byFault.flatMap(([, equal]) => {
     const [first] = equal;
     const places = equal.map(({ place }) => place);

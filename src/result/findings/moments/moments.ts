@@ -37,7 +37,7 @@ export function moments(result: Result): Moment[] {
     ...(isHarmed
       ? [
           ...scaled(result, troubled),
-          ...surges(result, troubled),
+          ...surges(result, trouble),
           ...refusedConnections(result),
           ...failedChecks(result).filter(
             ({ part }) => !withoutServers.some((one) => one.part?.split(":")[0] === part),

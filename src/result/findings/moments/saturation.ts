@@ -1,4 +1,4 @@
-import { greatest, max, range } from "d3-array";
+import { greatest, groups, max, range } from "d3-array";
 import { databaseWords, partLabel } from "../../first/words.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
@@ -84,13 +84,15 @@ export function saturationMoments(
     .flatMap((load) => overloadsOf(result, load, windows, late))
     .filter((one) => !isByChance(one))
     .sort((a, b) => a.window - b.window);
-  const families = new Set(found.map(({ load }) => load.kind.family));
-  const firsts = Array.from(families, (family) => {
-    const first = found.find(({ load }) => load.kind.family === family) as SaturatedPart;
-    // Both directions of a line are one line.
-    const names = new Set(found.flatMap(({ load }) => (load.kind === first.load.kind ? [load.name] : [])));
-    return momentOf(result, first, names.size === 1);
-  });
+  // A queue that rejects messages is news, although its consumers have fallen behind before.
+  const firsts = groups(found, ({ load }) => `${load.kind.family} ${load.late === undefined}`).map(
+    ([, some]) => {
+      const first = some[0] as SaturatedPart;
+      // Both directions of a line are one line.
+      const names = new Set(found.flatMap(({ load }) => (load.kind === first.load.kind ? [load.name] : [])));
+      return momentOf(result, first, names.size === 1);
+    },
+  );
   // A service that gave way first must not hide the main bottleneck.
   const [mainName = ""] = bottleneckNames;
   const main = found.find(({ load }) => load.kind.family === "services" && load.name === mainName);

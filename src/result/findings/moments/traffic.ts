@@ -1,13 +1,14 @@
-import { greatest } from "d3-array";
+import { greatest, groups } from "d3-array";
 import { requestNoun } from "../../first/words.ts";
 import { busyWindows, REPORTED_MIN, WINDOW_MS, type Window, windowsOf } from "../../loss-windows.ts";
-import { capitaliseSentence, constant, dividedBy, msg, sumAt, withText } from "../../message.ts";
+import { capitaliseSentence, constant, dividedBy, msg, plainText, sumAt, withText } from "../../message.ts";
 import { factorText } from "../../number-text.ts";
-import { scenarioList, scenarioValue } from "../../resolved.ts";
+import { scenarioList, scenarioValue, textMember } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import { isSignificant } from "../../significance.ts";
 import { hasPackets, stepsOf } from "../../steps.ts";
 import type { Moment } from "../finding.ts";
+import type { Trouble } from "./losses.ts";
 import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** From this many attempts for each request on, retries are reported. */
@@ -15,14 +16,24 @@ const RETRIES_MIN = 1.5;
 /** A surge is an increase by at least this factor within 10 s. */
 const SURGE_MIN = 1.5;
 
-/** Steps whose traffic began or surged just before requests were lost. */
-export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
-  if (trouble === undefined || hasPackets(result)) return [];
+/** Steps whose traffic began or surged just before the first losses, or before a later outage. */
+export function surges(result: Result, { troubled: [first], lost }: Trouble): Moment[] {
+  if (first === undefined || hasPackets(result)) return [];
+  const later = (lost?.spells ?? [])
+    .map(({ fromMs }) => fromMs.value)
+    .filter((ms) => ms > first.atMs + SURGE_MS);
+  const all = [first.atMs, ...later].flatMap((ms) => surgesBefore(result, ms));
+  return groups(all, ({ atMs, text }) => `${atMs} ${plainText(text)}`).flatMap(([, same]) =>
+    same.slice(0, 1),
+  );
+}
+
+function surgesBefore(result: Result, lostMs: number): Moment[] {
   const all = stepsOf(result).flatMap((step) => {
     const windows = windowsOf(result, [step]);
     const w = windows.findIndex(({ offered, atMs }, i) => {
       const before = windows[i - 1]?.offered ?? offered;
-      const isNear = atMs <= trouble.atMs && atMs > trouble.atMs - SURGE_MS;
+      const isNear = atMs <= lostMs && atMs > lostMs - SURGE_MS;
       const isFirst = windows.slice(0, i).every((earlier) => earlier.offered === 0);
       // After a long time without requests, even a few are no chance.
       const more = isFirst ? i * offered : offered - before;
@@ -38,17 +49,13 @@ export function surges(result: Result, [trouble]: readonly Window[]): Moment[] {
     const many = requestNoun(result, step);
     const text =
       before.offered === 0 ? msg`${many} begin` : msg`far more ${many} arrive than ten seconds before`;
-    return [
-      {
-        step,
-        surge: moment(
-          result,
-          startOf(result, "stepWindowMs", now.span[0]),
-          "fault",
-          capitaliseSentence(text),
-        ),
-      },
-    ];
+    const rush = scenarioList(result, "traffic", step, "rounds").find(
+      ({ at }) => Number(at) >= before.atMs && Number(at) < now.toMs,
+    );
+    const name = textMember(rush ?? {}, "name");
+    const start = startOf(result, "stepWindowMs", now.span[0]);
+    const detail = name === "" ? [] : msg`the rush “${{ name }}”`;
+    return [{ step, surge: moment(result, start, "fault", capitaliseSentence(text), detail) }];
   });
   // Requests that follow others only repeat their surge.
   const own = all.filter(({ step }) => !isFollowing(result, step));

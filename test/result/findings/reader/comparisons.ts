@@ -17,7 +17,6 @@ import {
   msIn,
   numberIn,
   ofBooks,
-  offeredOf,
   type Simulate,
   slowOf,
   TIME,
@@ -287,14 +286,6 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `But (nearly )?all unanswered requests would have been (.+), up from ${COUNT}`,
-    ({ own, changed }, nearly, who, was) => {
-      const [before, after] = [own, changed].map((run) => lostOf(run, kindsIn(own, who))) as [number, number];
-      const isAll = after >= (nearly === "" ? 1 : 0.9) * lostOf(changed);
-      return (isAll && after > before && isNear(was, before)) || `${after} instead of ${before}`;
-    },
-  ],
-  [
     "Leaving out only (.+) is not enough: (.+)",
     (compared, what, outcome) => {
       const isEnough = compared.changed.goals?.every(isMet) === true;
@@ -363,17 +354,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `${COUNT} of ${COUNT} requests would have got a degraded answer`,
-    ({ changed }, some, all) =>
-      (isNear(some, degradedOf(changed)) && isNear(all, offeredOf(changed))) ||
-      `${degradedOf(changed)} of ${offeredOf(changed)}`,
+    `${COUNT} requests would have got a degraded answer`,
+    ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
   ],
   [
-    "It did this harm only together with .+",
+    "The harm needed .+, too",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
-      const { set = [] } = own.findings?.find(({ text }) => text.startsWith("Cause: ")) ?? {};
+      const { set = [] } =
+        own.findings?.find(
+          ({ text, set }) => text.includes(" The harm needed ") && set?.join() !== compared.set.join(),
+        ) ?? {};
       const left = [count(changed), count(await simulate(set))];
       return (
         (set.join() !== compared.set.join() && left.every((harm) => harm <= 0.1 * count(own))) ||
@@ -382,7 +374,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `The fault ended at ${TIME}, but the system did not recover`,
+    `The fault ended at ${TIME}, but the system had not recovered when the run ended`,
     ({ own }, time) => {
       const isEnd = own.incidents?.some(
         ({ atMs, untilMs, updatedAfterMs }) =>
@@ -391,6 +383,19 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       );
       const last = between(own, own.clock.toMs - 10_000, own.clock.toMs);
       return (isEnd === true && last.share > 0.01) || `${last.share} are lost at the end`;
+    },
+  ],
+  [
+    `The rush ended at ${TIME}, but the system had not recovered when the run ended`,
+    ({ own }, time) => {
+      const [first, then, last] = [0, msAt(own, time) + 1000, own.clock.toMs - 10_000].map((ms) =>
+        between(own, ms, ms + 10_000),
+      );
+      const isOver = (then?.offered ?? 0) <= 1.5 * Math.max(first?.offered ?? 0, last?.offered ?? 0) + 10;
+      return (
+        (isOver && (last?.share ?? 0) > 0.01) ||
+        `${then?.offered} requests after it, ${last?.share} lost at the end`
+      );
     },
   ],
   [

@@ -294,17 +294,22 @@ export const COUNTS: readonly Form<Json>[] = [
       return shares.some((share) => share > 0.95) || `${shares}`;
     },
   ],
+  [
+    "But no request needed .+ during its fault",
+    (own) =>
+      own.incidents?.some(({ blast }) => blast?.inside.requests === 0) === true || "each fault had requests",
+  ],
   // These sentences repeat members of the result, or tell what was tried.
   [
     "(?:At the end, .+ (?:were still owe|too much was in wallet)|This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
     () => true,
   ],
   [
-    String.raw`No (?:cause|fix) was found(?: in \d+ runs? with changes| for the (?:unanswered requests|slow answers))?`,
+    String.raw`No (?:cause|fix)(?: for the unanswered requests)? was found(?: in \d+ runs? with changes| for the (?:unanswered requests|slow answers|late(?: or missing)? messages))?`,
     () => true,
   ],
   [
-    "Other random numbers (?:confirm (?:this|the cause) in (?:one|two|three) more runs?|were not tried)",
+    "Other random numbers (?:confirm (?:(?:all of )?this|the causes?) in (?:one|two|three) more runs?|were not tried)",
     () => true,
   ],
 ];

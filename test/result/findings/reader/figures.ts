@@ -39,6 +39,7 @@ export interface Json {
     readonly untilMs: number | null;
     readonly updatedAfterMs?: number | null;
     readonly harm?: { readonly count: number };
+    readonly blast?: { readonly inside: { readonly requests: number } } | null;
   }[];
   readonly findings?: readonly Claim[];
   readonly reruns?: readonly Tried[];

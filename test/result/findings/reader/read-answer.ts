@@ -143,9 +143,11 @@ const FORMS: readonly Form<Asked>[] = [
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["Less load did not meet (.+) in every run, so no limit was found", areMissed],
   [
-    "But even below that load, (?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal covers that",
-    ({ own }, queues) =>
-      queues === "" || idsIn(queues).ids.every((queue) => queue in (own.books ?? {})) || "no such queue",
+    "But (?:near that|even at the current) load, (?:over a tenth of the (.+?) requests go unanswered)?(?:, and )?(?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal covers that",
+    ({ own }, steps, queues) =>
+      [steps, queues].every(
+        (list, i) => list === "" || idsIn(list).ids.every((id) => id in ([own.totals, own.books][i] ?? {})),
+      ) || "no such part",
   ],
   ["No cause was found for missing (.+)", areMissed],
   [

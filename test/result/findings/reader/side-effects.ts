@@ -31,7 +31,9 @@ export async function hasNoSideEffect(compared: Compared): Promise<Verdict> {
   const expectsFailure = own.findings?.some(({ text }) => /xpectation/.test(text)) === true;
   // A latency may have been good only because most requests had no answer. The sentence has to own up to it.
   const isRescue = 2 * lostOf(own) > offeredOf(own) && 2 * lostOf(changed) < lostOf(own);
-  const isOwned = isRescue && broken.every(({ id }) => compared.text.includes(`“${id}”`));
+  // So may the age of messages, because many were lost.
+  const savesMessages = 2 * ofBooks(changed, "missing") < ofBooks(own, "missing");
+  const isOwned = (isRescue || savesMessages) && broken.every(({ id }) => compared.text.includes(`“${id}”`));
   if (broken.length > 0 && !expectsFailure && !isOwned)
     return `it breaks ${broken.map(({ id }) => id).join()}`;
   // Requests that are answered publish more messages.

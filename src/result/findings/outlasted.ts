@@ -1,0 +1,34 @@
+import { greatest } from "d3-array";
+import { RECOVERY_MS, WINDOW_MS } from "../loss-windows.ts";
+import { plus, type SourcedNumber, sumAt } from "../message.ts";
+import { scenarioList } from "../resolved.ts";
+import type { Result } from "../result.ts";
+import { stepsOf } from "../steps.ts";
+import { isAfterTraffic } from "./finding-text.ts";
+import { requestFindings } from "./harms.ts";
+
+/** Whether an outage began during a trouble, and still goes on at the end of the run, long after it. */
+export function isOutlasted(result: Result, sinceMs: number, overMs: number): boolean {
+  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const beganMs = lost?.spells.at(-1)?.fromMs.value ?? 0;
+  return (
+    lost?.isOpenEnded === true &&
+    !isAfterTraffic(result, lost) &&
+    sinceMs <= beganMs + result.series.stepWindowMs &&
+    beganMs <= overMs + WINDOW_MS &&
+    overMs + RECOVERY_MS <= result.clock.toMs
+  );
+}
+
+/** When the run's last rush ended; undefined unless a change leaves out only rushes. */
+export function endOfRushes(result: Result, set: readonly string[]): SourcedNumber | undefined {
+  if (!set.every((change) => /^traffic\.[^.]+\.rounds\b/.test(change))) return undefined;
+  const ends = stepsOf(result).flatMap((step) =>
+    scenarioList(result, "traffic", step, "rounds").map(({ frames }, place) => {
+      const round = ["scenario", "resolved", "traffic", step, "rounds", place];
+      const last = Array.isArray(frames) ? frames.length - 1 : 0;
+      return plus(sumAt(result, ...round, "at"), sumAt(result, ...round, "frames", last, "after"));
+    }),
+  );
+  return greatest(ends, ({ value }) => value);
+}
