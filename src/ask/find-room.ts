@@ -230,6 +230,7 @@ const figureOf = (goal: string, { budgets }: Scenario) =>
 const isDecidedByFew = (goal: string, scenario: Scenario, own: TrialOutcome): boolean =>
   figureOf(goal, scenario) === "availability" &&
   (own.stateOf(goal) !== "kept" || own.isClose(goal)) &&
+  own.unsettled === undefined &&
   own.people("unanswered") > 0 &&
   own.people("unanswered") < REPORTED_MIN * own.trial.k;
 

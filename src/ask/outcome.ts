@@ -245,7 +245,9 @@ export function outcomeOfRun(own: Result, scenario: Scenario, trial: Trial): Tri
   };
   const missed = missedIn(own, scenario);
   const kept = goals.flatMap(({ id, isKept }) => (isKept === true ? [id] : []));
-  const undecided = goals.flatMap(({ id, isKept, value }) => (isKept === null && value !== null ? [id] : []));
+  const undecided = goals.flatMap(({ id, isKept, value, unsettled }) =>
+    isKept === null && value !== null && unsettled === undefined ? [id] : [],
+  );
   const readingOf = (far: number): Excess[] => [{ plain: far, log: far }];
   const readings = new Map([
     ...undecided.map((id) => [id, [...readingOf(-1), ...readingOf(1)]] as const),

@@ -135,3 +135,15 @@ faults: [{kind: grayService, service: ads, delay: 10s, at: 10s, for: 20s}]`;
   for (const purpose of ["write: 1", "call: network"])
     expect(conditions("read: 1, call: ads]", `wait: 10ms, ${purpose}`)).toEqual([]);
 });
+
+test("A system without a cache gets no change that would add one unsaid.", async () => {
+  const changesWith = async (cache: string) => {
+    const scenario = read(`
+traffic: {page: {background: [{from: 0s, to: 60s, rate: 100/s}]}}
+requests: {page: {does: [read: 3]}}
+sets: {count: 1, storage: {reads: 100/s}${cache}}`);
+    return settingChanges(scenario, await run(scenario)).flatMap(({ sets }) => sets);
+  };
+  expect(await changesWith(", cache: {hit: 10%}")).toContain("sets.cache.singleFlight=true");
+  expect(await changesWith("")).not.toContain("sets.cache.singleFlight=true");
+});

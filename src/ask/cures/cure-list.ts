@@ -75,9 +75,13 @@ export class CureList {
     if (!this.unchanged.has(unchanged.trial.k)) this.unchanged.set(unchanged.trial.k, unchanged);
   }
 
-  /** Adds a note to a change that was tried, which says why the change is not advised. */
-  noteOnTried(what: string, note: string): void {
-    if (this.tried.delete(what)) this.tried.add(`${what} (${note})`);
+  /**
+   * Adds a note to a change that was tried, which says why the change is not advised.
+   *
+   * @param rejected the change in words, if it was tuned to another value before it was rejected
+   */
+  noteOnTried(what: string, note: string, rejected = what): void {
+    if (this.tried.delete(what)) this.tried.add(`${rejected} (${note})`);
   }
 
   /**

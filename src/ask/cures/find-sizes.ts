@@ -183,7 +183,11 @@ async function addCheapest(
     const harm = rejectionOf(list.own, outcome);
     if (harm !== undefined)
       for (const lever of untrimmed.levers)
-        list.noteOnTried(triedSizeText(scenario, lever, triedFactor), harm);
+        list.noteOnTried(
+          triedSizeText(scenario, lever, triedFactor),
+          harm,
+          triedSizeText(scenario, lever, factor),
+        );
   }
 }
 

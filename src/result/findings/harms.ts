@@ -17,6 +17,7 @@ import {
   minus,
   msg,
   plus,
+  type Sentence,
   type SourcedNumber,
   sumAt,
   times,
@@ -357,7 +358,7 @@ function goals(result: Result): Finding[] {
   const alone = partlyMet(result);
   const partly =
     alone === undefined
-      ? idleFaultText(result)
+      ? (idleFaultText(result) ?? lastingLossText(result))
       : msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`;
   const slow = slowAnswers(result);
   const byLosses = goals.flatMap((goal) =>
@@ -375,6 +376,25 @@ function goals(result: Result): Finding[] {
       ...(partly && { partly }),
     },
   ];
+}
+
+/** A goal on the whole run may be met only because the run ended during an outage. */
+function lastingLossText(result: Result): Sentence | undefined {
+  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const last =
+    lost?.isOpenEnded === true && lost.count.value >= REPORTED_MIN ? lost.spells.at(-1) : undefined;
+  if (last === undefined || !last.steps.some((step) => coreStepsOf(result).includes(step))) return undefined;
+  const goal = result.goals?.find(
+    (one) =>
+      one.figure === "availability" &&
+      one.min !== null &&
+      last.share.value > 1 - one.min &&
+      !isClaim(result, one) &&
+      budgetOf(result, one)?.when === undefined,
+  );
+  return (
+    goal && msg`requests still failed at the end, so a longer run may miss ${{ name: goalsText([goal.id]) }}`
+  );
 }
 
 /** Figures of goals of which no count of requests or messages gives an idea. */

@@ -1,3 +1,4 @@
+import { greatest, max } from "d3-array";
 import { constant, dividedBy, minus, type Sentence, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
 import { stepsOf } from "../steps.ts";
@@ -23,13 +24,17 @@ function muchReduced(result: Result, step: Step): SourcedNumber | undefined {
   return share.value >= MANY ? share : undefined;
 }
 
-/** The step with the largest share of degraded answers, and that share; undefined if it is small. */
+/** The step with the most degraded answers among those with about the largest share of them, and its share; undefined if that is small. */
 export function mostReduced(result: Result): { step: Step; share: SourcedNumber } | undefined {
   const all = stepsOf(result).flatMap((step) => {
     const share = muchReduced(result, step);
     return share === undefined ? [] : [{ step, share }];
   });
-  return all.sort((a, b) => b.share.value - a.share.value)[0];
+  const largest = max(all, ({ share }) => share.value) ?? 0;
+  return greatest(
+    all.filter(({ share }) => share.value >= NEARLY_ALL * largest),
+    ({ step }) => degradedAnswers(result, step).value,
+  );
 }
 
 /** What a step's degraded answers lacked: "without pictures" if it was a single feature or service. */

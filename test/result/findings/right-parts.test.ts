@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { matching, resultOf, sentencesOf } from "./claims-of.ts";
+import { matching, sentencesOf } from "./claims-of.ts";
 
 const steady = (rate: number, to = "60s") => `{background: [{from: 0s, to: ${to}, rate: ${rate}/s}]}`;
 
@@ -23,16 +23,6 @@ requests: {query: {does: [call: store]}}
 services: {store: {shards: 5, servers: 5, largest: 42%, threads: 2, queue: 5000, does: [logic: 50ms]}}
 budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(first).toMatch(/^No verdict: a shard of store receives 42\/s and can serve 40\/s/);
-});
-
-test("A system without a cache gets no advice that adds one unsaid.", async () => {
-  const { cures = [], changesTried = [] } = await resultOf(`
-traffic: {play: ${steady(100)}}
-requests: {play: {does: [read: 3]}}
-sets: {count: 2}
-faults: [{kind: setDatabaseDown, set: set-01, hangs: true, at: 20s, for: 25s}]
-budgets: [{id: up, figure: availability, min: 99%}]`);
-  expect(JSON.stringify([cures, changesTried])).not.toMatch(/single/);
 });
 
 test("Lost messages get a cause although all goals are met, and a fault at the same time is not named.", async () => {
@@ -151,11 +141,22 @@ faults: [{kind: grayPartner, partner: pay, failures: 100%, at: 20s, for: 10s}]`)
 test("A backlog that shrinks is no growth, although its oldest message is older than after the burst.", async () => {
   const [first] = await sentencesOf(
     `
-traffic: {hook: {background: [{from: 0s, to: 240s, rate: 10/s}], rounds: [{name: import, at: 10s, frames: [{after: 0s, rate: 40/s}, {after: 20s, rate: 40/s}]}]}}
+traffic: {hook: {background: [{from: 0s, to: 6min, rate: 40/s}], rounds: [{name: import, at: 60s, frames: [{after: 0s, rate: 90/s}, {after: 60s, rate: 90/s}]}]}}
 requests: {hook: {does: [publish: sync]}}
-queues: {sync: {consumers: {all: 1}, serviceTime: 85ms}}
-budgets: [{id: fresh, figure: queueAge, queue: sync, max: 2min}]`,
-    "to: 240s",
+queues: {sync: {consumers: {all: 7}, serviceTime: 150ms}}
+budgets: [{id: fresh, figure: queueAge, queue: sync, max: 3min}]`,
+    "to: 6min",
   );
   expect(first).toMatch(/^The goal was met/);
+});
+
+test("A goal that is met only because the run ends during an outage says so.", async () => {
+  const [first] = await sentencesOf(`
+client: {retries: 0}
+traffic: {get: ${steady(100)}}
+requests: {get: {does: [call: api]}}
+partners: {api: {serviceTime: 5ms}}
+faults: [{kind: grayPartner, partner: api, failures: 20%, at: 50s}]
+budgets: [{id: up, figure: availability, min: 90%}]`);
+  expect(first).toMatch(/ But requests still failed at the end, so a longer run may miss the goal “up”\.$/);
 });

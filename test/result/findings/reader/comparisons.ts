@@ -311,7 +311,11 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     `Even so, ${COUNT} requests? would have gone unanswered`,
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
-  ["(?:Then|But|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
+  [
+    `(?:But|And) ${COUNT} requests would have got a degraded answer`,
+    ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
+  ],
+  ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
@@ -352,10 +356,6 @@ export const COMPARISONS: readonly Form<Compared>[] = [
         all.some(({ before, after }) => isNear(now, after) && isNear(was, before)) || JSON.stringify(all)
       );
     },
-  ],
-  [
-    `${COUNT} requests would have got a degraded answer`,
-    ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
   ],
   [
     "The harm needed .+, too",

@@ -299,6 +299,10 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) =>
       own.incidents?.some(({ blast }) => blast?.inside.requests === 0) === true || "each fault had requests",
   ],
+  [
+    "But requests still failed at the end, so a longer run may miss .+",
+    (own) => between(own, own.clock.toMs - 10_000, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
+  ],
   // These sentences repeat members of the result, or tell what was tried.
   [
     "(?:At the end, .+ (?:were still owe|too much was in wallet)|This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
