@@ -80,10 +80,12 @@ export const testedAt = (at: string, outcome: TrialOutcome, goals?: readonly str
     [...outcome.readings.keys()].filter(
       (goal) => stateOf(goal) === state && (goals?.includes(goal) ?? state !== "kept"),
     );
-  const missed = having("missed");
+  const [missed, undecided] = [having("missed"), having("edge")];
   // A goal counts as missed if a longer run would miss it.
-  const why = missed.length > 0 && !missed.some((goal) => outcome.hasMissed(goal)) && outcome.unsettled;
-  return { at, missed, met: having("kept"), undecided: having("edge"), ...(why && { why }) };
+  const unmet = [...missed, ...undecided];
+  const why =
+    unmet.length > 0 && !unmet.some((goal) => outcome.missedInRun.includes(goal)) && outcome.unsettled;
+  return { at, missed, met: having("kept"), undecided, ...(why && { why }) };
 };
 
 /** The goals that all these outcomes meet, except those that a search has left out. */

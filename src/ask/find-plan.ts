@@ -1,4 +1,5 @@
 import { requestFindings } from "../result/findings/harms.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
@@ -218,10 +219,17 @@ function effectOf(
     (more.includes("unanswered") && !isShedding) ||
     spoiled.length > saved.length ||
     after.losesMoreMessages(before);
-  const helps = saved.length > spoiled.length || less.length > 0;
+  const helps = saved.length > spoiled.length || less.length > 0 || savesOneKind(before, after);
   const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
   return { does, saved, spoiled };
 }
+
+/** The fault that a switch is for may hit a rare kind of requests, whose losses hardly show among all. */
+const savesOneKind = (before: TrialOutcome, after: TrialOutcome): boolean =>
+  Object.entries(before.peopleBySeed[0]?.unanswered ?? {}).some(
+    ([step, lost]) =>
+      lost - after.people("unanswered", step) >= Math.max(REPORTED_MIN * before.trial.k, lost / 2),
+  );
 
 const compareHelp = (a: SwitchEffect, b: SwitchEffect): number =>
   b.saved.length - a.saved.length || a.outcome.people("unanswered") - b.outcome.people("unanswered");

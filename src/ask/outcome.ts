@@ -96,11 +96,6 @@ export class TrialOutcome {
     return !this.goalsMissedIn(0).includes(id) && !this.isClose(id) && this.unsettled === undefined;
   }
 
-  /** Whether the first seed's figure is beyond the limit of a goal. */
-  hasMissed(id: string): boolean {
-    return this.isClose(id) || this.missedInRun.includes(id);
-  }
-
   /** Goals that `hongbao run` would call missed. */
   get missedInRun(): string[] {
     return [...this.readings.keys()].filter((id) => this.holdsInRun(id, isMissed));

@@ -74,8 +74,13 @@ function sizeOf(
   result: Result,
   load: PartLoad,
 ): SystemPart["size"] {
+  // A queue that fills up under more load needs more consumers: more places would only fill up later.
+  const isEnlarged = (kind: PartLoad["kind"]) =>
+    load.kind.family === "queues"
+      ? kind.family === "queues" && kind.mayLag !== undefined
+      : kind === load.kind;
   const all = levers
-    .filter(({ kinds, name }) => kinds.includes(load.kind) && (name === undefined || name === load.name))
+    .filter(({ kinds, name }) => kinds.some(isEnlarged) && (name === undefined || name === load.name))
     .map((lever) => ({ lever, cost: extraCost(scenario, lever, 2 * lever.count) ?? 0 }));
   // If several sizes enlarge the part, the cheapest priced one is named, otherwise the first.
   const [cheapest = all[0]] = all.filter(({ cost }) => cost > 0).sort((a, b) => a.cost - b.cost);

@@ -210,7 +210,12 @@ export function doubtText(comparison: Comparison): Sentence[] {
     !isRefuted(comparison) &&
     comparison.measure !== "answered" &&
     before.value <= TENTH * comparison.before.value;
-  if (isHarmless) return [["With other random numbers, there was hardly any harm to begin with."]];
+  if (isHarmless)
+    return [
+      [
+        "With other random numbers, there was hardly any harm to begin with, so chance decides whether it happens.",
+      ],
+    ];
   const [is, was] = pairOf(after, before);
   const effect =
     difference.value <= TENTH * Math.abs(savedBy(comparison))

@@ -440,11 +440,11 @@ function whyUndecided(goals: readonly Goal[]): string | undefined {
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
-    return `this run ${isWithin ? "meets" : "misses"} ${them}, but others may not`;
+    return `chance may decide ${them}: this run ${isWithin ? "meets" : "misses"} ${them}`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
-  return reasons.length > 0 && reasons.every((why) => why?.endsWith("others may not"))
-    ? "other runs may decide them differently"
+  return reasons.length > 0 && reasons.every((why) => why?.startsWith("chance may decide"))
+    ? "chance may decide them"
     : undefined;
 }
 

@@ -62,7 +62,7 @@ interface Overload {
 }
 
 /**
- * The message if steady traffic alone overloads the access servers, a service or a partner during the whole run, and its queue is still not
+ * The message if steady traffic alone overloads the access servers, a service, a partner or a bounded queue during the whole run, and its queue is still not
  * full at the end: then figures depend on the length of the run. Short peaks and full queues need no message, because the figures show
  * them.
  */
@@ -72,6 +72,7 @@ export function overloadMessage(scenario: Scenario, window: Span): string | unde
     ...accessAsked(scenario, minimumLoad),
     ...servicesAsked(scenario, minimumLoad),
     ...partnersAsked(scenario, minimumLoad),
+    ...refusingQueuesAsked(scenario, minimumLoad),
   ].find(
     ({ id, leastRps, capacityRps, room }) =>
       leastRps >= capacityRps &&
@@ -165,6 +166,19 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
           .map((overload) => ({ ...overload, label }));
       }),
     );
+  });
+}
+
+/** The load of queues that refuse messages once they are full, which fails the requests that publish them. */
+function refusingQueuesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
+  return [...queuesByName(scenario.queues)].flatMap(([id, spec]) => {
+    const { places = 0, loads: [load] = [] } = flow.queues.get(id) ?? {};
+    if (load === undefined || spec.depthMax === undefined || spec.whenFull !== "refuse") return [];
+    const capacityRps = (1000 * places) / load.heldMs;
+    const room = spec.depthMax * queueCount(spec, scenario);
+    return load.rateRps > CERTAINLY_MORE * capacityRps
+      ? [{ id, leastRps: load.rateRps, capacityRps, room }]
+      : [];
   });
 }
 

@@ -160,3 +160,12 @@ faults: [{kind: grayPartner, partner: api, failures: 20%, at: 50s}]
 budgets: [{id: up, figure: availability, min: 90%}]`);
   expect(first).toMatch(/ But requests still failed at the end, so a longer run may miss the goal “up”\.$/);
 });
+
+test("A queue that will be full soon after the run, and then fails requests, leaves no verdict.", async () => {
+  const [first] = await sentencesOf(`
+traffic: {order: ${steady(70)}}
+requests: {order: {does: [publish: billing]}}
+queues: {billing: {consumers: {all: 4}, serviceTime: 60ms, depthMax: 1000, whenFull: refuse}}
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(first).toMatch(/^No verdict: billing receives 70\/s and can serve 66\.7\/s/);
+});

@@ -327,7 +327,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["This ((?:would|meets|only just|still|may still) .+)", areVerdicts],
   [
-    "With other random numbers, there was hardly any harm to begin with",
+    "With other random numbers, there was hardly any harm to begin with, so chance decides whether it happens",
     async (compared) => {
       const all = await withOtherSeeds(compared);
       return (
