@@ -49,7 +49,7 @@ export interface Room {
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
   /** Harm without a goal at a load that meets the goals, as clauses: "most answers are degraded". */
   readonly uncovered?: readonly string[];
-  /** The same at the current load. */
+  /** Harm without a goal at the current load, if that load meets the goals. */
   readonly uncoveredNow: readonly string[];
   /** The loads that the answer names, as they were run. */
   readonly shown?: readonly { readonly load: number; readonly outcome: TrialOutcome }[];

@@ -88,7 +88,11 @@ test.each(SYSTEMS)(
     expect(Math.abs(found / perSecond - 1)).toBeLessThan(0.08);
     const printedRate = Number(/ (\d+) requests\/s/.exec(said)?.[1]);
     expect(Math.abs(printedRate / found - 1)).toBeLessThan(0.03);
-    expect(said).toMatch(new RegExp(` The ${first} is .* first\\. \\d+ requests/s need [^:]*${next}`));
+    expect(said).toMatch(
+      new RegExp(
+        ` The ${first} is (?:full first|the bottleneck, at \\d+ % busy)\\. \\d+ requests/s need [^:]*${next}`,
+      ),
+    );
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");
     expect(page.replace(/\s+/g, " ")).toMatch(new RegExp(`Up to ${printedRate} requests.* 1 ${first} `, "i"));
 

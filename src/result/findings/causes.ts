@@ -129,7 +129,7 @@ function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[
   return slow === undefined || proven.some(explainsSlow) ? [] : [{ ...found, harm: "slow" }];
 }
 
-/** The same for late and missing messages, if they are the first harm, and no cause accounts for them. */
+/** Late and missing messages may be the first harm, while all causes that were found are those of another one. */
 function latenessUnexplained(result: Result, proven: readonly Finding[], tried: readonly Tried[]): Finding[] {
   const late = lateMessageCount(result).value;
   const isFirst = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
