@@ -135,7 +135,7 @@ export const replicationSchema = z.strictObject({
   figures: z.array(figureSchema),
   /** How users fared, for runs of an online system. */
   people: peopleSchema.optional(),
-  /** Whether many calls timed out and were sent again. With another seed, such a system may collapse. */
+  /** Whether many calls to a service were sent again. With another seed, such a system may collapse. */
   isRetrying: z.literal(true).optional(),
   /** Loads of parts without a limit in the scenario. */
   needs: z.array(needSchema).optional(),
