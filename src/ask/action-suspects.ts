@@ -11,13 +11,16 @@ export function actionsUnderSuspicion(scenario: Scenario, { clock }: Pick<Result
   return actions.flatMap((action, place) => {
     if (action.off === true || action.at >= clock.toMs) return [];
     const { part, text } = actionText(action, hasOnlyCustomRequests(scenario) ? "requests" : "shakes");
-    const name = `the change at ${timeOfDay(run.from, action.at)} (${part}: ${text})`;
     // A thrown switch is among the actions, but not in the file's list of them.
     const thrown = switches.findIndex(
-      ({ set, to, name, at }) =>
-        at === action.at && set === action.set && to === action.to && name === action.name,
+      ({ set, to, name }) => set === action.set && to === action.to && name === action.name,
     );
     const sets = [thrown < 0 ? `actions.${place}.off=true` : `switches.${thrown}.at=null`];
+    const at = timeOfDay(run.from, action.at);
+    const name =
+      thrown < 0 || action.name === undefined
+        ? `the change at ${at} (${part}: ${text})`
+        : `the switch “${action.name}” at ${at}`;
     return [{ faults: [], incidents: [], name, sets, isAction: true, sinceMs: action.at }];
   });
 }

@@ -8,10 +8,11 @@ import { requestFindings } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { sumAt } from "../result/message.ts";
+import { repeatedMessages } from "../result/people-of.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result, Tried } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
-import { coreStepsOf } from "../result/steps.ts";
+import { coreStepsOf, hasPackets } from "../result/steps.ts";
 import { unansweredRequests } from "../result/unanswered.ts";
 import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -261,15 +262,19 @@ function trialsOf(
   return new Trials(setup, { version: "", store, executor, signal, own, ...limit });
 }
 
-/** Whether a goal is missed, many requests of some kind went unanswered, or messages are missing. */
+/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing or repeated. */
 function wentWrong(own: Result): boolean {
   const { goals = [], totals, scale } = own;
   if (goals.some(({ isKept }) => isKept === false)) return true;
   const isMany = (count: number, of: number) =>
     count >= Math.max(LOSS_SHARES.some * of, REPORTED_MIN * scale.k);
+  const isUnsettled = goals.some(({ unsettled }) => unsettled !== undefined);
   return (
-    isMany(unansweredRequests(own).value, sumAt(own, "totals", "*", "offered").value) ||
+    isMany(unansweredRequests(own).value, isUnsettled ? 0 : sumAt(own, "totals", "*", "offered").value) ||
     coreStepsOf(own).some((step) => isMany(unansweredRequests(own, step).value, totals[step].offered)) ||
-    Object.values(own.books ?? {}).some(({ missing, owed }) => isMany(missing, owed))
+    Object.entries(own.books ?? {}).some(
+      ([queue, { missing, owed }]) =>
+        isMany(missing, owed) || (!hasPackets(own) && isMany(repeatedMessages(own, queue).value, owed)),
+    )
   );
 }

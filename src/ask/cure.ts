@@ -1,4 +1,5 @@
-import { least, sum } from "d3-array";
+import { greatest, least, sum } from "d3-array";
+import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
@@ -101,7 +102,7 @@ export function remedyOf(
   return found.length === 0 ? [] : [...found, { kind: "alike", all }];
 }
 
-const wordsOf = ({ what, more }: Found["cure"]): string => what ?? plainText(sizesText(more));
+const wordsOf = ({ what, more }: Pick<Cure, "what" | "more">): string => what ?? plainText(sizesText(more));
 
 export const tryOf = ({ cure, outcome }: Found): AnswerDetails["tries"][number] => ({
   what: `with ${wordsOf(cure)}`,
@@ -208,31 +209,42 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   }
 }
 
-/** If goals are left, searches again on top of the change that spares most requests, because two troubles may need two fixes. */
+/** A change brings goals closer if it leaves less than this share of their distance from their limits. */
+const CLOSER = 0.95;
+
+/** If goals are left, searches again on top of the change that spares most requests, or else comes closest, because two troubles may need two fixes. */
 async function addOnTop(search: CureSearch): Promise<void> {
   const { trials, list, coarse } = search;
   const isLeft = (goal: string) => list.missed.includes(goal) && list.unmet.includes(goal);
-  const first = least(
-    list.found.filter(({ cure }) => cure.condition === undefined),
-    ({ outcome }) => outcome.people("unanswered") + outcome.people("late"),
-  );
+  const closest = least(list.partial, ({ distance }) => distance);
+  const first: Pick<Cure, "what" | "more" | "set" | "cost"> | undefined =
+    least(
+      list.found.filter(({ cure }) => cure.condition === undefined),
+      ({ outcome }) => outcome.people("unanswered") + outcome.people("late"),
+    )?.cure ??
+    (closest && closest.distance < CLOSER
+      ? { what: closest.what, more: [], set: [...closest.sets] }
+      : undefined);
   if (first === undefined || !list.missed.some(isLeft)) return;
-  const onTop = trials.on(first.cure.set);
+  const onTop = trials.on(first.set);
   const { cures } = await cure(onTop, onTop.scenarioAt([]) as Scenario, true).catch((error: unknown) => {
     if (error instanceof RunLimitError) return { cures: [] };
     throw error;
   });
-  const second = cures.find(({ cure }) => cure.goals.some(isLeft));
+  const second = greatest(
+    cures.filter(({ cure }) => cure.goals.some(isLeft)),
+    ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),
+  );
   // A second change of the same key would need other words.
   if (
     second === undefined ||
-    second.cure.set.some((set) => first.cure.set.some((other) => pathOf(set) === pathOf(other)))
+    second.cure.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)))
   )
     return;
-  const sets = mergeOverrides(first.cure.set, second.cure.set);
+  const sets = mergeOverrides(first.set, second.cure.set);
   const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: list.own.seedsAtLimit });
   if (!outcome?.goalsThatAre("kept").some(isLeft) || (await harmsQuietDay(search, sets, coarse))) return;
-  const both = [first.cure, second.cure];
+  const both = [first, second.cure];
   const { condition } = second.cure;
   const cost = sum(both, (one) => one.cost);
   list.add(

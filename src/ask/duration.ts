@@ -28,7 +28,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const what = `fault whose duration could be varied${scenario.faults.some(({ kind }) => kind === "restartServers") ? ", apart from restarts, which this question leaves out" : ""}`;
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
-  const trouble = troubleWords({ kind: "faults", faults: [fault], starts: 1 }, scenario).one;
+  const trouble = troubleWords({ kind: "faults", faults: [fault], atMs: fault.at }, scenario).one;
   const keyOf = (i: number) => `faults.${segmentOf(scenario, i)}`;
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],

@@ -209,9 +209,11 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
   const isDegraded = outcome.totalOf("degraded") > LOSS_SHARES.most * outcome.people("asked");
   const steps = Object.keys(requests);
   // A goal on all requests hides the losses of a rare kind.
+  const isNoticed = outcome.goalsThatAre("missed").some((goal) => outcome.isOf("availability", goal));
   const failing = steps.filter(
     (step) =>
       steps.length > 1 &&
+      !isNoticed &&
       requests[step]?.core !== false &&
       outcome.people("unanswered", step) >=
         Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.many * outcome.people("asked", step)) &&

@@ -201,12 +201,14 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   async function nearest(all: readonly Candidate[]): Promise<Candidate[]> {
     const ranked = firstOfEach([...all].sort((a, b) => a.high - b.high));
     const last = ranked[CONFIRMED_MAX - 1]?.high ?? WIDE;
-    const isOpen = ({ low, high }: Candidate) => low < last && high / low > CLOSE;
-    const wide = all.filter(isOpen);
-    const between = wide.map((candidate) => ({
+    const halfway = (candidate: Candidate) => ({
       ...candidate,
       high: Math.sqrt(candidate.low * candidate.high),
-    }));
+    });
+    const isOpen = (one: Candidate) =>
+      one.low < last && one.high / one.low > CLOSE && trials.isValid(setsOf(halfway(one)));
+    const wide = all.filter(isOpen);
+    const between = wide.map(halfway);
     if (between.length === 0) return ranked;
     const outcomes = await coarsely(between, 1);
     const closer = between.map((candidate, i) => {
@@ -225,9 +227,9 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
     ];
     const goals = changedGoals(outcome, own, screen.goals);
     if (goals.length > 0) return decisiveGuess(candidate, outcome, goals);
-    return candidate.high < WIDE
-      ? confirmed({ ...candidate, high: Math.min(WIDE, candidate.high ** FARTHER) })
-      : undefined;
+    if (candidate.high >= WIDE) return undefined;
+    const farther = { ...candidate, high: Math.min(WIDE, candidate.high ** FARTHER) };
+    return confirmed(trials.isValid(setsOf(farther)) ? farther : { ...candidate, high: WIDE });
   }
 }
 

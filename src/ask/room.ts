@@ -113,7 +113,7 @@ function missedAnyway(room: Room): Tested[] {
   return [
     testedAt("even at an eighth of the current load", least, atAny),
     testedAt("at an eighth of the current load, though not at the current one", least, metNow),
-    { at: now, missed: [...ofRate, ...missedNow(room)], undecided: byChance },
+    { ...testedAt(now, own, missedNow(room)), missed: [...ofRate, ...missedNow(room)], undecided: byChance },
     // A low load may have too few requests for a verdict.
     ...(beyond === "least" && first.length === 0 ? [testedAt(now, own)] : []),
   ].filter(({ missed, undecided = [] }) => missed.length + undecided.length > 0);

@@ -18,6 +18,7 @@ import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
 import { cappedServices, partsScaled } from "./setting-changes/scaling-and-health.ts";
+import { slowReturnMs } from "./slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */
 export interface Suspect {
@@ -117,12 +118,18 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
   const { services = {} } = scenario;
   const sinceMs = (part: string) =>
     result.timeline.find((entry) => entry.part === part && entry.kind === "scale")?.atMs ?? 0;
-  const late = partsScaled(scenario, result, "starts").flatMap((part): Suspect[] => {
-    const takes = services[part]?.start.takes ?? 0;
-    const name = `the ${durationText(takes)} that new servers of ${part} need to start`;
-    const sets = [`services.${part}.start.takes=0s`];
-    return takes === 0 ? [] : [{ faults: [], incidents: [], name, sets, sinceMs: sinceMs(part) }];
+  const returning = Object.entries(services).flatMap(([part, { start }]) => {
+    const isOfPart = (fault: Fault) => fault.kind === "loseServers" && fault.service === part;
+    return slowReturnMs(scenario, result, isOfPart, start.takes) === undefined ? [] : part;
   });
+  const late = [...new Set([...partsScaled(scenario, result, "starts"), ...returning])].flatMap(
+    (part): Suspect[] => {
+      const takes = services[part]?.start.takes ?? 0;
+      const name = `the ${durationText(takes)} that new servers of ${part} need to start`;
+      const sets = [`services.${part}.start.takes=0s`];
+      return takes === 0 ? [] : [{ faults: [], incidents: [], name, sets, sinceMs: sinceMs(part) }];
+    },
+  );
   const stopped = partsScaled(scenario, result, "stops").map((part) => {
     const name = `the rule that stops servers of ${part}`;
     // A calm period longer than the run, so that no server is stopped.

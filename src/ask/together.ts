@@ -13,14 +13,19 @@ export interface Together {
 /** A suspect hardly matters if this share of the effect remains when it is put back. */
 const NEARLY_ALL = 0.95;
 
+/** Share of the losses from which on single suspects explain them. */
+const MOST = 0.75;
+
 const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
   as.goalsThatAre("missed").filter((goal) => outcome.stateOf(goal) === "kept");
 
-/** Whether runs without single suspects spare half of the losses in all; without losses, whether one of them meets a goal. */
+/** Whether runs without single suspects spare most of the losses in all; without losses, whether one of them meets a goal. */
 export function explainHarm(as: TrialOutcome, alone: readonly TrialOutcome[]): boolean {
   const harm = lossOf(as);
   if (harm === undefined) return alone.some((outcome) => goalsMetIn(as, outcome).length > 0);
-  return 2 * sum(alone, (outcome) => Math.max(0, as.people(harm) - outcome.people(harm))) >= as.people(harm);
+  return (
+    sum(alone, (outcome) => Math.max(0, as.people(harm) - outcome.people(harm))) >= MOST * as.people(harm)
+  );
 }
 
 /**

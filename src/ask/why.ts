@@ -1,10 +1,11 @@
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { findingsOn } from "../result/findings/answer-text.ts";
 import { listText } from "../result/listed.ts";
-import { windowsWithLosses } from "../result/loss-windows.ts";
+import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
 import { hasLittleHeadroom, headroomByPart } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
+import { stepsOf } from "../result/steps.ts";
 import type { LossLimit } from "../run/run-options.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { actionsUnderSuspicion } from "./action-suspects.ts";
@@ -15,6 +16,7 @@ import { coarseScale, provingScale } from "./coarse-scale.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides } from "./overrides.ts";
+import { safeguardsUnderSuspicion } from "./safeguard-suspects.ts";
 import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL } from "./spared.ts";
 import {
   connectionsUnderSuspicion,
@@ -136,7 +138,7 @@ function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string
  * Finds what each missed goal depends on. It searches at a coarse scale, where runs are cheap, and confirms at the scenario's own scale with
  * several seeds. Findings that are not confirmed are searched again at a finer scale.
  *
- * @param isQuick whether to leave out single suspects only, stop at the first that helps, and skip the confirmation
+ * @param isQuick whether to leave out single suspects only, stop once the harm is explained, and skip the confirmation
  */
 export async function why(trials: Trials, scenario: Scenario, isQuick = false): Promise<Why> {
   const { k: asked } = trials.setup.window;
@@ -223,10 +225,14 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
   async function explained(open: readonly string[]): Promise<ReadonlyMap<string, Causes>> {
     const found = new Map(open.map((goal) => [goal, { goal, ways: [] } as Causes]));
     const isKept = await judgeAt(k);
+    let isExplainedTogether = false;
     for (const stage of stages) {
       const left = open.filter((goal) => found.get(goal)?.ways.length === 0);
-      if (left.length === 0 || (isQuick && left.length < open.length)) break;
-      const fresh = stage.filter(({ name }) => suspects.every((known) => known.name !== name));
+      const isExplained = left.length < open.length || isExplainedTogether;
+      if (isQuick && isExplained ? !(await isHarmLeft(left)) : left.length === 0) break;
+      const fresh = stage.filter(
+        ({ name, sets }) => suspects.every((known) => known.name !== name) && trials.isValid(sets),
+      );
       const more =
         fresh.length <= trials.runsLeftAt(k) ? fresh : stage === faults ? await likeliestSuspects(fresh) : [];
       if (more.length === 0 && stage !== faults) continue;
@@ -241,10 +247,28 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
         ? await oneByOne(left, suspects.length, probe)
         : await causesOf(left, suspects.length, probe, (i) => suspects[i]?.isMore === true);
       for (const causes of all) found.set(causes.goal, causes);
-      // Other suspects would use up the runs.
-      if (isQuick && stage === faults && (await withoutAlike([isFault])).some(({ helps }) => helps)) break;
+      if (isQuick && stage === faults)
+        isExplainedTogether = (await withoutAlike([isFault])).some(({ helps }) => helps);
     }
     return found;
+  }
+
+  /** Whether another trouble is at work: without all suspects so far, some of these goals are still missed, or most late messages are still late. */
+  async function isHarmLeft(left: readonly string[]): Promise<boolean> {
+    const [as] = (await runsWithout([[]], k, 1)) as [TrialOutcome];
+    const missed = left.filter((goal) => goal !== MOST_ANSWERED_GOAL);
+    const late = as.people("late");
+    const isLate = late > Math.max(REPORTED_MIN * k, as.people("unanswered"));
+    if (missed.length === 0 && !isLate) return false;
+    const rest = await affordableWithout([...suspects.keys()], k);
+    if (rest === undefined) return false;
+    const isMostLeft = (harm: "unanswered" | "late", name?: string) =>
+      rest.people(harm, name) >= Math.max(REPORTED_MIN * k, as.people(harm, name) / 2);
+    // A rest of the same losses is no other trouble.
+    const isLost = stepsOf(result).some((step) => isMostLeft("unanswered", step));
+    const isMissed = (goal: string) =>
+      rest.stateOf(goal) === "missed" && (isLost || !rest.isOf("availability", goal));
+    return missed.some(isMissed) || (isLate && isMostLeft("late"));
   }
 
   /** Several bursts that are each enough for most of the harm, if no single change explains it. */
@@ -358,6 +382,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
     [
       ...faultsUnderSuspicion(scenario, fromMs, toMs, result.clock.endedMs),
       ...rulesUnderSuspicion(scenario, early),
+      ...safeguardsUnderSuspicion(scenario, early),
     ],
     [
       ...actionsUnderSuspicion(scenario, result),

@@ -4,7 +4,7 @@ import { goalWords } from "../result/first/goal-words.ts";
 import { familyWord, partLabel } from "../result/first/words.ts";
 import { plainText } from "../result/message.ts";
 import { countText } from "../result/number-text.ts";
-import { withName } from "../result/parts/kinds.ts";
+import { inOwnWords, withName } from "../result/parts/kinds.ts";
 import type { PartLoad } from "../result/parts/part-loads.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
@@ -12,6 +12,7 @@ import { roundFigure } from "../result/round-figure.ts";
 import { begunTogether } from "../scenario/flow/rates.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { busyByLoad, busyParts } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { unlimitedParts } from "./unlimited-parts.ts";
@@ -92,11 +93,15 @@ function sizeOf(
     what:
       name === undefined
         ? alikeText(result, lever)
-        : namedText(size.what, name, (part) => partLabel(result, part)),
+        : namedText(whatOf(scenario, size.what), name, (part) => partLabel(result, part)),
     ...(key === "sets.count" && { holds: setText(scenario) }),
     each: cost <= 0 ? null : roundFigure(cost / count, "figure"),
   };
 }
+
+/** Files without packets do not know the word "set". */
+const whatOf = (scenario: Scenario, what: string): string =>
+  hasOnlyCustomRequests(scenario) ? inOwnWords(what, scenario.sets.count === 1) : what;
 
 /** The text for a size that concerns all parts of its kind. */
 const alikeText = (result: Result, { key, what }: SizeParameter): string =>

@@ -38,7 +38,7 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
 
 /**
  * The utilisation of parts at each tested load, apart from faults. If no part is full then at the first load that misses a goal, the limit is
- * that of parts which this load fills during a fault, so their utilisation includes the faults.
+ * that of parts which are busier during a fault, so their utilisation includes the faults.
  *
  * @param last index of the last load that meets all goals
  */
@@ -47,7 +47,9 @@ export function busyByLoad(results: readonly Result[], last: number): Map<string
   const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
   if (last < 0 || [...(calm[last + 1]?.values() ?? [])].some(isFull)) return calm;
   const always = results.map((result) => busyParts(result, () => true));
-  const limiting = (name: string) => isFull(always[last + 1]?.get(name)) && !isFull(always[0]?.get(name));
+  const busiest = Math.max(0, ...[...(calm[last + 1]?.values() ?? [])].map(({ busy }) => busy));
+  const limiting = (name: string) =>
+    (always[last + 1]?.get(name)?.busy ?? 0) > busiest && !isFull(always[0]?.get(name));
   return calm.map(
     (parts, i) => new Map([...parts, ...[...(always[i] ?? [])].filter(([name]) => limiting(name))]),
   );
@@ -75,7 +77,7 @@ export interface TestedLoad {
  * which a run showed the part full.
  *
  * @param tried tested loads in ascending order
- * @param limit the largest load that meets all goals, which the part has therefore handled
+ * @param limit the largest load that meets all goals, which the part has therefore handled, unless a run showed it full and no goal noticed
  */
 export function fullAt(name: string, tried: readonly TestedLoad[], limit: number): SystemPart["full"] {
   const busyAt = ({ parts }: TestedLoad): number => parts.get(name)?.busy ?? 0;
@@ -91,5 +93,9 @@ export function fullAt(name: string, tried: readonly TestedLoad[], limit: number
   const reached = sum(({ load }) => load ** 2) / sum((testedLoad) => testedLoad.load * busyAt(testedLoad));
   if (full === undefined && seen.length === 0) return null;
   const load = Math.min(full?.load ?? Number.POSITIVE_INFINITY, seen.length === 0 ? limit : reached);
-  return { load: Math.max(limit, load), how: full === undefined ? "estimated" : "seen", busy: 1 };
+  return {
+    load: (full?.load ?? limit) <= limit && full !== undefined ? load : Math.max(limit, load),
+    how: full === undefined ? "estimated" : "seen",
+    busy: 1,
+  };
 }

@@ -104,10 +104,13 @@ export function breaksBetween(
   return undefined;
 }
 
+/** A value within this factor of the limit is the limit to a reader. */
+const NEAR = 1.05;
+
 /** Notes on further limits: values on the other side that unexpectedly pass or fail. Values within the limit's interval are ignored. */
-function notesOnFurtherLimits(tested: SearchRuns, { good, bad, low, high }: Bracket): string[] {
+function notesOnFurtherLimits(tested: SearchRuns, { at, good, bad, low, high }: Bracket): string[] {
   const { span } = tested;
-  const [least, most] = [Math.min(low, good, bad), Math.max(high, good, bad)];
+  const [least, most] = [Math.min(low, good, bad, at / NEAR), Math.max(high, good, bad, at * NEAR)];
   const [below, above] = [tested.values.filter((x) => x < least), tested.values.filter((x) => x > most)];
   const [before, beyond] = bad > good ? [below, above] : [above, below];
   const again = beyond.filter((x) => tested.holds(x));

@@ -131,8 +131,9 @@ const namesIn = (tried: readonly TestedLoad[]): string[] => [
   ...new Set(tried.flatMap(({ parts }) => [...parts.keys()])),
 ];
 
-/** The parts with the loads at which they are full, in ascending order. The first part determines the limit. */
+/** The parts with the loads at which they are full, in ascending order. The first part determines the limit, unless it was full before. */
 function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven }: Limit): SystemPart[] {
+  const busyOf = (name = "") => tried.findLast(({ load }) => load <= at)?.parts.get(name)?.busy;
   const parts = namesIn(tried)
     .map((name): SystemPart => {
       const full = fullAt(name, tried, at);
@@ -141,11 +142,12 @@ function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven 
     .sort(
       (a, b) =>
         (a.full?.load ?? Number.POSITIVE_INFINITY) - (b.full?.load ?? Number.POSITIVE_INFINITY) ||
+        (busyOf(b.name) ?? 0) - (busyOf(a.name) ?? 0) ||
         (a.name < b.name ? -1 : 1),
     );
   const [first] = parts;
-  const busy = tried.findLast(({ load }) => load <= at)?.parts.get(first?.name ?? "")?.busy ?? 1;
-  if (first?.full && isFound)
+  const busy = busyOf(first?.name) ?? 1;
+  if (first?.full && isFound && first.full.load >= figure(at))
     first.full = { load: figure(at), how: isProven ? "proven" : "seen", busy: figure(busy) };
   return parts;
 }

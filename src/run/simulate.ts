@@ -14,6 +14,7 @@ import { observeBudget } from "./observe/observe.ts";
 import { recordConsistency } from "./record-consistency.ts";
 import { type RunOptions, worldOptionsOf } from "./run-options.ts";
 import { inWordsOf } from "./scenario-fault.ts";
+import { lastingLosses } from "./settling/lasting-losses.ts";
 import { overloadMessage, queueOverload } from "./settling/overload.ts";
 import { queueOf } from "./settling/unfinished.ts";
 import { Waits } from "./settling/waits.ts";
@@ -51,7 +52,7 @@ export async function simulate(
   const broken = brokenLaws(world, collected);
   if (broken.length > 0)
     throw new InvariantError("world", broken.join("; "), { timeMs: world.nowMs, seed: world.params.seed });
-  const overload = overloadMessage(scenario, worldOptions);
+  const overload = overloadMessage(scenario, worldOptions, collected);
   const waits = new Waits(world, collected);
   const observed = scenario.budgets
     .filter(({ severity }) => severity !== "off")
@@ -69,7 +70,8 @@ export async function simulate(
           overload ??
           (isGood ? waits.threadsRunOut(budget) : undefined) ??
           (isGood ? queueOverload(queueOf(budget), scenario, worldOptions) : undefined) ??
-          whyOpen(budget, figure, collected, scenario);
+          whyOpen(budget, figure, collected, scenario) ??
+          lastingLosses(budget, figure, { world, result: collected });
         return why === undefined ? figure : { ...figure, unsettled: { why, endless: false } };
       }),
     }));

@@ -39,6 +39,9 @@ export function assumptionsOf(scenario: Scenario): Assumption[] {
     const [published, usual] = [gala().get(leaf.path), defaults.get(leaf.path)];
     if (isNeutral && leaf.value === (described().get(leaf.path) ?? ofNamedPart(leaf.path)))
       return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
+    // Some defaults depend on the file, as the number of databases does on its regions.
+    if (isNeutral && usual !== leaf.value && scenario.silent?.includes(leaf.path))
+      return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
     // The reference has no parts with the scenario's own names.
     if (usual === undefined && leaf.mark !== "yours" && unchanged.has(leaf.path)) return leaf;
     if (usual !== leaf.value)

@@ -10,7 +10,23 @@ import { serverCount } from "./services/work.ts";
 export const notesOnFaults = (scenario: Scenario): KindOfNote[] => [
   notesOnFlushed(scenario),
   notesOnKept(scenario),
+  notesOnTooMany(scenario),
 ];
+
+/** A number beyond all servers of a service is probably a mistake. */
+function notesOnTooMany(scenario: Scenario): string[] {
+  const { faults, services = {}, actions } = scenario;
+  return faults.flatMap((fault, place) => {
+    if ((fault.kind !== "loseServers" && fault.kind !== "grayService") || !isActiveFault(fault)) return [];
+    const service = services[fault.service];
+    if (service === undefined || actions.some(({ set }) => set === `services.${fault.service}.servers`))
+      return [];
+    const most = service.scaling?.max ?? serverCount(service, scenario);
+    return (fault.servers ?? 0) > most
+      ? [`faults.${place}.servers: ${fault.service} has only ${most}, so this fault hits all its servers`]
+      : [];
+  });
+}
 
 /** A cache that is emptied is back at once, without its entries. A cache that is lost without an end stays away until the run ends. */
 function notesOnFlushed({ faults }: Scenario): string[] {

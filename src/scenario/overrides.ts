@@ -100,8 +100,8 @@ class Setter {
     const existing = members.get(key);
     const value = this.set(existing?.value, rest, below);
     // null removes the value, as in a file that extends another file.
-    if (rest.length === 0 && existing !== undefined && value.kind === "scalar" && value.value === null)
-      members.delete(key);
+    const isKnown = existing !== undefined || below !== undefined;
+    if (rest.length === 0 && isKnown && value.kind === "scalar" && value.value === null) members.delete(key);
     else members.set(key, { keyAt: this.at, value });
     const after: SourceNode = { kind: "map", members, at: node.at };
     const left = rest.length > 0 || schema === undefined ? [] : leftOver(after, key, schema);

@@ -6,6 +6,7 @@ import { loadScenario } from "../../src/scenario/load.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { explained, refuted } from "../result/findings/claims-of.ts";
+import { missedInLongerRun } from "../result/findings/longer-run.ts";
 import { variedSystem } from "../result/findings/varied-system.ts";
 
 /**
@@ -22,14 +23,20 @@ const SYSTEM_MS = 60_000;
 /** The gallery's runs are up to a thousand times as long. */
 const GALLERY_MS = 7_200_000;
 
-/** Prints the sentences about a system, and returns those that are refuted. */
+/**
+ * Prints the sentences about a system, and returns those that are refuted.
+ *
+ * @param text the file of a random system, which is also run for longer
+ */
 async function wrongIn(
   name: string,
   read: (set: readonly string[]) => Scenario,
   hasCures: boolean,
+  text?: string,
 ): Promise<string[]> {
   const own = await explained(read, hasCures);
-  const wrong = (await refuted(own, read)).map((claim) => `WRONG: ${claim}`);
+  const longer = text === undefined ? [] : await missedInLongerRun(text, own);
+  const wrong = [...(await refuted(own, read)), ...longer].map((claim) => `WRONG: ${claim}`);
   const sentences = own.findings.map(({ text }: { text: string }) => text);
   process.stdout.write(`${[`${name}:`, ...sentences, ...wrong].join("\n  ")}\n`);
   return wrong;
@@ -40,8 +47,9 @@ test(
   async () => {
     const wrong: string[] = [];
     for (let i = 0; i < SYSTEMS; i++) {
-      const read = (set: readonly string[]) => scenarioOf(variedSystem(`${SEED}/${i}`), set);
-      wrong.push(...(await wrongIn(`${SEED}/${i}`, read, i % CURED === 0)));
+      const text = variedSystem(`${SEED}/${i}`);
+      const read = (set: readonly string[]) => scenarioOf(text, set);
+      wrong.push(...(await wrongIn(`${SEED}/${i}`, read, i % CURED === 0, text)));
     }
     expect(wrong).toEqual([]);
   },

@@ -181,7 +181,7 @@ async function quietRun(
   attemptLimitsMs: readonly number[],
 ): Promise<{ quiet: RecordedRun; quietLoad: number | undefined }> {
   const { window, seeds } = trials.setup;
-  const beginning = { kind: "faults", faults: [], atMs: window.fromMs, lastsMs: 1, starts: 1 } as const;
+  const beginning = { kind: "faults", faults: [], atMs: window.fromMs, lastsMs: 1 } as const;
   const runAt = async (load: number): Promise<RecordedRun> => {
     const { scenario: calm, fromMs } = runOf(scenario, beginning, load, 0);
     const period = { k: window.k, fromMs, toMs: fromMs + QUIET_MS };

@@ -7,7 +7,7 @@ import { stepsOf } from "../../result/steps.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
-import type { SettingFix } from "../setting-changes/fixes.ts";
+import type { PartialFix, SettingFix } from "../setting-changes/fixes.ts";
 import { isRegression } from "../setting-changes/regression.ts";
 import type { ResizeFix } from "../sizing.ts";
 import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
@@ -50,6 +50,8 @@ export class CureList {
   unmet: readonly string[];
   /** A change without a condition that meets no goal, but spares some requests. */
   sparing: SettingFix | undefined;
+  /** The harmless changes that were tried alone. */
+  readonly partial: PartialFix[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */
   maybe: readonly ResizeFix[] = [];
   /** The changes that were tried, in words. */

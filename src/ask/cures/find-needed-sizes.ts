@@ -3,6 +3,7 @@ import { extraCost, sizeParametersOf } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
 import { resizeOverrides } from "../lacking.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
+import { isDatabase } from "../setting-changes/essential-work.ts";
 import { amountOf, BOUGHT_MAX } from "../sizing.ts";
 import type { CureSearch } from "./cure-list.ts";
 
@@ -17,8 +18,8 @@ export async function findNeededSizes({ trials, scenario, list }: CureSearch): P
   const sizes = sizeParametersOf(scenario);
   const needed = [...estimateLoad(scenario).services].flatMap(([name, load]) => {
     const factor = utilisationOf(load) / BUSY;
-    const isDatabase = scenario.services?.[name]?.maxConnections !== undefined;
-    const size = sizes.find(({ key }) => key === `services.${name}.${isDatabase ? "cores" : "servers"}`);
+    const what = isDatabase(name, scenario) ? "cores" : "servers";
+    const size = sizes.find(({ key }) => key === `services.${name}.${what}`);
     return factor <= BOUGHT_MAX || size === undefined ? [] : [{ size, to: amountOf(size, factor) }];
   });
   if (needed.length === 0) return;

@@ -186,7 +186,8 @@ async function addCheapest(
         list.noteOnTried(
           triedSizeText(scenario, lever, triedFactor),
           harm,
-          triedSizeText(scenario, lever, factor),
+          // The harm is that of all these sizes together.
+          listText(levers.map((one) => triedSizeText(scenario, one, factor))),
         );
   }
 }

@@ -131,8 +131,11 @@ function findingsOf(found: EdgeFound, scenario: Scenario): AnswerFinding[] {
       ? [{ kind: "heldTraffic", rps: found.ownRps, between } as const]
       : []),
     ...(otherLoad === undefined ? [] : [{ ...atLoad(otherLoad.load), ...ifSlow(otherLoad.afterMs) }]),
-    ...remedies.map(({ what, cost, recoversMs, afterMs, sets }) => ({
-      ...recovery(recoversMs, !cost ? what : `${what}, for ${countText(cost)} ${unit} more`),
+    ...remedies.map(({ what, condition, cost, recoversMs, afterMs, sets }) => ({
+      ...recovery(
+        recoversMs,
+        `${what}${cost ? `, for ${countText(cost)} ${unit} more` : ""}${condition ? `, provided that ${condition}` : ""}`,
+      ),
       set: sets,
       ...ifSlow(afterMs),
     })),

@@ -9,6 +9,8 @@ import { settingChanges } from "../setting-changes/changes.ts";
 export interface Remedy {
   /** Text that fits after "with". */
   readonly what: string;
+  /** What must be true for it, and the scenario does not say. */
+  readonly condition?: string | undefined;
   readonly sets: Overrides;
   readonly isFree: boolean;
   /** Additional cost by the scenario's prices, if it has any. */
@@ -20,8 +22,9 @@ const MORE = 2;
 
 /** Free changes, then larger sizes for parts that were saturated while the system was down. */
 export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
-  const free = settingChanges(scenario, down).map(({ what, sets }) => ({
+  const free = settingChanges(scenario, down).map(({ what, condition, sets }) => ({
     what,
+    condition,
     sets,
     isFree: true,
     cost: undefined,

@@ -1,4 +1,4 @@
-import { groups, sum } from "d3-array";
+import { greatest, groups, sum } from "d3-array";
 import { searchSteadyMs } from "../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
 import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
@@ -20,11 +20,11 @@ export interface Disturbance {
   readonly faults: readonly Fault[];
   readonly atMs: number;
   readonly lastsMs: number;
-  /** Number of different times at which its rounds begin. */
-  readonly starts: number;
+  /** Whether the period has another rush, at another time. */
+  readonly isOneOfSeveral?: boolean;
 }
 
-/** The faults within a period, or else its rush. */
+/** The faults within a period, or else its highest rush. Rounds that overlap are one rush. */
 export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number): Disturbance[] {
   const span = { fromMs, toMs };
   // A rolling update has no duration of its own.
@@ -37,16 +37,21 @@ export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number)
   const lastsOf = (fault: Fault) => fault.for ?? toMs - fault.at;
   if (faults.length > 0)
     return groups(faults, ({ at }) => at, lastsOf).flatMap(([atMs, alike]) =>
-      alike.map(([lastsMs, faults]) => ({ kind: "faults", faults, atMs, lastsMs, starts: 1 }) as const),
+      alike.map(([lastsMs, faults]) => ({ kind: "faults", faults, atMs, lastsMs }) as const),
     );
   const rounds = curvesOf(scenario.traffic)
     .flatMap(([, { rounds }]) => rounds)
     .filter((round) => round.at >= fromMs && endOfRound(round) <= toMs);
-  if (rounds.length === 0) return [];
-  const begins = new Set(rounds.map(({ at }) => at));
-  const atMs = Math.min(...begins);
-  const lastsMs = Math.max(...rounds.map(endOfRound)) - atMs;
-  return [{ kind: "rush", faults: [], atMs, lastsMs, starts: begins.size }];
+  const rushes: { atMs: number; endMs: number }[] = [];
+  for (const round of rounds.toSorted((a, b) => a.at - b.at)) {
+    const last = rushes.at(-1);
+    if (last !== undefined && round.at <= last.endMs) last.endMs = Math.max(last.endMs, endOfRound(round));
+    else rushes.push({ atMs: round.at, endMs: endOfRound(round) });
+  }
+  const highest = greatest(rushes, ({ atMs, endMs }) => peakRateOf(scenario, atMs, endMs));
+  if (highest === undefined) return [];
+  const { atMs, endMs } = highest;
+  return [{ kind: "rush", faults: [], atMs, lastsMs: endMs - atMs, isOneOfSeveral: rushes.length > 1 }];
 }
 
 type Round = TrafficCurve["rounds"][number];
@@ -156,7 +161,9 @@ export function runOf(
         const frames = [0, toMs].map((after) => ({ after, rate, approach: "linear" as const }));
         return rate > 0 ? [{ ...round, at: 0, frames }] : [];
       }
-      return lastsMs === 0 ? [] : stretchedRound(round, disturbance, atMs, lastsMs, load);
+      return lastsMs > 0 && isPartOf(disturbance, round)
+        ? [stretchedRound(round, disturbance, atMs, lastsMs, load)]
+        : [];
     });
   }
   changed.faults = stretchedFaults(disturbance, atMs, lastsMs);
@@ -182,7 +189,9 @@ export function ownRunWith(scenario: Scenario, disturbance: Disturbance, lastsMs
   }
   const changed = structuredClone(scenario);
   for (const [, curve] of curvesOf(changed.traffic))
-    curve.rounds = curve.rounds.flatMap((round) => stretchedRound(round, disturbance, atMs, lastsMs, 1));
+    curve.rounds = curve.rounds.map((round) =>
+      isPartOf(disturbance, round) ? stretchedRound(round, disturbance, atMs, lastsMs, 1) : round,
+    );
   return changed;
 }
 
@@ -190,20 +199,22 @@ export function ownRunWith(scenario: Scenario, disturbance: Disturbance, lastsMs
 const stretchedFaults = ({ faults }: Disturbance, atMs: number, lastsMs: number): Fault[] =>
   lastsMs === 0 ? [] : faults.map((fault) => ({ ...fault, at: atMs, for: Math.max(1, lastsMs) }));
 
-/** A round of a rush with another start, duration and height; none if it ends before the rush. */
+const isPartOf = ({ atMs, lastsMs }: Disturbance, { at }: Round): boolean =>
+  at >= atMs && at <= atMs + lastsMs;
+
+/** A round of a rush with another start, duration and height. */
 function stretchedRound(
   round: Round,
   disturbance: Disturbance,
   atMs: number,
   lastsMs: number,
   load: number,
-): Round[] {
-  if (round.at < disturbance.atMs) return [];
+): Round {
   const stretchMs = (ms: number) => (ms * lastsMs) / disturbance.lastsMs;
   const frames = round.frames.map((frame) => ({
     ...frame,
     after: stretchMs(frame.after),
     rate: frame.rate * load,
   }));
-  return [{ ...round, at: atMs + stretchMs(round.at - disturbance.atMs), frames }];
+  return { ...round, at: atMs + stretchMs(round.at - disturbance.atMs), frames };
 }

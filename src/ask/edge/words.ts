@@ -18,18 +18,18 @@ const HOW: Readonly<Record<string, string>> = { slow: "is slow", silent: "does n
 
 /** Faults get their time if the scenario has others that these words would fit. */
 export function troubleWords(
-  { kind, faults, starts }: Pick<Disturbance, "kind" | "faults" | "starts">,
+  { kind, faults, atMs, isOneOfSeveral }: Omit<Disturbance, "lastsMs">,
   scenario: Scenario,
 ): TroubleWords {
-  const together = (count: number, noun: string) => ({
-    one: `the ${count} ${noun}`,
-    happens: `the ${noun} last`,
-  });
   const [first] = faults;
-  if (kind === "rush" || first === undefined)
-    return starts === 1 ? { one: "the rush", happens: "the rush lasts" } : together(starts, "rushes");
+  if (kind === "rush" || first === undefined) {
+    const one = `the rush${isOneOfSeveral ? ` at ${timeOfDay(scenario.run.from, atMs)}` : ""}`;
+    return { one, happens: `${one} lasts` };
+  }
   const isOne = faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
-  const words = isOne ? namedFault(first, faults) : together(faults.length, "faults");
+  const words = isOne
+    ? namedFault(first, faults)
+    : { one: `the ${faults.length} faults`, happens: "the faults last" };
   const isRepeated = activeFaults(scenario).some(
     (other) => other.at !== first.at && (!isOne || namedFault(other).one === namedFault(first).one),
   );

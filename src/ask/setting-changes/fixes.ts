@@ -17,6 +17,18 @@ export interface SettingFix {
   readonly lostCore?: number;
 }
 
+/** A harmless change without a condition, and its distance from the limits of the missed goals, as a share of the distance without it. */
+export interface PartialFix extends Pick<SettingChange, "what" | "sets"> {
+  readonly distance: number;
+}
+
+/** How a search judges changes, and where it records them. */
+interface Records {
+  readonly isKept: IsKept;
+  readonly tried: Set<string>;
+  readonly partial?: PartialFix[];
+}
+
 /**
  * Changes that meet goals at some scale, most goals first, then in the given order. They are tried one after another until one meets all goals.
  * If that one has a condition, only changes without a condition are tried after it. If none is enough alone, the harmless ones without a
@@ -27,13 +39,14 @@ export async function settingFixes(
   all: readonly SettingChange[],
   goals: readonly string[],
   as: TrialOutcome,
-  { isKept, tried: triedChanges }: { readonly isKept: IsKept; readonly tried: Set<string> },
+  { isKept, tried: triedChanges, partial }: Records,
 ): Promise<SettingFix[]> {
   const tried = (groups: readonly (readonly SettingChange[])[]) =>
     trials.run(groups.map((group) => ({ sets: setsOf(group), k: as.trial.k, seeds: 1 })));
   const keptIn = (outcome: TrialOutcome, refuses?: readonly string[]) =>
     isRegression(as, outcome, refuses) ? [] : goals.filter((goal) => isKept(outcome, goal));
   const missed = goals.filter((goal) => goal !== MOST_ANSWERED_GOAL);
+  const distanceOf = (outcome: TrialOutcome) => sum(missed, (goal) => Math.max(0, outcome.distanceOf(goal)));
   const ways: SettingFix[] = [];
   const harmless: SettingChange[] = [];
   const isCured = () =>
@@ -64,6 +77,7 @@ export async function settingFixes(
     const isHarmless = isUnconditional && !isRegression(as, outcome);
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
+    if (isHarmless) partial?.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
   }

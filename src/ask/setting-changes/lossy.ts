@@ -68,9 +68,12 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
         `services.${from}.calls.${to}.whenFailed=goOn`,
       ]),
       ...(callers !== "" && {
-        condition: isOlder
-          ? `these calls only read, and ${callers} always has an older answer that it may use`
-          : `${callers} may answer without ${failing === to ? to : "it"}, or with an older answer`,
+        condition:
+          failing !== to
+            ? `${callers} may answer without this shard's part, or with an older answer`
+            : isOlder
+              ? `these calls only read, and ${callers} always has an older answer that it may use`
+              : `${callers} may answer without ${to}, or with an older answer`,
       }),
     };
   });

@@ -75,9 +75,12 @@ function oneRetry(scenario: Scenario, to: string, calls: readonly BlockingCalls[
   const some = calls.filter(({ terms }) => (terms?.retries ?? 0) === 0);
   const limits = some.map((call) => timeoutFor(scenario, call));
   if (some.length === 0) return [];
+  const timeout = limits.find(({ sets }) => sets.length > 0);
   return [
     {
-      what: `a time-out of ${limits[0]?.text} and one retry for calls to ${to}`,
+      what: `${timeout === undefined ? "" : `a time-out of ${timeout.text} and `}one retry for calls to ${to}`,
+      // A partner may have done the work whose answer was lost.
+      ...(scenario.partners?.[to] !== undefined && { condition: `${to} recognises a repeated call` }),
       sets: [
         ...limits.flatMap(({ sets }) => sets),
         ...some.map(({ from }) => `services.${from}.calls.${to}.retries=1`),

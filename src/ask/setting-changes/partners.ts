@@ -1,5 +1,5 @@
 import { max, sum } from "d3-array";
-import { durationText, wholeText } from "../../result/number-text.ts";
+import { countText, durationText, wholeText } from "../../result/number-text.ts";
 import { roundedUp } from "../../result/parts/needs.ts";
 import type { Result } from "../../result/result.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
@@ -89,7 +89,7 @@ export function standbyLimits(scenario: Scenario, result: Result): SettingChange
     const enough = roundedUp(HEADROOM * peak);
     if (!full.has(name) || enough <= limit) return [];
     const at = (count: number): SettingChange => ({
-      what: `a limit of ${wholeText(count)} calls a second at ${name} instead of ${wholeText(limit)}`,
+      what: `a limit of ${wholeText(count)} calls a second at ${name} instead of ${countText(limit, 2)}`,
       sets: [`partners.${name}.limit=${count}/s`],
       condition: `${name} agrees`,
     });

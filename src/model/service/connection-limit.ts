@@ -179,7 +179,7 @@ export class ConnectionLimit {
       const text =
         lacking === 0
           ? `a connection to ${name} for every server again`
-          : `no connection to ${name} on ${real(lacking)} of its ${real(servers.length)} servers`;
+          : `no connection to ${name} on ${real(servers.length) === 1 ? "its only server" : `${real(lacking)} of its ${real(servers.length)} servers`}`;
       sink?.({ atMs: sim.now, kind: "connections", part: names[pool.from] ?? "", text });
     }
   }

@@ -3,6 +3,7 @@ import { lateWords } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
 import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/harm-at-time.ts";
+import { standstillText } from "../../result/findings/standstill.ts";
 import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
@@ -18,6 +19,7 @@ import {
   sumAt,
   withText,
 } from "../../result/message.ts";
+import { repeatedMessages } from "../../result/people-of.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -156,8 +158,10 @@ const SMALL = 0.1;
 const isSameHarm = (saved: SourcedNumber, harm: HarmAtTime | undefined): boolean =>
   (harm?.count.value ?? 0) >= (1 - SMALL) * saved.value;
 
-/** Whether slow or degraded answers may be a fault's harm. */
+/** Whether slow or degraded answers, repeated messages or a standstill may be a fault's harm. */
 const isHarmUncounted = (result: Result): boolean =>
+  standstillText(result) !== undefined ||
+  (!hasPackets(result) && repeatedMessages(result).value > 0) ||
   (!hasPackets(result) && sumAt(result, "totals", "*", "answered", "degraded").value > 0) ||
   result.goals?.some(
     (goal) => goal.isKept === false && (goal.unit === "ms" || budgetOf(result, goal)?.answers === "full"),

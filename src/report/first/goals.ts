@@ -2,6 +2,7 @@ import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { withoutText } from "../../result/findings/change-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { atScaleText } from "../../result/findings/finding-text.ts";
+import { byCertainty } from "../../result/findings/verdict-text.ts";
 import { aloneText } from "../../result/first/alone-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import {
@@ -95,8 +96,10 @@ function byCause(faults: readonly FaultGroup[], findings: readonly Finding[], mi
   const groups = new Map<string, { causes: Markup | null; of: JudgedGoal[] }>();
   for (const one of missed) {
     const ways = causes.filter(({ goals }) => goals.includes(one.goal.id));
-    const key = JSON.stringify(ways.map((way) => causes.indexOf(way)));
-    const group = groups.get(key) ?? { causes: without(faults, ways), of: [] };
+    const sure = ways.filter((way) => byCertainty([one.goal.id], way.without).clear.length > 0);
+    const named = sure.length > 0 ? sure : ways;
+    const key = JSON.stringify([sure.length > 0, named.map((way) => causes.indexOf(way))]);
+    const group = groups.get(key) ?? { causes: without(faults, named, sure.length > 0), of: [] };
     group.of.push(one);
     groups.set(key, group);
   }
@@ -105,13 +108,17 @@ function byCause(faults: readonly FaultGroup[], findings: readonly Finding[], mi
 }
 
 /** "Would have been met without the cut line, or without the slow database". */
-function without(faults: readonly FaultGroup[], ways: readonly FindingOf<"cause">[]): Markup | null {
+function without(
+  faults: readonly FaultGroup[],
+  ways: readonly FindingOf<"cause">[],
+  isSure: boolean,
+): Markup | null {
   if (ways.length === 0) return null;
   const hit = faults.filter(({ places }) =>
     ways.some((way) => places.some((place) => way.faults.includes(place))),
   );
   const names = ways.map(withoutText);
-  return html`<h3>${badges(faults, hit)}Would have been met ${sentence(joined(names, ", or "), 200)}</h3>`;
+  return html`<h3>${badges(faults, hit)}${isSure ? "Would" : "Might"} have been met ${sentence(joined(names, ", or "), 200)}</h3>`;
 }
 
 function list(result: Result, of: readonly JudgedGoal[]): Markup | null {

@@ -40,10 +40,13 @@ export function capacityLines(result: CapacityResult): string[] {
 export function firstText(result: CapacityResult, named = (id: string) => goalText(result, id)): string[] {
   const { first, next, budgets } = result;
   if (first === null) return [];
-  const then = budgets.find(({ id }) => id === next);
-  const later =
-    then === undefined || then.breaks === null
-      ? ""
-      : `. The next, at about ${valueTexts(result, then.breaks)[1]}: ${named(then.id)}`;
-  return [`The first goal to break: ${named(first)}${later}.`];
+  const at = (id: string) => {
+    const { breaks = null } = budgets.find((budget) => budget.id === id) ?? {};
+    return breaks === null ? undefined : valueTexts(result, breaks)[1];
+  };
+  const where = next === null ? undefined : at(next);
+  if (next === null || where === undefined) return [`The first goal to break: ${named(first)}.`];
+  return where === at(first)
+    ? [`The first goals to break: ${named(first)}, and ${named(next)}.`]
+    : [`The first goal to break: ${named(first)}. The next, at about ${where}: ${named(next)}.`];
 }

@@ -42,7 +42,8 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   const { plan, own, needs } = system;
   const { load } = wantedLoad(system);
   const rare = rareNeeds(needs);
-  const most = limit?.at.number ?? (status === "none holds" ? from : to).number;
+  const most =
+    limit === null ? (status === "none holds" ? from : to).number : roundedDown(system, limit.at.number);
   const figure = perSecondText(system, most);
   const isShort = status === "none holds" || load > most;
   const conditions = conditionText(needs);
@@ -131,6 +132,18 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   );
 }
 
+/** A limit whose rate has two digits. Rounded up, it would be beyond the limit. It stays as it is if rounding down would hide its headroom. */
+function roundedDown(system: System, limit: number): number {
+  const perLoad = system.own.perSecond / system.own.load;
+  const unit = 10 ** (Math.floor(Math.log10(perLoad * limit)) - 1);
+  const down = (Math.floor((EXACT * perLoad * limit) / unit) * unit) / perLoad;
+  const { load } = wantedLoad(system);
+  return down > load || limit < load ? Math.min(limit, down) : limit;
+}
+
+/** No limit is known more exactly than this factor. */
+const EXACT = 1.005;
+
 /** "neither cores nor threads of web", "no threads of web" */
 function limitsText({ name, limits }: NonNullable<System["unlimited"]>[number]): string {
   const [first, ...others] = limits;
@@ -156,10 +169,12 @@ function stepText({ parts, larger, bill, ...system }: System): string[] {
     first.full.busy >= NEARLY ? "full first" : `the bottleneck, at ${percentText(first.full.busy, 2)} busy`;
   const full = `${capitalised(theName(first.name))} ${isMany(first.name) ? "are" : "is"} ${state}`;
   if (larger === null) {
-    const most = first.size?.most;
-    return [
-      `${full}.${most === undefined ? "" : ` More than ${countText(most.count)} ${first.size?.what} would not help: ${most.why}.`}`,
-    ];
+    const { most, count = 0, what } = first.size ?? {};
+    if (most === undefined) return [`${full}.`];
+    // A scaling rule may exceed the limit already, so that no number of servers is known to fit.
+    return most.count > count
+      ? [`${full}. More than ${countText(most.count)} ${what} would not help: ${most.why}.`]
+      : [`${full}. Connections limit its growth: ${most.why}.`];
   }
   const added = addedText({ parts, larger, bill, ...system }, larger.to);
   const load = perSecondText(system, larger.load);

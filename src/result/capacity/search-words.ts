@@ -96,7 +96,9 @@ export function sureText(result: CapacityResult): string[] {
   const count = budgets.filter(({ severity }) => severity === "error").length;
   const near = nounAt(axis) === undefined ? "At" : "With";
   return [
-    low === high ? `The limit is ${most}.` : `The limit lies between ${low} and ${most}.`,
+    low === high
+      ? `The limit is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
+      : `The limit lies between ${low} and ${most}.`,
     proven === null
       ? "That is an estimate. The runs were too few (--runs) or too short to promise that a check passes."
       : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.${proven.at.number === limit.at.number ? "" : " Nearer the limit, it may be undecided."}`,

@@ -50,18 +50,22 @@ export function byNotice(figure: FigureSides, other: FigureSides): number {
   return rank(figure) - rank(other);
 }
 
-/** Network cost of a request: one that is answered passes more hops than one that fails. */
-const COST = /^(.+)\.(?:trips|hops|bytes)$/;
+/** Figures of a kind of requests that follow from its answers: the network cost of a request, and how the other requests ended. */
+const BY_ANSWERS = /^(.+)\.(?:(trips|hops|bytes)|failed|refused)$/;
 
-/** Whether a cost has grown only because more requests are answered. */
-function isForAnswers({ id, a, b }: FigureSides, all: readonly FigureSides[]): boolean {
-  const step = COST.exec(id)?.[1];
-  const answered = all.find((figure) => figure.id === `${step}.answered`);
-  return (
-    answered !== undefined &&
-    b > a === answered.b > answered.a &&
-    Math.abs(b / a / (answered.b / answered.a) - 1) < PART_MIN
-  );
+/** Whether a figure moved only because more or fewer requests are answered, or because refusals and failures replaced each other. */
+function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean {
+  const [, step, cost] = BY_ANSWERS.exec(figure.id) ?? [];
+  const answered = all.find(({ id }) => id === `${step}.answered`);
+  if (answered === undefined) return false;
+  const isAlike = directionOf(answered) === directionOf(figure);
+  if (cost === undefined) return !(isAlike && answered.move === figure.move);
+  const [own, ofAnswers] = [figure, answered].map(({ a, b }) => Math.abs(Math.log(b / a))) as [
+    number,
+    number,
+  ];
+  // Retries of the requests without an answer change the cost a little more.
+  return !isAlike && own < 2 * ofAnswers;
 }
 
 export const MORE_SEEDS = "More seeds (--seeds) would decide it.";
@@ -157,12 +161,16 @@ export function settingText(path: string, written: string): string {
   const names = path.split(".");
   const [group = "", last = ""] = names.length > 1 ? names.slice(-2) : ["", ...names];
   if (group === "servers") return `${settingText(group, written)} in ${clip(last, 40)}`;
+  const [family = "", part = ""] = names;
+  if (names.length === 3 && ["services", "partners", "queues"].includes(family))
+    return `${settingText(last, written)} of ${clip(part, 40)}`;
   const name = last === "count" ? group : last;
   const words = clip(name.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase(), 40);
   const value = clip(written.replace(/^"(.*)"$/, "$1"), 40);
   if (/^faults\..*\.off$/.test(path)) return value === "true" ? "without the fault" : "with the fault";
   if (value === "true") return `with ${words}`;
   if (value === "false" || value === "not there") return `without ${words}`;
+  if (/^[a-z]+$/i.test(value) && words !== name) return `with ${clip(name, 40)}: ${value}`;
   if (!/^\d+$/.test(value) || !words.endsWith("s")) return `with ${words} ${value}`;
   return `with ${value} ${value === "1" ? words.replace(/ies$/, "y").replace(/s$/, "") : words}`;
 }

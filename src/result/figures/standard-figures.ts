@@ -53,20 +53,21 @@ function stepFigures(result: Result, step: Step): Figure[] {
   const answered = result.totals[step].answered;
   // Without answers the rate is known: 0.
   const rate = ratio(answered.full + answered.degraded, (toMs - fromMs) / 1000, counts.offered);
+  const requests = hasPackets(result) ? `${step}s` : `${step} requests`;
   return [
     ...ratioFigures(result, counts.offered, [
-      [`${step}.answered`, "share", "more", `${step}s answered`, full + degraded],
-      [`${step}.full`, "share", "more", `${step}s answered in full`, full],
-      [`${step}.refused`, "share", "less", `${step}s refused`, sum(Object.values(counts.refused))],
+      [`${step}.answered`, "share", "more", `${requests} answered`, full + degraded],
+      [`${step}.full`, "share", "more", `${requests} answered in full`, full],
+      [`${step}.refused`, "share", "less", `${requests} refused`, sum(Object.values(counts.refused))],
       [
         `${step}.failed`,
         "share",
         "less",
-        `${step}s failed`,
+        `${requests} failed`,
         sum(Object.values(counts.failed)) + counts.inFlight,
       ],
     ]),
-    figure(result, `${step}.goodput`, "1/s", "more", `${step}s answered a second`, rate),
+    figure(result, `${step}.goodput`, "1/s", "more", `${requests} answered a second`, rate),
     ...ratioFigures(result, counts.offered, [
       [`${step}.attempts`, "factor", "less", `attempts a ${step}`, counts.attempts],
     ]),

@@ -60,7 +60,7 @@ const LISTED = {
   /** Goals that are missed now, and that no lower load meets with all seeds. */
   noLimit: (all) => `Less load did not meet ${goals(all)} in every run, so no limit was found.`,
   /** Harm that no goal limits. */
-  uncovered: (all, at = "near that load") => `But ${at}, ${all.join(", and ")}. No goal covers that.`,
+  uncovered: (all, at = "near that load") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
   /** Switches that get in each other's way. */
   notTogether: (all) => `Do not combine ${names(all)}: together they help less than the first alone.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */

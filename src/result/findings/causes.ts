@@ -1,5 +1,6 @@
 import { greatest, group as groupBy, min, sum } from "d3-array";
 import { timeOfDay } from "../clock-text.ts";
+import { budgetFigure } from "../figures/budget-figures.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { culprit, faultClause, faultId, faultWordsIn, ownFaultName } from "../first/fault-words.ts";
 import { budgetIdOf, budgetOf, figureOfGoal } from "../first/goal-words.ts";
@@ -16,6 +17,7 @@ import { unansweredRequests } from "../unanswered.ts";
 import {
   type Comparison,
   compareRerun,
+  harmIn,
   isMinor,
   isRefuted,
   savedBy,
@@ -41,6 +43,9 @@ const NAMED_MAX = 5;
 
 /** Without a cause that explains all harm, at most this share of it is left. */
 const LEFT = 0.05;
+
+/** Causes that together did less than this share of a harm leave a rest that needs a cause of its own. */
+const MOST = 0.75;
 
 /** Changes help about equally if each saves this share of what the best one saves. */
 const ALIKE = 0.95;
@@ -80,15 +85,16 @@ export function causes(result: Result): Finding[] {
   const proven = [
     ...withContext(
       result,
-      changes.map((change) => causeOf(result, change, tried, changes.length === 1)),
+      changes.map((change) => causeOf(result, change, tried, changes)),
     ),
-    // A larger size may spare all requests, whatever caused the load. So it comes in only if changes explain little.
-    ...(changes.every(({ comparison, goals }) => isMinor(comparison, goals))
-      ? tooSmall(
-          result,
-          helping.filter(({ isSize }) => isSize),
-        )
-      : []),
+    // Requests and messages may each lack another size.
+    ...[false, true].flatMap((areMessages) =>
+      tooSmall(
+        result,
+        helping.filter((size) => size.isSize && isOfMessages(size.comparison) === areMessages),
+        changes,
+      ),
+    ),
   ];
   const unblamed = groups.filter((group) => !blamed.includes(group));
   // If harm is left without each cause, other faults may have done it.
@@ -102,7 +108,7 @@ export function causes(result: Result): Finding[] {
     ...lossesUnexplained(result, proven),
     ...latenessUnexplained(result, proven, tried),
     // If a change helps, "no cause was found" would contradict the advice.
-    ...(shown.length > 0 || runs.value === 0 || result.cures?.some(({ standby }) => standby === undefined)
+    ...(proven.length > 0 || runs.value === 0 || result.cures?.some(({ standby }) => standby === undefined)
       ? []
       : [{ question: "why", kind: "notFound", weight: 0, runs } as const]),
     ...groups
@@ -111,17 +117,32 @@ export function causes(result: Result): Finding[] {
   ];
 }
 
+/** Whether a change helps messages, and no requests. */
+const isOfMessages = ({ measure, fewerLost }: Comparison): boolean =>
+  ["late", "missing", "twice"].includes(measure) && fewerLost === undefined;
+
+/** Whether a goal is missed that no single cause accounts for. */
+export const goalsLeft = ({ goals = [] }: Result, causes: readonly Finding[]): boolean =>
+  goals.some(
+    ({ id, isKept }) => isKept === false && !causes.some((one) => "goals" in one && one.goals.includes(id)),
+  );
+
 /** Without this finding, a reader takes the cause of a lesser harm for that of the requests in the first sentence. */
 function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[] {
   const lost = unansweredRequests(result);
-  const isOfMessages = (cause: Finding) => {
-    const { measure = "", fewerLost } = comparisonOf(cause) ?? {};
-    return ["late", "missing", "twice"].includes(measure) && fewerLost === undefined;
-  };
   const found = { question: "why", kind: "lossesUnexplained", weight: 0 } as const;
   if (proven.length === 0) return [];
-  if (areManyRequests(result, lost))
-    return proven.every(isOfMessages) ? [{ ...found, harm: "unanswered" }] : [];
+  if (areManyRequests(result, lost)) {
+    const runs = proven.flatMap((cause) => comparisonOf(cause) ?? []);
+    if (runs.every(isOfMessages)) return [{ ...found, harm: "unanswered" }];
+    const ofRequests = runs.map((run) =>
+      run.fewerLost ? { ...run.fewerLost, measure: "unanswered" as const } : run,
+    );
+    const saved = sum(ofRequests, (run) => (run.measure === "unanswered" ? savedBy(run) : 0));
+    const isCounted = saved > 0 && !runs.some(({ measure }) => measure === "answered");
+    const isMissed = goalsLeft(result, proven);
+    return isCounted && isMissed && saved < TOGETHER * lost.value ? [{ ...found, harm: "rest" }] : [];
+  }
   const [slow] = slowAnswers(result);
   const explainsSlow = (cause: Finding) =>
     comparisonOf(cause)?.measure === "slow" ||
@@ -134,32 +155,47 @@ function latenessUnexplained(result: Result, proven: readonly Finding[], tried: 
   const late = lateMessageCount(result).value;
   const isFirst = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
   const runs = tried.filter(({ comparison }) => proven.some((cause) => comparisonOf(cause) === comparison));
-  const isExplained = runs.some(({ rerun }) => sum(Object.values(rerun.late)) < ALIKE * late);
+  const isExplained = runs.some(
+    ({ rerun, comparison }) =>
+      comparison.measure === "missing" || sum(Object.values(rerun.late)) < ALIKE * late,
+  );
   return isFirst && runs.length > 0 && !isExplained && !isLatenessAllowed(result)
     ? [{ question: "why", kind: "lossesUnexplained", weight: 0, harm: "late" }]
     : [];
 }
 
-/** Whether hardly any harm is left without a cause. */
+/** Whether a change leaves hardly any of the harm that it is told by. */
+const leavesLittle = ({ measure, before, after }: Comparison): boolean =>
+  measure !== "answered" && after.value <= LEFT * before.value;
+
+/** Whether hardly any harm is left without a cause, in all kinds of requests. */
 function explainsAll(cause: Finding): boolean {
   const run = comparisonOf(cause);
-  if (run === undefined || run.only !== undefined || run.measure === "answered") return false;
-  return run.after.value <= LEFT * run.before.value;
+  return run !== undefined && run.only === undefined && leavesLittle(run);
 }
 
-/** Among sizes that help about equally, the first one is that of the bottleneck. */
-function tooSmall(result: Result, sizes: readonly Tried[]): Finding[] {
+/**
+ * Among sizes that help about equally, the first one is that of the bottleneck. A larger size may spare all requests, whatever caused the load. So
+ * it is a cause only if changes leave a goal, or much of the harm that it ends, and weighs only what they leave.
+ */
+function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried[]): Finding[] {
+  const main = changes.filter(({ comparison, goals }) => !isMinor(comparison, goals));
+  const leftBy = (comparison: Comparison) =>
+    harmIn(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
+  const sizes = all.filter(
+    ({ comparison, goals }) =>
+      main.length === 0 ||
+      goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
+      (!isMinor(comparison, goals) && leftBy(comparison) > (1 - MOST) * harmIn(comparison)),
+  );
   const most = Math.max(...sizes.map(({ comparison }) => savedBy(comparison)));
   const best = sizes.find(({ comparison }) => savedBy(comparison) >= ALIKE * most);
   if (best === undefined) return [];
   const { rerun, comparison, goals } = best;
-  const { what, more } = shortageOf(result, rerun, rerun.what ?? "");
-  return [
-    {
-      ...{ question: "why", kind: "tooSmall", weight: weightOf(comparison), what, more, goals },
-      enlarged: comparison,
-    },
-  ];
+  const share = most > 0 ? Math.min(1, Math.max(0, leftBy(comparison)) / savedBy(comparison)) : 1;
+  const weight = share * weightOf(comparison);
+  const shortage = shortageOf(result, rerun, rerun.what ?? "");
+  return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
 }
 
 /** What was too small, by the sizes that a rerun enlarges. */
@@ -170,9 +206,10 @@ function shortageOf(result: Result, { set }: Rerun, more: string): { what: Sente
 
 /** Adds what the runs show about causes that each explain all harm: that they need each other, and that the outage outlasts them. */
 function withContext(result: Result, causes: readonly FindingOf<"cause">[]): FindingOf<"cause">[] {
-  const whole = causes
-    .filter((cause) => cause.without.effect === "better" && explainsAll(cause))
+  const decisive = causes
+    .filter(({ without }) => without.effect === "better" && leavesLittle(without))
     .sort((a, b) => b.weight - a.weight);
+  const whole = decisive.filter(explainsAll);
   const places = whole.flatMap(({ faults }) => faults);
   const last = greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY);
   const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;
@@ -191,12 +228,15 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         isWithin(cause.without, other.without),
     );
     if (isPart && cause.goals.length === 0) return { ...cause, isPart };
-    if (!whole.includes(cause)) return cause;
-    const { measure, set } = cause.without;
-    const partner = whole.find(
-      ({ without }) => without.measure === measure && !set.some((change) => without.set.includes(change)),
+    if (!decisive.includes(cause)) return cause;
+    const { measure, set, only = [] } = cause.without;
+    const partner = decisive.find(
+      ({ without }) =>
+        without.measure === measure &&
+        (without.only ?? []).join() === only.join() &&
+        !set.some((change) => without.set.includes(change)),
     );
-    const end = measure === "unanswered" ? endOf(cause) : undefined;
+    const end = measure === "unanswered" && whole.includes(cause) ? endOf(cause) : undefined;
     const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
     return {
       ...cause,
@@ -259,7 +299,7 @@ function causeOf(
   result: Result,
   { rerun, comparison, groups, goals }: Tried,
   tried: readonly Tried[],
-  isOnly: boolean,
+  changes: readonly Tried[],
 ): FindingOf<"cause"> {
   const places = groups.flatMap((group) => group.places);
   const names = faultNames(result, groups);
@@ -283,9 +323,15 @@ function causeOf(
   );
   // If other causes explain the rest of the harm, no sentence has to say that goals are still missed.
   const isSomeLeft =
-    !isOnly &&
+    changes.length > 1 &&
     (comparison.measure === "answered" ||
       (comparison.measure === "unanswered" && comparison.after.value > 0));
+  // Beside other causes, one of late messages need not say that it meets no goal on requests, and vice versa.
+  const isItsOwn = (id: string) => {
+    const goal = result.goals?.find((one) => one.id === id);
+    const isOfRequests = budgetFigure(goal && figureOfGoal(result, goal))?.tells !== undefined;
+    return changes.length === 1 || isOfRequests !== isOfMessages(comparison);
+  };
   const isList = rerun.what === undefined ? groups.length > 1 : left.includes(" and ");
   const isHarmBack = (part: Tried) =>
     !part.goals.some((goal) => goals.includes(goal)) &&
@@ -296,7 +342,7 @@ function causeOf(
     what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause, ...(called && { called }) }),
-    missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun),
+    missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun).filter(isItsOwn),
     isList,
     isEachEnough: isEachTried && largest.every(isHarmBack),
     isAmbiguous:

@@ -186,7 +186,7 @@ export const lastingText = (result: Result, { overMs, faults }: FindingOf<"cause
   overMs === undefined
     ? []
     : [
-        msg`The ${faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,
+        msg`The ${faults.length > 1 ? "last fault" : faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,
       ];
 
 const COUNTED = {
@@ -231,7 +231,7 @@ export function doubtText(comparison: Comparison): Sentence[] {
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
-  { worse, moreLate, moreLost }: Comparison,
+  { worse, moreLate, moreLost, measure, after }: Comparison,
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, before, after, how, ...slow }) => {
@@ -243,7 +243,14 @@ export function worseText(
     const [is, was] = change === undefined ? [] : pairOf(change.after, change.before);
     return is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
   };
-  const late = messages(moreLate, lateWords(result));
+  // Missing messages count as late, too.
+  const areAllMissing =
+    moreLost !== undefined && moreLost.after.value >= (1 - TENTH) * (moreLate?.after.value ?? 0);
+  const late = areAllMissing
+    ? []
+    : moreLate !== undefined && measure === "missing" && after.value === 0
+      ? [msg`${count(moreLate.after)} messages would have been late.`]
+      : messages(moreLate, lateWords(result));
   return [...each, ...late, ...messages(moreLost, "missing at the end")].map(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
   );
@@ -283,7 +290,11 @@ export function conditionsText(
             missed.length + undecided.length + changed.worse.length > 0 ? "And" : "But",
           ),
         ]),
-    ...(unsettled === undefined ? [] : [msg`However, ${{ name: unsettled }}.`]),
+    ...(unsettled === undefined
+      ? []
+      : [
+          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : "However,"} ${{ name: unsettled }}.`,
+        ]),
     ...(cost === undefined
       ? []
       : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),

@@ -145,7 +145,11 @@ function confirmed(
 ): Comparison {
   if (others.length === 0) return comparison;
   const unconfirmedGoals = (result.goals ?? []).flatMap(({ id, isKept }) =>
-    isKept === false && isMet(id) && others.some(({ missed }) => missed?.includes(id)) ? [id] : [],
+    isKept === false &&
+    (comparison.unconfirmedGoals?.includes(id) ||
+      (isMet(id) && others.some(({ missed }) => missed?.includes(id))))
+      ? [id]
+      : [],
   );
   if (comparison.effect === "none") return { ...comparison, unconfirmedGoals };
   const countIn = (account: Account) => countLike(result, account, comparison);
@@ -292,6 +296,10 @@ export const savedBy = ({
   measure,
 }: Pick<Comparison, "before" | "after" | "measure">): number =>
   measure === "answered" ? after.value - before.value : before.value - after.value;
+
+/** The harm that a change can save at most; for answers, the ones that it gains. */
+export const harmIn = ({ before, after, measure }: Comparison): number =>
+  measure === "answered" ? Math.abs(after.value - before.value) : before.value;
 
 /** Whether a change has the opposite effect with another seed. */
 export const isRefuted = (comparison: Comparison): boolean =>

@@ -85,8 +85,15 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`At the end, ${finding.what}.`;
     case "goals":
       return goals(result, finding);
-    case "worstMinute":
-      return msg`In the minute from ${withTimeText(result, finding.fromMs)} on, ${shareText(finding.share)} ${requestNoun(result, finding.step)} went unanswered.`;
+    case "worstMinute": {
+      const { until } = finding;
+      const from = withTimeText(result, finding.fromMs);
+      const when =
+        until === undefined
+          ? msg`In the minute from ${from} on`
+          : msg`From ${from} to ${until === "the end" ? until : withTimeText(result, until)}`;
+      return msg`${when}, ${shareText(finding.share)} ${requestNoun(result, finding.step)} went unanswered.`;
+    }
     case "assumes":
       return msg`This assumes that ${needsTold(result, finding.needs, "has")}. ${keysSentence(finding.needs)}.`;
     case "beside":
@@ -117,7 +124,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     }
     case "lossesUnexplained":
       return [
-        `No cause was found for the ${{ slow: "slow answers", unanswered: "unanswered requests", late: `${lateWords(result)} messages` }[finding.harm]}.`,
+        `No cause was found for the ${{ slow: "slow answers", unanswered: "unanswered requests", rest: "other unanswered requests", late: `${lateWords(result)} messages` }[finding.harm]}.`,
       ];
     case "tried":
       return [{ name: triedText(finding.changes, NAMED_MAX) }];
@@ -185,9 +192,13 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     return capitaliseSentence(msg`${all} requests went unanswered, nearly all ${joined(times, " and ")}.`);
   const lost = (part: Pick<typeof finding, "share" | "steps">) =>
     msg`${shareText(part.share)} ${kinds(result, part.steps)} went unanswered`;
-  const sentences = areAlike(finding)
-    ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
-    : spells.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
+  // After the traffic, only requests that were still waiting end, so neither a time nor a share describes them.
+  const during = spells.filter(({ fromMs }) => fromMs.value < result.clock.toMs);
+  const sentences =
+    areAlike(finding) && during.length === spells.length
+      ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
+      : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
+  if (during.length < spells.length) sentences.push(["More went unanswered after the traffic had ended."]);
   // A count beside a share is read as its count, so it has to say that it is another one.
   const isOfSome = stepsOf(result).some(
     (step) => result.totals[step].offered > 0 && spells.some((spell) => !spell.steps.includes(step)),

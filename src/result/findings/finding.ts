@@ -119,6 +119,8 @@ export type Finding = {
       readonly step: Step;
       readonly share: SourcedNumber;
       readonly fromMs: SourcedNumber;
+      /** The end of an outage that lasted longer than this minute. */
+      readonly until?: SourcedNumber | "the end";
     }
   | {
       /** A good result holds only if parts have sizes that the scenario does not set. */
@@ -233,8 +235,8 @@ export type Finding = {
       /** Absent if more changes were tried than runs were counted, because the search for causes had done some runs. */
       readonly runs?: SourcedNumber;
     }
-  /** Causes were found, but only of other harm than the many unanswered requests, or the slow answers that miss a goal. */
-  | { readonly kind: "lossesUnexplained"; readonly harm: "unanswered" | "slow" | "late" }
+  /** Causes were found, but not of the many unanswered requests, of most of them, or of the slow answers that miss a goal. */
+  | { readonly kind: "lossesUnexplained"; readonly harm: "unanswered" | "rest" | "slow" | "late" }
   | {
       /** Changes of which none was enough, in words. */
       readonly kind: "tried";

@@ -1,6 +1,6 @@
 import { min } from "d3-array";
 import type { Result } from "../result.ts";
-import { causes } from "./causes.ts";
+import { causes, goalsLeft } from "./causes.ts";
 import { comparisonOf, type Finding, type Moment, QUESTIONS, type Question } from "./finding.ts";
 import { harms } from "./harms.ts";
 import { moments } from "./moments/moments.ts";
@@ -56,15 +56,24 @@ export function firstFindings(
     const some = findingsOf(result, [question]);
     if (question === "help") return firstRemedies(some);
     const [first, ...others] = some.filter(({ kind }) => kind !== "goals");
+    // What the first cause leaves may still miss a goal.
+    const left = first && (goalsLeft(result, some) ? comparisonOf(first)?.after.value : undefined);
+    const small = SMALL * Math.min(first?.weight ?? 0, left || Number.POSITIVE_INFINITY);
     const isMinor = (finding: Finding) =>
       (MINOR.includes(finding.kind) && !(finding.kind === "reduced" && finding.weight > 0)) ||
       (finding.kind === "cause" &&
         finding.goals.length === 0 &&
-        (finding.weight < SMALL * (first?.weight ?? 0) || finding.without.doubt !== undefined));
+        (finding.weight < small || finding.without.doubt !== undefined));
     // Late messages of several queues must not hide unanswered requests.
     const isLost = ({ kind }: Finding) => Number(kind === "unanswered");
     const next = others.filter((finding) => !isMinor(finding)).sort((a, b) => isLost(b) - isLost(a));
-    const shown = [first, ...next].slice(0, FIRST_MAX[question]);
+    const all = [first, ...next];
+    // If space is short, a cause is left out that one before it names as its partner.
+    const isNamed = (one: Finding | undefined, at: number) =>
+      all.length > FIRST_MAX[question] &&
+      one?.kind === "cause" &&
+      all.slice(0, at).some((other) => other?.kind === "cause" && other.partner === one.what);
+    const shown = all.filter((one, at) => !isNamed(one, at)).slice(0, FIRST_MAX[question]);
     return some.filter((finding) => finding.kind === "goals" || shown.includes(finding));
   });
 }

@@ -57,6 +57,9 @@ export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGro
   );
   const others =
     kind === "unanswered" && !hasPackets(result) ? minus(lostDuring(result, worst.harm), count) : undefined;
+  // In the midst of another outage, a rare kind of requests may fare a little worse by chance.
+  if (others !== undefined && count.value < REPORTED_MIN && count.value < NOTABLE * others.value)
+    return undefined;
   return {
     ...{ count, harm: worst.harm, over, hasAftermath: after > NOTABLE * count.value },
     ...(others !== undefined && others.value > NOTABLE * count.value && { others }),

@@ -17,7 +17,6 @@ import {
   minus,
   msg,
   plus,
-  type Sentence,
   type SourcedNumber,
   sumAt,
   times,
@@ -37,6 +36,7 @@ import { startOf, windowAt } from "./moments/moment.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { lossWeight, slowAnswers } from "./slow-answers.ts";
 import { type Spell, spellsOf } from "./spells.ts";
+import { standstillText } from "./standstill.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** Maximum number of spells that a sentence names. */
@@ -358,7 +358,7 @@ function goals(result: Result): Finding[] {
   const alone = partlyMet(result);
   const partly =
     alone === undefined
-      ? (idleFaultText(result) ?? lastingLossText(result))
+      ? (idleFaultText(result) ?? standstillText(result))
       : msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`;
   const slow = slowAnswers(result);
   const byLosses = goals.flatMap((goal) =>
@@ -376,25 +376,6 @@ function goals(result: Result): Finding[] {
       ...(partly && { partly }),
     },
   ];
-}
-
-/** A goal on the whole run may be met only because the run ended during an outage. */
-function lastingLossText(result: Result): Sentence | undefined {
-  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
-  const last =
-    lost?.isOpenEnded === true && lost.count.value >= REPORTED_MIN ? lost.spells.at(-1) : undefined;
-  if (last === undefined || !last.steps.some((step) => coreStepsOf(result).includes(step))) return undefined;
-  const goal = result.goals?.find(
-    (one) =>
-      one.figure === "availability" &&
-      one.min !== null &&
-      last.share.value > 1 - one.min &&
-      !isClaim(result, one) &&
-      budgetOf(result, one)?.when === undefined,
-  );
-  return (
-    goal && msg`requests still failed at the end, so a longer run may miss ${{ name: goalsText([goal.id]) }}`
-  );
 }
 
 /** Figures of goals of which no count of requests or messages gives an idea. */
@@ -456,8 +437,15 @@ function worst(result: Result): Finding[] {
   // The first sentence may say as much.
   if (requestFindings(result).some((one) => one.kind === "unanswered" && 2 * one.share.value >= share.value))
     return [];
-  const { step, at: fromMs } = worst;
-  return [{ question: "what", kind: "worstMinute", step, share, fromMs, weight: 0 }];
+  const { step, at: fromMs, until } = worst;
+  const found = { question: "what", kind: "worstMinute", step, weight: 0 } as const;
+  // A longer outage of this kind is told whole.
+  const { spells, isOpenEnded, isOnAndOff } = timesOf(result, [step]);
+  const [spell, ...others] = spells;
+  const isLonger = spell !== undefined && spell.toMs.value - spell.fromMs.value > until.value - fromMs.value;
+  return isLonger && others.length === 0 && !isOnAndOff && 2 * spell.share.value >= share.value
+    ? [{ ...found, share: spell.share, fromMs: spell.fromMs, until: isOpenEnded ? "the end" : spell.toMs }]
+    : [{ ...found, share, fromMs }];
 }
 
 function assumes(result: Result): Finding[] {

@@ -24,10 +24,10 @@ import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { clauseOf, isWithin } from "./causes.ts";
-import { type Comparison, type Measure, savedBy } from "./comparison.ts";
+import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
 import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { areAlike, isAfterTraffic, metText } from "./finding-text.ts";
+import { areAlike, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 import { idleFaultText } from "./idle-fault.ts";
 import { goalsText } from "./verdict-text.ts";
@@ -125,9 +125,9 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       if (
         share.value < SHARE_MIN ||
         finding.count.value < REPORTED_MIN ||
-        isAfterTraffic(result, finding) ||
         // Calm times between several outages would dilute the share.
         finding.isOnAndOff ||
+        spells.some(({ fromMs }) => fromMs.value >= result.clock.toMs) ||
         !areAlike(finding)
       )
         return [all];
@@ -202,8 +202,11 @@ const measuresOf = ({ kind }: Finding): readonly Measure[] =>
 function causesOf(result: Result, findings: readonly Finding[], happened: Finding): Sentence[] {
   const isProof = ({ measure, limit }: Comparison) =>
     measuresOf(happened).includes(measure) && (happened.kind !== "slow" || limit?.id === happened.id);
-  const [small] = findings.flatMap((finding) => (finding.kind === "tooSmall" ? [finding] : []));
-  if (small !== undefined && isProof(small.enlarged))
+  const small = findings.find(
+    (one) =>
+      (one.kind === "tooSmall" && isProof(one.enlarged)) || (one.kind === "cause" && isProof(one.without)),
+  );
+  if (small?.kind === "tooSmall")
     return becauseOf(small.what, savedBy(small.enlarged) / harmIn(small.enlarged));
   const all = findings.flatMap((finding) =>
     finding.kind === "cause" && isProof(finding.without) ? [finding] : [],
@@ -266,10 +269,6 @@ const hitParts = (result: Result, faults: readonly number[]): Sentence[] =>
     .map((part) => [{ name: `${part.includes(" > ") ? "calls from " : ""}${partLabel(result, part)}` }]);
 
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
-
-/** The harm that a change can save at most; for answers, the ones that it gains. */
-const harmIn = ({ before, after, measure }: Comparison): number =>
-  measure === "answered" ? Math.abs(after.value - before.value) : before.value;
 
 /** "40 seconds", "a minute", "12 minutes", "3 hours" */
 function spokenDuration(durationMs: number): string {

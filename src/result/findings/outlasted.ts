@@ -22,13 +22,21 @@ export function isOutlasted(result: Result, sinceMs: number, overMs: number): bo
 
 /** When the run's last rush ended; undefined unless a change leaves out only rushes. */
 export function endOfRushes(result: Result, set: readonly string[]): SourcedNumber | undefined {
-  if (!set.every((change) => /^traffic\.[^.]+\.rounds\b/.test(change))) return undefined;
-  const ends = stepsOf(result).flatMap((step) =>
-    scenarioList(result, "traffic", step, "rounds").map(({ frames }, place) => {
-      const round = ["scenario", "resolved", "traffic", step, "rounds", place];
+  const parts = set.map((change) => /^traffic\.([^.]+)\.(rounds|background)\.(\d+)\./.exec(change));
+  if (parts.includes(null)) return undefined;
+  const ends = stepsOf(result).flatMap((step) => {
+    const curve = ["scenario", "resolved", "traffic", step];
+    const rounds = scenarioList(result, "traffic", step, "rounds").map(({ frames }, place) => {
+      const round = [...curve, "rounds", place];
       const last = Array.isArray(frames) ? frames.length - 1 : 0;
       return plus(sumAt(result, ...round, "at"), sumAt(result, ...round, "frames", last, "after"));
-    }),
-  );
+    });
+    const steps = parts.flatMap((part) =>
+      part?.[1] === step && part[2] === "background"
+        ? sumAt(result, ...curve, "background", Number(part[3]), "to")
+        : [],
+    );
+    return [...rounds, ...steps];
+  });
   return greatest(ends, ({ value }) => value);
 }

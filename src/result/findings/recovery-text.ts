@@ -64,7 +64,10 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       "or",
     );
   const [back, down, unsure] = [those(true), those(false), those(null)];
-  const recovers = change === undefined ? "The system recovers" : `With ${change}, the system recovers`;
+  const recovers =
+    change === undefined
+      ? "The system recovers"
+      : `${/^[a-z]+ing /.test(change) ? "By" : "With"} ${change}, the system recovers`;
   const even = down + unsure === "" ? "even " : "";
   const sentences = [
     back === ""

@@ -5,6 +5,8 @@ export type Spell = readonly [from: number, to: number];
 
 /** Share of the unanswered requests that the main spells contain. Others are named only if they are close to one of them. */
 const NEARLY_ALL = 0.9;
+/** A smaller share of the losses is stray, and prolongs no spell. */
+const STRAY = 0.005;
 /** A calm time beside a spell counts if it takes this part of the time from the first to the last. */
 const CALM = 0.2;
 /** Windows belong to a spell if their requests fare worse, on average, than at this part of its share of unanswered requests. */
@@ -26,7 +28,9 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
   /** Spells whose share is above an edge. If these hold too few of the losses, the edge is lowered. */
   const above = (edge: number): Spell[] => {
     const all = highest(lost.map((failed, w) => failed - edge * (failed + (answered[w] ?? 0))));
-    const found = withNeighbours(fewest(all, lost, NEARLY_ALL * sum(lost)), all);
+    const main = fewest(all, lost, NEARLY_ALL * sum(lost));
+    const notable = all.filter((spell) => main.includes(spell) || sumIn(lost, spell) >= STRAY * sum(lost));
+    const found = withNeighbours(main, notable);
     return found.length > 0 || !(edge > LOWEST) ? found : above(EDGE * edge);
   };
   const isLost = (count: number) => count > 0;

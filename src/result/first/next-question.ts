@@ -17,7 +17,9 @@ export function nextQuestion(result: Result): "cure" | "room" | undefined {
   const { tone, doubt } = judgementOf(result);
   const { goals = [] } = result;
   // The questions count a figure that keeps growing as a missed goal.
-  const isGrowing = goals.some(({ unsettled }) => / longer and longer| without limit/.test(unsettled ?? ""));
+  const isGrowing = goals.some(({ unsettled }) =>
+    / longer and longer| queue grows| may miss it/.test(unsettled ?? ""),
+  );
   if (doubt !== undefined) return isGrowing && result.complete ? "cure" : undefined;
   if (goals.some(({ isKept }) => isKept === false)) return "cure";
   // Neither a goal that may be missed nor threads that are blocked for good leave room for more load.

@@ -75,7 +75,7 @@ export function partLabel(result: Result, part: string): string {
   )
     return `${partLabel(result, service)} in ${nameOf(within ?? "")}`;
   const [, set, copy] = /^(set-\d+)\/(\d+)$/.exec(part) ?? [];
-  if (set !== undefined && !hasPackets(result)) return `${copy} of ${databaseWords(result, set)}`;
+  if (set !== undefined && !hasPackets(result)) return `no. ${copy} of ${databaseWords(result, set)}`;
   const [place = "", ...rest] = part.split("/");
   const region = scenarioList(result, "regions").find((entry) => textMember(entry, "id") === place);
   if (region === undefined || rest.length === 0) return databaseWords(result, part);

@@ -86,7 +86,10 @@ export function saturatedBottlenecks(
 ): Headroom[] {
   const headrooms = headroomByPart(result);
   const full = headrooms.filter(isBlocking);
-  return headrooms.filter(isCandidate).filter(({ load: { kind, name }, span }) => {
+  return headrooms.filter(isCandidate).filter(({ load: { kind, name, part }, span }) => {
+    // The places of a queue wait for its consumers.
+    if (full.some(({ load }) => load.part === part && load.kind.mayLag !== undefined && load.kind !== kind))
+      return false;
     const [, called] = kind.family === "calls" ? name.split(" > ") : [];
     const waited = blockingCallees(result, called ?? callerOf(kind, name), span);
     const behind = [called, ...waited.flatMap(({ to, call }) => [to, call.split(":")[0]])];

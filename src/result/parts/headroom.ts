@@ -45,7 +45,10 @@ export function headroomByPart(
     const stretches = stretchesOf(load.full, isIncluded);
     const fullest = load.kind.mayLag === undefined ? busiest : fullestQueue;
     const mean = fullest(result, load, stretches);
-    const found = mean && load.kind.mayLag ? ofBusiestConsumer(result, load, mean) : mean;
+    const found =
+      mean && load.kind.mayLag
+        ? (whileFull(result, load, isIncluded) ?? ofBusiestConsumer(result, load, mean))
+        : mean;
     if (found === undefined || found.full.value <= 0) return [];
     let [lost, lostIn] = [0, 0];
     load.lost.forEach((share, window) => {
@@ -130,6 +133,24 @@ function noiseOf(full: PartLoad["full"], stretches: readonly Span[]): number {
   const middle = steps[Math.floor(steps.length / 2)] ?? 0;
   // The median difference of two normal values is 0.954 of their deviation.
   return (middle / 0.954) * (1 + Math.sqrt(2 * Math.log(steps.length + 1)));
+}
+
+/** Consumers that are busy all the time while their queue is full have no headroom, whatever lag is allowed. */
+function whileFull(
+  result: Result,
+  { kind, part, metric, full }: PartLoad,
+  isIncluded: (window: number) => boolean,
+): FullestSpan {
+  const { placesUtilisation: places = [] } = result.series.parts[kind.family]?.[part] ?? {};
+  const window = full.findIndex(
+    (busy, at) => (busy ?? 0) >= FULL && (places[at] ?? 0) >= FULL && isIncluded(at),
+  );
+  return window < 0
+    ? undefined
+    : {
+        span: [window, window + 1],
+        full: sumAt(result, "series", "parts", kind.family, part, metric, window),
+      };
 }
 
 /** If each partition has an owner, idle consumers cannot help the one with the largest partition. */

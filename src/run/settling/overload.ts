@@ -1,7 +1,9 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { serversIn } from "../../model/assembly/services.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
+import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/campus-weights.ts";
@@ -65,8 +67,11 @@ interface Overload {
  * The message if steady traffic alone overloads the access servers, a service, a partner or a bounded queue during the whole run, and its queue is still not
  * full at the end: then figures depend on the length of the run. Short peaks and full queues need no message, because the figures show
  * them.
+ *
+ * @param run a finished run, in which chance may have filled a queue sooner than its mean load does
  */
-export function overloadMessage(scenario: Scenario, window: Span): string | undefined {
+export function overloadMessage(scenario: Scenario, window: Span, run?: Result): string | undefined {
+  const wasFull = (id: string) => (run?.services?.[id]?.refused ?? 0) >= REPORTED_MIN * (run?.scale.k ?? 1);
   const minimumLoad = estimateLoad(scenario, window);
   const overloaded = [
     ...accessAsked(scenario, minimumLoad),
@@ -77,14 +82,14 @@ export function overloadMessage(scenario: Scenario, window: Span): string | unde
     ({ id, leastRps, capacityRps, room }) =>
       leastRps >= capacityRps &&
       (1000 * room) / (leastRps - capacityRps) >= window.toMs - window.fromMs &&
-      !isHelped(id, scenario),
+      !isHelped(id, scenario) &&
+      !wasFull(id),
   );
-  if (overloaded?.isBurst !== true)
-    return (
-      overloaded && overloadText({ ...overloaded, id: overloaded.label ?? overloaded.id, isTemporary: false })
-    );
-  const { id, leastRps, capacityRps, room } = overloaded;
+  if (overloaded === undefined) return undefined;
+  const { id, label = id, leastRps, capacityRps, room, isBurst } = overloaded;
   const [asked, can] = ratesApart(leastRps, capacityRps);
+  if (isBurst !== true)
+    return `${label} receives ${asked} and can serve ${can}, so its queue grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`;
   const lastsMs = (1000 * room) / (leastRps - capacityRps);
   return `${id} receives ${asked} and accepts ${can}: its burst of ${countText(room)} calls ends after ${durationText(lastsMs, 2)}`;
 }

@@ -30,7 +30,7 @@ export function steadySpan(
   met: ReadonlySet<string>,
   step = -1,
 ): SteadySpan {
-  const { fromMs, toMs, scenario, steps, shakes, sends, own: setQueues } = params;
+  const { fromMs, toMs, scenario } = params;
   const isMet = (part: string) => {
     const names = part.split(/ > |[/:]/);
     const ownNames = names.filter((name) => isOwnPart(scenario, name));
@@ -39,12 +39,31 @@ export function steadySpan(
   const happened = timeline
     .filter(({ kind, part }) => !HARMLESS.includes(kind) && isMet(part))
     .flatMap(({ atMs, untilMs }) => [atMs, untilMs ?? atMs]);
-  const curves = [shakes, sends, ...(setQueues?.curves ?? [])].flatMap((curve) => curve ?? []);
-  const ownCurve =
-    setQueues?.curves[setQueues.program.requests.findIndex(({ name }) => name === steps[step])];
-  const lastRps = (curve: (typeof curves)[number]) => curve.rateRps(toMs - 1);
+  const curves = curvesOf(params);
+  const allRps = sum(curves, (curve) => curve.rateRps(toMs - 1));
+  const changed = trafficSteadySince({ params }, step);
+  const halfMs = (fromMs + toMs) / 2;
+  const since = Math.max(halfMs, ...happened, ...changed);
+  if (toMs - since >= STEADY_MIN * (toMs - fromMs)) return { fromMs: since, toMs };
+  const uneven = curves.filter((_, i) => (changed[i] ?? 0) > halfMs);
+  const repeatsMs = repetitionMs(uneven, { fromMs, toMs }, ALIKE * allRps);
+  const whole = repeatsMs === undefined ? 0 : Math.floor((toMs - Math.max(halfMs, ...happened)) / repeatsMs);
+  return repeatsMs === undefined || whole * repeatsMs < STEADY_MIN * (toMs - fromMs)
+    ? { fromMs: toMs, toMs }
+    : { fromMs: toMs - whole * repeatsMs, toMs, repeatsMs };
+}
+
+const curvesOf = ({ shakes, sends, own }: WorldSnapshot["params"]): Curve[] =>
+  [shakes, sends, ...(own?.curves ?? [])].flatMap((curve) => curve ?? []);
+
+/** For each curve of traffic, the time of its last change; the end of the run if it ends in a short peak. `step` is as in `steadySpan`. */
+export function trafficSteadySince({ params }: Pick<WorldSnapshot, "params">, step = -1): number[] {
+  const { fromMs, toMs, steps, own } = params;
+  const curves = curvesOf(params);
+  const ownCurve = own?.curves[own.program.requests.findIndex(({ name }) => name === steps[step])];
+  const lastRps = (curve: Curve) => curve.rateRps(toMs - 1);
   const allRps = sum(curves, lastRps);
-  const changed = curves.map((curve) => {
+  return curves.map((curve) => {
     const tolerance = ALIKE * (curve === ownCurve ? lastRps(curve) : allRps);
     let sinceMs = fromMs;
     for (let i = 0; i < curve.segments; i++) {
@@ -56,15 +75,6 @@ export function steadySpan(
     }
     return isRush(curve, sinceMs, params) ? toMs : sinceMs;
   });
-  const halfMs = (fromMs + toMs) / 2;
-  const since = Math.max(halfMs, ...happened, ...changed);
-  if (toMs - since >= STEADY_MIN * (toMs - fromMs)) return { fromMs: since, toMs };
-  const uneven = curves.filter((_, i) => (changed[i] ?? 0) > halfMs);
-  const repeatsMs = repetitionMs(uneven, { fromMs, toMs }, ALIKE * allRps);
-  const whole = repeatsMs === undefined ? 0 : Math.floor((toMs - Math.max(halfMs, ...happened)) / repeatsMs);
-  return repeatsMs === undefined || whole * repeatsMs < STEADY_MIN * (toMs - fromMs)
-    ? { fromMs: toMs, toMs }
-    : { fromMs: toMs - whole * repeatsMs, toMs, repeatsMs };
 }
 
 /** Whether a run ends within a phase that is only a short peak: it begins in the second half, or would end soon after the run. */

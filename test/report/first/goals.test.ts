@@ -13,8 +13,13 @@ const missed = (id: string): Goal => ({
 test("goals that are missed even without a fault do not stand below the heading of this fault", () => {
   const base = fixtureResult();
   const result: Result = { ...base, goals: [missed("cured"), missed("hopeless")] };
-  const cause = { kind: "cause", what: ["the cut line"], faults: [], goals: ["cured"] } as unknown as Finding;
-  const text = goals(viewOf(result), [], [cause])?.text.replace(/<[^>]*>/g, " ") ?? "";
+  const textWith = (unconfirmedGoals: string[]) => {
+    const without = { closeGoals: [], unconfirmedGoals };
+    const cause = { kind: "cause", what: ["the cut line"], faults: [], goals: ["cured"], without };
+    return goals(viewOf(result), [], [cause as unknown as Finding])?.text.replace(/<[^>]*>/g, " ") ?? "";
+  };
+  expect(textWith(["cured"])).toMatch(/Might have been met\s+without the cut line/);
+  const text = textWith([]);
   const places = ["hopeless", "Would have been met without the cut line", "cured"].map((part) =>
     text.toLowerCase().indexOf(part.toLowerCase()),
   );

@@ -11,6 +11,9 @@ import { scenarioOf } from "../../laws/small-night.ts";
 import type { Json, Simulate } from "./reader/figures.ts";
 import { falseClaims } from "./reader/read-claims.ts";
 
+/** Runs with fewer events always have time for a search for causes. */
+const SEARCHED = 100_000;
+
 /** Reads a system with changes, as `--set` takes them. */
 type Read = (set: readonly string[]) => Scenario;
 
@@ -27,6 +30,9 @@ export async function explained(read: Read, isWhole: boolean) {
     executor: inProcess(),
   };
   const reruns = await causesOfRun(own, search);
+  // A search whose first change is refused would end without a word.
+  if (own.goals?.some(({ isKept }) => isKept === false) && own.incidents?.length && own.events < SEARCHED)
+    expect(reruns).not.toEqual([]);
   const found: Result = { ...own, reruns, ...(isWhole ? (await curesOfRun(own, search)).members : {}) };
   const result = isWhole ? await withOtherSeeds(found, search) : found;
   return JSON.parse(encodeResult({ ...result, findings: findingRecords(result) }));

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { explained, refuted } from "./claims-of.ts";
+import { missedInLongerRun } from "./longer-run.ts";
 import { variedSystem } from "./varied-system.ts";
 
 /** `test/study/claims.study.ts` tries more systems, and the gallery. */
@@ -18,7 +19,8 @@ test(
       const text = variedSystem(`claims/${i}`);
       const read = (set: readonly string[]) => scenarioOf(text, set);
       const own = await explained(read, i % CURED === 0);
-      for (const claim of await refuted(own, read)) wrong.push(`claims/${i}: ${claim}`);
+      for (const claim of [...(await refuted(own, read)), ...(await missedInLongerRun(text, own))])
+        wrong.push(`claims/${i}: ${claim}`);
     }
     expect(wrong).toEqual([]);
   },

@@ -165,7 +165,7 @@ services:
   api: {threads: 40, does: [logic: 3ms]}
 faults: [{kind: grayService, service: api, failures: 100%, at: 10s, for: 1s}]
 `);
-  expect(all).toContainEqual(matching(/^12:00:10 web > api.*calls stopped/));
+  expect(all).toContainEqual(matching(/^12:00:10 The circuit breaker from web to api opens/));
 });
 
 test("A step in the traffic is compared with the traffic before it, which goes on without the step.", async () => {

@@ -150,7 +150,7 @@ budgets: [{id: fresh, figure: queueAge, queue: sync, max: 3min}]`,
   expect(first).toMatch(/^The goal was met/);
 });
 
-test("A goal that is met only because the run ends during an outage says so.", async () => {
+test("A goal that is met only because the run ends during an outage gets no verdict.", async () => {
   const [first] = await sentencesOf(`
 client: {retries: 0}
 traffic: {get: ${steady(100)}}
@@ -158,7 +158,9 @@ requests: {get: {does: [call: api]}}
 partners: {api: {serviceTime: 5ms}}
 faults: [{kind: grayPartner, partner: api, failures: 20%, at: 50s}]
 budgets: [{id: up, figure: availability, min: 90%}]`);
-  expect(first).toMatch(/ But requests still failed at the end, so a longer run may miss the goal “up”\.$/);
+  expect(first).toMatch(
+    /^No verdict: “up” is met over the whole run, but is at [78]\d.* % in its last 10 s, so /,
+  );
 });
 
 test("A queue that will be full soon after the run, and then fails requests, leaves no verdict.", async () => {

@@ -48,5 +48,75 @@ export function variedSystem(seed: string): string {
       { ...usual, from: "7s", rate: `${pick([150, 300])}/s` },
     ];
   }
-  return stringify({ ...system, faults });
+  const whole = { ...system, faults };
+  // Streams of their own leave the systems without these parts as they are.
+  for (const [name, add] of Object.entries(RARER)) {
+    const own = openStream(seed, name);
+    if (own.chance(0.12)) add(whole, (items) => items[own.integer(items.length)] as never, when());
+  }
+  return stringify(whole);
 }
+
+type Addition = (
+  system: ReturnType<typeof parse>,
+  pick: <Of>(items: readonly Of[]) => Of,
+  when: { readonly at: string; readonly for: string },
+) => void;
+
+/** Parts that few systems have, each with its typical trouble. */
+const RARER: Readonly<Record<string, Addition>> = {
+  partitions(system, pick) {
+    const reading = { partitions: pick([2, 8]), consumers: { all: pick([2, 8]) }, readBy: "owner" };
+    const events = { ...reading, serviceTime: pick(["10ms", "40ms"]), ...pick([{}, { largest: "40%" }]) };
+    system.queues = { ...system.queues, events };
+    system.services.web.does.show.push({ publish: "events" });
+    system.budgets.push({ id: "lag", figure: "queueAge", queue: "events", max: pick(["2s", "1min"]) });
+  },
+  boundedQueue(system, pick, when) {
+    const bound = { depthMax: pick([20, 200]), whenFull: "refuse" };
+    const bills = { consumers: { all: pick([1, 2]) }, serviceTime: pick(["40ms", "100ms"]), ...bound };
+    system.queues = { ...system.queues, bills };
+    system.requests.buy.does.push({ publish: "bills" });
+    system.faults.push(...pick([[], [{ kind: "stopConsumers", queue: "bills", ...when }]]));
+  },
+  regions(system, pick, { at, ...lasting }) {
+    const small = pick([3, 40]);
+    system.regions = [
+      { id: "west", users: `${100 - small}%`, campuses: ["w1", "w2"] },
+      { id: "east", users: `${small}%`, campuses: ["e1"] },
+    ];
+    for (const service of [system.services.web, system.services.stock])
+      service.servers = { west: service.servers, east: 1 };
+    delete system.services.web.scaling;
+    delete system.actions;
+    system.requests.buy.does.push({ write: 1 });
+    const lost = pick([
+      { kind: "loseServers", service: "web", region: "east" },
+      { kind: "loseIdc", idc: pick(["w1", "w2"]) },
+    ]);
+    system.faults.push({ ...lost, at, ...pick([{}, lasting]) });
+  },
+  breaker(system, pick) {
+    const breaker = { failures: pick(["10%", "50%"]), minCalls: 5, open: pick(["2s", "20s"]) };
+    system.services.web.calls[pick(["stock", "bank"])].breaker = breaker;
+  },
+  healthChecks(system, pick) {
+    const checks = { every: "1s", failures: 2, whenMore: pick(["askAll", "askNone"]) };
+    system.services.web.health = { ...checks, needs: pick(["stock", "bank"]) };
+  },
+  connections(system, pick) {
+    system.services.stock.maxConnections = pick([6, 20]);
+    const { calls } = system.services.web;
+    calls.stock = { pool: 5, whenFull: "wait", ...calls.stock };
+  },
+  thrownSwitch(system, pick) {
+    const change = pick([
+      { set: "requests.buy.admit", to: "20%" },
+      { set: "services.web.calls.bank.timeout", to: "300ms" },
+    ]);
+    system.switches = [{ name: "emergency", ...change, at: "8s" }];
+  },
+  endlessFault(system, pick) {
+    system.faults.push({ kind: "grayPartner", partner: "bank", failures: pick(["10%", "60%"]), at: "11s" });
+  },
+};

@@ -22,7 +22,7 @@ access: {servers: 18, workers: 1, serviceTime: {exponential: 7.5ms}, overload: {
 
 test("A night whose background traffic exceeds the capacity of the access servers is reported as overloaded.", () => {
   expect(messageFor("2.6k/s")).toBe(
-    "access receives 2.6 k/s and can serve 2.4 k/s, so its queue grows without limit",
+    "access receives 2.6 k/s and can serve 2.4 k/s, so its queue grows until it is full",
   );
   expect(messageFor("1.3k/s", "", ["traffic.load=2"])).toBeDefined();
 });
@@ -71,7 +71,7 @@ test("A service is reported as overloaded if its constant load exceeds the capac
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     return overloadMessage(loaded.scenario, { fromMs: 0, toMs: 60_000 });
   };
-  expect(asked()).toBe("feeds receives 408/s and can serve 400/s, so its queue grows without limit");
+  expect(asked()).toBe("feeds receives 408/s and can serve 400/s, so its queue grows until it is full");
   expect(asked("traffic.load=0.97")).toBeUndefined();
   expect(
     asked(
@@ -79,7 +79,7 @@ test("A service is reported as overloaded if its constant load exceeds the capac
       "services.feeds.threads=2000",
       "services.feeds.cores=2",
     ),
-  ).toBe("feeds receives 408/s and can serve 400/s, so its queue grows without limit");
+  ).toBe("feeds receives 408/s and can serve 400/s, so its queue grows until it is full");
   // 200 places are full after 25 s: the others are refused, which the figures show.
   expect(asked("services.feeds.queue=50")).toBeUndefined();
   expect(asked("services.feeds.scaling={by: threads, min: 4, max: 9}")).toBeUndefined();
@@ -100,7 +100,7 @@ test("A single shard or region is reported as overloaded, even if the whole serv
   };
   expect(asked("4", "shards: 1")).toBeUndefined();
   expect(asked("4", "shards: 3")).toBe(
-    "a shard of feeds receives 110/s and can serve 100/s, so its queue grows without limit",
+    "a shard of feeds receives 110/s and can serve 100/s, so its queue grows until it is full",
   );
 });
 
@@ -127,7 +127,7 @@ requests: {browse: {does: [{read: 1}]}}
   ).toBeUndefined();
   expect(asked(steady("300/s"))).toBeUndefined();
   expect(asked(steady("500/s"))).toBe(
-    "access receives 1.1 k/s and can serve 1 k/s, so its queue grows without limit",
+    "access receives 1.1 k/s and can serve 1 k/s, so its queue grows until it is full",
   );
 });
 
@@ -148,7 +148,7 @@ queues: {mail: {calls: provider}}
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     return overloadMessage(loaded.scenario, { fromMs: 0, toMs: 60_000 });
   };
-  const message = "provider receives 105/s and can serve 100/s, so its queue grows without limit";
+  const message = "provider receives 105/s and can serve 100/s, so its queue grows until it is full";
   const noMail = "requests.buy.does=[{call: front}]";
   expect(asked("connections: 10", "105/s", noMail)).toBe(message);
   expect(asked("connections: 10", "95/s", noMail)).toBeUndefined();
@@ -190,7 +190,7 @@ test("The constant load includes the lowest rate of measured traffic.", () => {
   };
   const until30 = "{from: 0s, to: 30s, rate: 408/s}";
   expect(asked(until30, "{from: 30s, to: 1min, rate: 420/s}")).toBe(
-    "feeds receives 408/s and can serve 400/s, so its queue grows without limit",
+    "feeds receives 408/s and can serve 400/s, so its queue grows until it is full",
   );
   expect(asked(until30, "{from: 30s, to: 1min, rate: 390/s}")).toBeUndefined();
   expect(asked(until30)).toBeUndefined();
@@ -212,9 +212,9 @@ requests: {buy: {does: [{read: 1}]}}
     return overloadMessage(loaded.scenario, { fromMs: 0, toMs: 60_000 });
   };
   expect(asked("{fra: 1, nyc: 9}")).toBe(
-    "access receives 105/s and can serve 100/s, so its queue grows without limit",
+    "access receives 105/s and can serve 100/s, so its queue grows until it is full",
   );
   expect(asked("{fra: 5, nyc: 5}")).toBeUndefined();
   // All together come first.
-  expect(asked("2")).toBe("access receives 210/s and can serve 200/s, so its queue grows without limit");
+  expect(asked("2")).toBe("access receives 210/s and can serve 200/s, so its queue grows until it is full");
 });

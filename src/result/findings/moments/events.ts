@@ -3,6 +3,7 @@ import { hasLateCredits, lateText } from "../../late-messages.ts";
 import type { Window } from "../../loss-windows.ts";
 import { countAt, minus, msg, sumAt, withText } from "../../message.ts";
 import { countText, durationText } from "../../number-text.ts";
+import { pairText } from "../../parts/kinds.ts";
 import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import type { Moment } from "../finding.ts";
@@ -80,7 +81,7 @@ export function refusedConnections(result: Result): Moment[] {
     );
     const end = since.findIndex(isEnd);
     const most = since.slice(0, end < 0 ? undefined : end).at(-1)?.text ?? text;
-    const said = most === text ? text : most.replace(" on ", " on up to ");
+    const said = most === text ? text : most.replace(/ on (?=\d)/, " on up to ");
     return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: said }}`, [], part);
   });
 }
@@ -91,9 +92,19 @@ export function refusedConnections(result: Result): Moment[] {
  * @param kinds by default all of them
  */
 export const overloads = (result: Result, kinds = ["overload", "switch", "breaker", "cap"]): Moment[] =>
-  firstEvents(result, kinds, ({ kind }) => kind).map(({ at, part, text }) =>
-    moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part),
-  );
+  firstEvents(result, kinds, ({ kind }) => kind).map(({ at, part, text }) => {
+    const [, why] = /^calls stopped: (.+)/.exec(text) ?? [];
+    return why === undefined || !part.includes(" > ")
+      ? moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part)
+      : moment(
+          result,
+          at,
+          "broke",
+          msg`The circuit breaker ${{ name: pairText(part) }} opens`,
+          [{ name: why }],
+          part,
+        );
+  });
 
 export function givenUp(result: Result): Moment[] {
   const { timeline, ladder = [] } = result;

@@ -21,6 +21,7 @@ import { PART_KINDS } from "../../parts/kinds.ts";
 import { scenarioValue } from "../../resolved.ts";
 import type { Incident, Result } from "../../result.ts";
 import { hasPackets } from "../../steps.ts";
+import { inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { eventAt, moment } from "./moment.ts";
 
@@ -140,7 +141,7 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
     ...(needed.value / k >= REPORTED_MIN
       ? [msg`${share} ${withText(needed, countText)} ${noun} that needed it were answered`]
       : requests.value > 0
-        ? [msg`calls of ${withText(requests, countText)} requests failed`]
+        ? [msg`calls of ${withText(requests, countText)} ${inNumber(requests, ["requests"])} failed`]
         : []),
     ...effectText("membersUnseen", 0, "members were not shown a packet"),
     ...effectText("attemptsWithoutAccess", 0, "attempts found no access server"),

@@ -87,7 +87,7 @@ export function firstLosses(
   const start = startOf(result, "stepWindowMs", first.span[0]);
   const main = lost?.spells[0]?.fromMs ?? start;
   const early = lostBetween(result, start.value, main.value);
-  if (main.value >= first.toMs && early.value > 0) {
+  if (main.value >= first.toMs && early.value > 1) {
     const text = msg`Until ${withTimeText(result, main)}, ${count(early)} requests go unanswered`;
     return [moment(result, start, "broke", text)];
   }

@@ -138,10 +138,14 @@ function overloadsOf(
   return since(window, "oldestAgeMs", allowedLagMs(result, part).value, text);
 }
 
+/** A backlog is past its peak below this share of it. */
+const PAST_PEAK = 0.75;
+
 /** Messages may become late only when the backlog of a past rush has been shrinking for a while. */
 function isShrinking({ series }: Result, { kind, part }: PartLoad, window: number): boolean {
   const { depth = [] } = series.parts[kind.family]?.[part] ?? {};
-  return [0, 1].every((back) => (depth[window - back] ?? 0) < (depth[window - back - 1] ?? 0));
+  const isFalling = [0, 1].every((back) => (depth[window - back] ?? 0) < (depth[window - back - 1] ?? 0));
+  return isFalling || (depth[window] ?? 0) < PAST_PEAK * (max(depth.slice(0, window), Number) ?? 0);
 }
 
 /** Rejections that end before they reach this share of a part's worst ones are not the beginning of its overload. */

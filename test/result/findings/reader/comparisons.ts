@@ -374,7 +374,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `The fault ended at ${TIME}, but the system had not recovered when the run ended`,
+    `The (?:last )?fault ended at ${TIME}, but the system had not recovered when the run ended`,
     ({ own }, time) => {
       const isEnd = own.incidents?.some(
         ({ atMs, untilMs, updatedAfterMs }) =>
@@ -405,8 +405,17 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
   [
-    "However, (.+)",
-    ({ changed }, why) => changed.goals?.some((goal) => goal.unsettled === why) !== false || "no wait grows",
+    `(?:But|And) ${COUNT} messages would have been late`,
+    ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,
+  ],
+  [
+    "(?:However,|Undecided, because) (.+)",
+    async ({ changed, set, simulate }, why) => {
+      const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
+      // If no goal of the file covers requests, the search has added this one.
+      const usual = "budgets=[{id: answered, figure: availability, min: 99.9%}]";
+      return says(changed) || says(await simulate([...set, usual])) || "no wait grows";
+    },
   ],
   // These sentences have no figures of the two runs.
   [

@@ -79,7 +79,12 @@ function inTimes(own: Json, when: string, kinds?: string[], endMs = Number.POSIT
   // Requests may have waited until the outage was over.
   const offered = when.endsWith("the end") ? 0 : sum(counts.map((one) => one.offered));
   const all = 0.8 * offered > lost + answered ? offered : lost + answered;
-  return { lost, share: lost / all, shares: counts.map(({ share }) => share), isLoose };
+  const shares = counts.map((one, i) =>
+    spells[i]?.[1] !== endMs && 0.8 * one.offered > one.lost + one.answered
+      ? one.lost / one.offered
+      : one.share,
+  );
+  return { lost, share: lost / all, shares, isLoose };
 }
 
 const isShare = (said: string, share: number): boolean =>
@@ -118,6 +123,7 @@ export function areTimesWhole(own: Json, text: string): Verdict {
   const part = sum(spells.map(([, when = ""]) => inTimes(own, when, kinds).lost)) / lostOf(own, kinds);
   return (
     spells.length === 0 ||
+    text.includes(" after the traffic had ended.") ||
     part >= (spells.length === 1 ? 0.9 : 0.8) ||
     `only ${part} of the losses are in this time`
   );
@@ -138,11 +144,9 @@ export const COUNTS: readonly Form<Json>[] = [
     SPELL,
     (own, when, said, who) => {
       // "The end" is that of the traffic, or a later time at which the last requests fail.
-      const ends = range(
-        trafficEndOf(own),
-        own.clock.endedMs + 2 * own.series.stepWindowMs,
-        own.series.stepWindowMs,
-      );
+      const { fromMs, stepWindowMs, steps } = own.series;
+      const windows = Math.max(...Object.values(steps).map(({ failed }) => failed.length));
+      const ends = range(trafficEndOf(own), fromMs + (windows + 1) * stepWindowMs, stepWindowMs);
       const all = (when.endsWith("the end") ? ends : [0]).map((endMs) =>
         inTimes(own, when, kindsIn(own, who), endMs),
       );
@@ -300,8 +304,19 @@ export const COUNTS: readonly Form<Json>[] = [
       own.incidents?.some(({ blast }) => blast?.inside.requests === 0) === true || "each fault had requests",
   ],
   [
-    "But requests still failed at the end, so a longer run may miss .+",
-    (own) => between(own, own.clock.toMs - 10_000, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
+    "More went unanswered after the traffic had ended",
+    (own) => between(own, own.clock.toMs, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
+  ],
+  [
+    `But from ${TIME} on, no (.+) were answered for (.+)`,
+    (own, from, who, lasted) => {
+      const { answered } = between(own, msAt(own, from), msAt(own, from) + msIn(lasted), kindsIn(own, who));
+      return answered === 0 || `${answered} were answered`;
+    },
+  ],
+  [
+    "Their clients sent no others meanwhile, so the goals hardly count this time",
+    (own) => JSON.stringify(own).includes('"closed":') || "no clients wait for their answers",
   ],
   // These sentences repeat members of the result, or tell what was tried.
   [
@@ -309,7 +324,7 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
   [
-    String.raw`No (?:cause|fix)(?: for the unanswered requests)? was found(?: in \d+ runs? with changes| for the (?:unanswered requests|slow answers|late(?: or missing)? messages))?`,
+    String.raw`No (?:cause|fix)(?: for the unanswered requests)? was found(?: in \d+ runs? with changes| for the (?:(?:other )?unanswered requests|slow answers|late(?: or missing)? messages))?`,
     () => true,
   ],
   [

@@ -54,7 +54,9 @@ export function troubleIn(asked: Asked, words: string): Trouble {
     curve.rounds.map((round, i) => ({ key: `traffic.${name}.rounds.${i}`, ...round })),
   );
   if (faults.length > 0) return ofFaults(asked, faults, isEdge ? all : faults);
-  if (rounds.length > 0) return ofRush(rounds);
+  const time = / at (\d\d:\d\d:\d\d)/.exec(words)?.[1];
+  const named = rounds.filter(({ at }) => time === undefined || Math.abs(msAt(asked.own, time) - at) < 1000);
+  if (named.length > 0) return ofRush(named);
   const part = words.split(" ").at(-1) ?? "";
   const target =
     part in (asked.own.scenario.resolved.partners ?? {}) ? "grayPartner, partner" : "grayService, service";

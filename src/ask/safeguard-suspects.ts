@@ -1,0 +1,62 @@
+import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { durationText } from "../result/number-text.ts";
+import type { Result } from "../result/result.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { serviceOf } from "../scenario/services/work.ts";
+import { hasOnlyCustomRequests } from "../scenario/steps.ts";
+import { slowReturnMs } from "./slow-return.ts";
+import type { Suspect } from "./suspects.ts";
+
+/** Safeguards that acted during the run, and may have made a fault's harm much larger: circuit breakers, health checks, and parts that return slowly. */
+export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  [
+    ...breakers(scenario, result),
+    ...healthChecks(scenario, result),
+    ...catchingUp(scenario, result),
+    ...warmingUp(scenario, result),
+  ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
+
+const firstMs = ({ timeline }: Result, kind: string, part: string): number | undefined =>
+  timeline.find((event) => event.kind === kind && event.part.split(":")[0] === part)?.atMs;
+
+const breakers = ({ services = {} }: Scenario, result: Result) =>
+  Object.entries(services).flatMap(([from, { calls }]) =>
+    Object.keys(calls).flatMap((to) => {
+      const sinceMs = firstMs(result, "breaker", `${from} > ${to}`);
+      const { stopped = REPORTED_MIN } = result.services?.[to] ?? {};
+      const sets = [`services.${from}.calls.${to}.breaker=null`];
+      return sinceMs === undefined || stopped < REPORTED_MIN
+        ? []
+        : { name: `the circuit breaker from ${from} to ${to}`, sets, sinceMs };
+    }),
+  );
+
+const healthChecks = ({ services = {} }: Scenario, result: Result) =>
+  Object.entries(services).flatMap(([name, { health }]) => {
+    const sinceMs = firstMs(result, "mask", name);
+    const sets = [`services.${name}.health.needs=null`];
+    return health.needs === undefined || sinceMs === undefined
+      ? []
+      : { name: `the call to ${serviceOf(health.needs)} in the health checks of ${name}`, sets, sinceMs };
+  });
+
+const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Result) =>
+  Object.entries(services).flatMap(([name, { start }]) => {
+    const sinceMs = [...incidents, ...timeline].find(
+      ({ kind, part }) =>
+        ["restartServers", "loseServers", "scale"].includes(kind) && part.split(":")[0] === name,
+    )?.atMs;
+    const sets = [`services.${name}.start.slower=1`];
+    return sinceMs === undefined || start.slower <= 1 || start.for === 0
+      ? []
+      : { name: `the warm-up of ${durationText(start.for)} of new servers of ${name}`, sets, sinceMs };
+  });
+
+function catchingUp(scenario: Scenario, result: Result) {
+  const { recovery } = scenario.sets.storage;
+  const sinceMs = slowReturnMs(scenario, result, ({ kind }) => kind === "crashReplica", recovery);
+  const name = `the ${durationText(recovery)} that a database replica needs to catch up`;
+  return sinceMs === undefined || !hasOnlyCustomRequests(scenario)
+    ? []
+    : [{ name, sets: ["sets.storage.recovery=0s"], sinceMs }];
+}

@@ -1,0 +1,42 @@
+import { greatest, median } from "d3-array";
+import { requestNoun } from "../first/words.ts";
+import { minus, msg, type Sentence, withText, withTimeText } from "../message.ts";
+import { durationText } from "../number-text.ts";
+import { scenarioValue } from "../resolved.ts";
+import type { Result } from "../result.ts";
+import { stepsOf } from "../steps.ts";
+import { startOf, windowAt } from "./moments/moment.ts";
+
+/** A standstill lasts at least this long [ms], and would usually have had this many answers. */
+const [LASTS_MS, ANSWERS_MIN] = [3000, 30];
+
+/**
+ * The longest time without any answer for clients that wait for their answers. They send nothing meanwhile, so shares and percentiles hardly
+ * change (coordinated omission).
+ */
+export function standstillText(result: Result): Sentence | undefined {
+  const { series, clock, scale } = result;
+  const all = stepsOf(result).flatMap((step) => {
+    if (scenarioValue(result, "traffic", step, "closed") === undefined) return [];
+    const { full, degraded, inFlight } = series.steps[step];
+    const answers = full.slice(0, windowAt(result, clock.toMs)).map((count, w) => count + (degraded[w] ?? 0));
+    const usual = (median(answers.filter((count) => count > 0)) ?? 0) / scale.k;
+    const spans: { step: typeof step; from: number; to: number }[] = [];
+    answers.forEach((count, w) => {
+      if (count > 0 || (inFlight[w] ?? 0) === 0) return;
+      const last = spans.at(-1);
+      if (last?.to === w) last.to++;
+      else spans.push({ step, from: w, to: w + 1 });
+    });
+    return spans.filter(
+      ({ from, to }) => (to - from) * series.stepWindowMs >= LASTS_MS && (to - from) * usual >= ANSWERS_MIN,
+    );
+  });
+  const longest = greatest(all, ({ from, to }) => to - from);
+  if (longest === undefined) return undefined;
+  const [from, to] = [
+    startOf(result, "stepWindowMs", longest.from),
+    startOf(result, "stepWindowMs", longest.to),
+  ];
+  return msg`from ${withTimeText(result, from)} on, no ${requestNoun(result, longest.step)} were answered for ${withText(minus(to, from), (ms) => durationText(ms))}. Their clients sent no others meanwhile, so the goals hardly count this time`;
+}

@@ -1,0 +1,119 @@
+import { expect, test } from "vitest";
+import { questioned } from "../../ask/every-question.ts";
+import { matching, sentencesOf } from "./claims-of.ts";
+
+const steady = (rate: number) => `{background: [{from: 0s, to: 60s, rate: ${rate}/s}]}`;
+
+test("A queue that is too small is a cause of its late messages, although a fault explains the unanswered requests.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {upload: ${steady(10)}}
+requests: {upload: {does: [call: store, publish: scans]}}
+partners: {store: {serviceTime: 10ms}}
+queues: {scans: {consumers: {all: 1}, serviceTime: 200ms}}
+faults: [{kind: grayPartner, partner: store, failures: 100%, at: 40s, for: 5s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(all).toContainEqual(matching(/^Cause: store failed\./));
+  expect(all).toContainEqual(matching(/^Cause: too few consumers of scans\./));
+});
+
+test("A full queue is blamed on its consumers, not on its places.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {order: ${steady(30)}}
+requests: {order: {does: [publish: billing]}}
+queues: {billing: {consumers: {all: 2}, serviceTime: 100ms, depthMax: 200, whenFull: refuse}}
+budgets: [{id: up, figure: availability, min: 99%}, {id: soon, figure: queueAge, queue: billing, max: 5min}]`);
+  expect(all).toContainEqual(matching(/^Cause: too few consumers of billing\./));
+});
+
+test("Two faults that harm one kind of requests only together name each other.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {pay: ${steady(10)}, look: ${steady(200)}}
+requests: {pay: {does: [call: till]}, look: {does: [call: pages]}}
+services: {till: {threads: 50, does: [call: first], calls: {first: {whenFailed: {call: second}}}}}
+partners: {first: {serviceTime: 10ms}, second: {serviceTime: 10ms}, pages: {serviceTime: 10ms}}
+faults:
+  - {kind: grayPartner, partner: first, failures: 100%, at: 5s, for: 20s}
+  - {kind: grayPartner, partner: second, failures: 100%, at: 15s, for: 20s}
+  - {kind: grayPartner, partner: pages, failures: 100%, at: 5s, for: 45s}
+budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
+  expect(all).toContainEqual(
+    matching(/^Cause: second failed\. .* The harm needed the failing partner first, too\./),
+  );
+});
+
+test("A circuit breaker and a health check that enlarge a fault are causes, too.", async () => {
+  const system = (more: string) => `
+client: {retries: 0}
+traffic: {cart: ${steady(5)}, page: ${steady(50)}}
+requests: {cart: {does: [call: web/cart]}, page: {does: [call: web/page]}}
+services:
+  web: {servers: 2, threads: 50, does: {cart: [call: cache], page: [logic: 2ms]}, ${more}}
+  cache: {threads: 20, does: [wait: 1ms]}
+faults: [{kind: grayService, service: cache, failures: 100%, at: 10s, for: 10s}]
+budgets: [{id: up, figure: availability, min: 99.9%}]`;
+  expect(await sentencesOf(system("calls: {cache: {breaker: {minCalls: 5, open: 35s}}}"))).toContainEqual(
+    matching(/^Cause: the circuit breaker from web to cache\./),
+  );
+  expect(await sentencesOf(system("health: {needs: cache, every: 1s, whenMore: askNone}"))).toContainEqual(
+    matching(/^Cause: the call to cache in the health checks of web\./),
+  );
+});
+
+test("A switch that was thrown is a cause under its name.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {get: ${steady(20)}}
+requests: {get: {does: [call: api]}}
+partners: {api: {serviceTime: 10ms}}
+switches: [{name: close, set: requests.get.admit, to: 0%, at: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(all).toContainEqual(matching(/^Cause: the switch “close” at 12:00:30\./));
+});
+
+test("Met goals say that clients who wait for their answers stood still.", async () => {
+  const [first] = await sentencesOf(`
+traffic: {get: {closed: {clients: 10, think: 100ms}}}
+requests: {get: {does: [call: db]}}
+services: {db: {threads: 20, does: [wait: 5ms]}}
+faults: [{kind: grayService, service: db, frozen: true, at: 20s, for: 10s}]
+budgets: [{id: fast, figure: latency, step: get, max: 200ms}]`);
+  expect(first).toMatch(
+    /^The goal was met.* But from 12:00:2\d on, no get requests were answered for \d+ s\./,
+  );
+});
+
+test("A retry of calls to a partner is advised only if the partner recognises it.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {pay: ${steady(30)}}
+requests: {pay: {does: [call: till]}}
+services: {till: {threads: 50, does: [call: bank], calls: {bank: {timeout: 100ms}}}}
+partners: {bank: {serviceTime: 50ms}}
+faults: [{kind: degradeCalls, from: till, to: bank, loss: 3%, at: 5s, for: 40s}]
+budgets: [{id: up, figure: availability, min: 99.5%}]`);
+  expect(all).toContainEqual(
+    matching(
+      /^What would help: one retry for calls to bank, provided that bank recognises a repeated call\./,
+    ),
+  );
+});
+
+test("Of two rushes, the higher one is varied alone, and named by its time.", async () => {
+  const rush = (at: number, rate: number) =>
+    `{name: at ${at}, at: ${at}s, frames: [{after: 0s, rate: ${rate}/s}, {after: 10s, rate: ${rate}/s}]}`;
+  const { ask, refuted } = questioned(`version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 90s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic: {get: {background: [{from: 0s, to: 90s, rate: 10/s}], rounds: [${rush(10, 5)}, ${rush(60, 40)}]}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 1, threads: 4, queue: 100, does: [wait: 100ms]}}
+budgets: [{id: fast, figure: latency, step: get, quantile: 95%, max: 1s}]`);
+  const answer = await ask("edge");
+  expect(await refuted(answer)).toEqual([]);
+  expect(answer.headline).toMatch(/^All goals are met with up to [2-5](\.\d)? s of the rush at 12:01:00\./);
+}, 300_000);
