@@ -35,13 +35,13 @@ export function assumptionsOf(scenario: Scenario): Assumption[] {
   const defaults = isNeutral ? neutral() : gala();
   const parameters = parametersOf(scenario).filter(({ source }) => source !== NAME);
   const unchanged = defaultPaths(scenario);
+  const homes = scenario.regions.filter(({ id, orders = id }) => orders === id).length;
   return parameters.map((leaf) => {
     const [published, usual] = [gala().get(leaf.path), defaults.get(leaf.path)];
     if (isNeutral && leaf.value === (described().get(leaf.path) ?? ofNamedPart(leaf.path)))
       return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
-    // Some defaults depend on the file, as the number of databases does on its regions.
-    if (isNeutral && usual !== leaf.value && scenario.silent?.includes(leaf.path))
-      return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
+    if (isNeutral && leaf.path === "sets.count" && homes > 1 && scenario.sets.count === homes)
+      return { ...leaf, mark: "assumed", source: "one database in each region" };
     // The reference has no parts with the scenario's own names.
     if (usual === undefined && leaf.mark !== "yours" && unchanged.has(leaf.path)) return leaf;
     if (usual !== leaf.value)

@@ -17,7 +17,7 @@ function regressionOf(
   const { k } = before.trial;
   const spared = before.people("unanswered") - after.people("unanswered");
   const broken = brokenGoals(before, after).filter(
-    (goal) => !isMetByOutage(before, goal, spared) && !isMetByLosses(before, after, goal),
+    (goal) => !isMetByOutage(before, after, goal) && !isMetByLosses(before, after, goal),
   );
   if (broken.length > 0) return `misses ${goalsText(broken)}`;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
@@ -51,10 +51,18 @@ export function rejectionOf(...runs: Parameters<typeof regressionOf>): string | 
 export const isRegression = (...runs: Parameters<typeof regressionOf>): boolean =>
   regressionOf(...runs) !== undefined;
 
-/** A goal on latency may be met only because most requests had no answer. It does not stand in the way of a change that answers most of them. */
-function isMetByOutage(before: TrialOutcome, goal: string, spared: number): boolean {
+/**
+ * A goal on latency may be met only because most requests had no answer, and one on messages because unanswered requests published none. It does not
+ * stand in the way of a change that answers most of them.
+ */
+function isMetByOutage(before: TrialOutcome, after: TrialOutcome, goal: string): boolean {
   const lost = before.people("unanswered");
-  return before.isOf("latency", goal) && 2 * lost > before.people("asked") && 2 * spared > lost;
+  const spared = lost - after.people("unanswered");
+  if (2 * spared <= lost) return false;
+  const isOfMessages = before.isOf("queueAge", goal) || before.isOf("lateRecords", goal);
+  return isOfMessages
+    ? after.people("late") - before.people("late") < spared
+    : before.isOf("latency", goal) && 2 * lost > before.people("asked");
 }
 
 /** A goal on the age of messages may be met only because many were lost. A late message is better than a lost one. */

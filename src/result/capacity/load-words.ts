@@ -48,7 +48,7 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   const isShort = status === "none holds" || load > most;
   const conditions = conditionText(needs);
   const steps = [
-    ...(limit === null && status === "all hold" ? [] : stepText(system)),
+    ...(limit === null && status === "all hold" ? [] : stepText(system, most)),
     ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
   ];
   const answer = (tone: Answer["tone"], headline: string, ...details: readonly string[]): SearchAnswer => ({
@@ -162,12 +162,17 @@ function addedText({ parts }: System, to: Larger["to"]): string {
 }
 
 /** The part that is full first, and a layout that carries more load. */
-function stepText({ parts, larger, bill, ...system }: System): string[] {
-  const [first] = parts;
+function stepText({ parts, larger, bill, ...system }: System, limit: number): string[] {
+  const [first, next] = parts;
   if (first === undefined || first.full === null) return [];
+  const is = ({ name }: SystemPart) => `${capitalised(theName(name))} ${isMany(name) ? "are" : "is"}`;
   const state =
     first.full.busy >= NEARLY ? "full first" : `the bottleneck, at ${percentText(first.full.busy, 2)} busy`;
-  const full = `${capitalised(theName(first.name))} ${isMany(first.name) ? "are" : "is"} ${state}`;
+  // A part that is full long before any goal is missed may have nothing to do with the limit.
+  const full =
+    first.full.load < EARLY * limit && next !== undefined
+      ? `${is(first)} full from ${perSecondText(system, first.full.load)} requests/s on, with all goals met. ${is(next)} next`
+      : `${is(first)} ${state}`;
   if (larger === null) {
     const { most, count = 0, what } = first.size ?? {};
     if (most === undefined) return [`${full}.`];
@@ -186,6 +191,9 @@ function stepText({ parts, larger, bill, ...system }: System): string[] {
 }
 
 const theName = (name: string): string => (isMany(name) ? name : `the ${name}`);
+
+/** Share of the limit below which a part is full early. */
+const EARLY = 0.85;
 
 /** Utilisation from which on a part is called full. */
 const NEARLY = 0.95;

@@ -1,7 +1,7 @@
 import type { Answer } from "../answer.ts";
 import { amountText, costText } from "../bill.ts";
 import { LOAD } from "./axis.ts";
-import { brokenThroughout } from "./budget-used.ts";
+import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
 import type { CapacityResult, Place } from "./capacity-result.ts";
 import {
   missedText,
@@ -67,7 +67,11 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
         ? `Not even ${enoughText(valueWords(to), to)}${forLoad}`
         : `No value of ${axis} from ${from.text} to ${to.text} meets all goals`,
       `${missedText(result)} at every tested value.`,
-      ...(bound === undefined ? [elsewhere] : []),
+      ...(isUnmoved(result)
+        ? [`That hardly depends on ${axis}. Ask “why” for the cause.`]
+        : bound === undefined
+          ? [elsewhere]
+          : []),
     );
   if (limit === null)
     return answer(
@@ -112,6 +116,16 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     ...differenceFromToday(result, sure),
   );
 }
+
+/** Figures that differ by less than this share are the same. */
+const SAME = 0.05;
+
+/** Whether a goal that all values miss has about the same figure at each of them. */
+const isUnmoved = (result: CapacityResult): boolean =>
+  brokenThroughout(result).some((budget) => {
+    const shares = sharesOfLimit(result.tested, budget).map(({ value }) => value);
+    return shares.length > 1 && Math.max(...shares) < (1 + SAME) * Math.min(...shares);
+  });
 
 /** Whether the interval of a required goal's figure contains its limit at a tested value. */
 function isCloseAt(result: CapacityResult, { number }: Place): boolean {

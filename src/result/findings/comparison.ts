@@ -99,7 +99,7 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
   const { k } = result.scale;
   const names = { unanswered: "unansweredBy", asked: "askedBy", waited: "waitedBy" };
   const comparison = {
-    ...compare(result, accountAt(result, ["cures", at], k, names), set, true),
+    ...compare(result, accountAt(result, ["cures", at], k, names), set, true, cure.refuses),
     closeGoals,
     ...(unconfirmedGoals && { unconfirmedGoals }),
   };
@@ -152,21 +152,52 @@ function confirmed(
       : [],
   );
   if (comparison.effect === "none") return { ...comparison, unconfirmedGoals };
-  const countIn = (account: Account) => countLike(result, account, comparison);
-  const doubt = others
-    .map(({ unchanged }, i) => ({
-      before: countIn(
+  const pairs = others.map(
+    ({ unchanged }, i) =>
+      new RunPair(
         unchanged === undefined ? own : accountAt(result, [...path, "others", i, "unchanged"], own.k),
+        accountAt(result, [...path, "others", i], own.k),
       ),
-      after: countIn(accountAt(result, [...path, "others", i], own.k)),
-    }))
+  );
+  // A few more long waits that no other seed has are chance.
+  const worse = comparison.worse.filter(({ step, how, limit }) =>
+    pairs.some((pair) => {
+      const [was, is] = [pair.before.waited?.(step), pair.after.waited?.(step)];
+      return (
+        how !== "slow" ||
+        limit !== undefined ||
+        !was ||
+        !is ||
+        pair.change([was, is], "fewer").effect === "worse"
+      );
+    }),
+  );
+  const countIn = (account: Account) => countLike(result, account, comparison);
+  const doubt = pairs
+    .map(({ before, after }) => ({ before: countIn(before), after: countIn(after) }))
     .find((counts) => !isAlike(comparison, counts));
   const isConfirmed = doubt === undefined && unconfirmedGoals.length === 0;
-  return { ...comparison, isConfirmed, otherSeeds: others.length, unconfirmedGoals, ...(doubt && { doubt }) };
+  return {
+    ...comparison,
+    worse,
+    isConfirmed,
+    otherSeeds: others.length,
+    unconfirmedGoals,
+    ...(doubt && { doubt }),
+  };
 }
 
-/** @param isAdvice whether to name harm that may be chance, too: nobody should follow advice without knowing of it */
-function compare(result: Result, after: Account, set: readonly string[], isAdvice = false): Comparison {
+/**
+ * @param isAdvice whether to name harm that may be chance, too: nobody should follow advice without knowing of it
+ * @param refuses kinds of requests that the change refuses on purpose, so that its gain is that of the others
+ */
+function compare(
+  result: Result,
+  after: Account,
+  set: readonly string[],
+  isAdvice = false,
+  refuses: readonly string[] = [],
+): Comparison {
   const before = ownAccount(result);
   const runs = new RunPair(before, after);
   const all = stepsOf(result).filter((step) => result.totals[step].offered > 0);
@@ -233,8 +264,13 @@ function compare(result: Result, after: Account, set: readonly string[], isAdvic
     unanswered.effect === "better" && requests.effect === "none"
       ? [{ ...unanswered, measure: "unanswered" }]
       : [];
+  const kept = steps.filter((step) => !refuses.includes(step));
+  const ofKept = { ...runs.change(runs.lostOf(kept), "fewer"), measure: "unanswered", only: kept };
   const measures = [
     ...first,
+    ...(kept.length < steps.length && requests.effect !== "better" && ofKept.effect === "better"
+      ? [ofKept]
+      : []),
     requests,
     ...byUnanswered,
     ...late,

@@ -182,7 +182,10 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     );
   }
   const times = spells.map(({ fromMs, toMs }, i) => {
-    const until = isOpenEnded && i === spells.length - 1 ? "the end" : withTimeText(result, toMs);
+    const until =
+      isOpenEnded && (i === spells.length - 1 || toMs.value >= result.clock.toMs)
+        ? "the end"
+        : withTimeText(result, toMs);
     return msg`${isOnAndOff ? "on and off " : ""}from ${withTimeText(result, fromMs)} to ${until}`;
   });
   const lastedMs = sum(spells, ({ fromMs, toMs }) => toMs.value - fromMs.value);

@@ -32,6 +32,7 @@ import { blockedThreadsText } from "./blocked-threads.ts";
 import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { idleFaultText } from "./idle-fault.ts";
+import { lateFaultText } from "./late-fault.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { lossWeight, slowAnswers } from "./slow-answers.ts";
@@ -135,7 +136,9 @@ type Times = ReturnType<typeof timesOf>;
 /** Adds the outage of other kinds of requests, unless there are too many times to name. */
 function withOutage(main: Times, other: Times): Times {
   if (main.isOnAndOff || other.isOnAndOff) return main;
-  const spells = [...main.spells, ...other.spells].sort((a, b) => a.toMs.value - b.toMs.value);
+  const spells = [...main.spells, ...other.spells].sort(
+    (a, b) => a.toMs.value - b.toMs.value || a.fromMs.value - b.fromMs.value,
+  );
   return {
     ...main,
     spells,
@@ -358,7 +361,7 @@ function goals(result: Result): Finding[] {
   const alone = partlyMet(result);
   const partly =
     alone === undefined
-      ? (idleFaultText(result) ?? standstillText(result))
+      ? (idleFaultText(result) ?? standstillText(result) ?? lateFaultText(result))
       : msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`;
   const slow = slowAnswers(result);
   const byLosses = goals.flatMap((goal) =>

@@ -117,3 +117,27 @@ budgets: [{id: fast, figure: latency, step: get, quantile: 95%, max: 1s}]`);
   expect(await refuted(answer)).toEqual([]);
   expect(answer.headline).toMatch(/^All goals are met with up to [2-5](\.\d)? s of the rush at 12:01:00\./);
 }, 300_000);
+
+test("Met goals say that a harmful fault had only just begun.", async () => {
+  const [first] = await sentencesOf(`
+client: {retries: 0}
+traffic: {get: ${steady(5)}}
+requests: {get: {does: [call: api]}}
+partners: {api: {serviceTime: 10ms}}
+faults: [{kind: grayPartner, partner: api, failures: 50%, at: 56s}]
+budgets: [{id: up, figure: availability, min: 80%}]`);
+  expect(first).toMatch(/^The goal was met.* But a fault that loses requests began only 4 s before the end/);
+});
+
+test("More servers are advised, although the requests that they answer make a few messages late.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {join: {background: [{from: 0s, to: 60s, rate: 5/s}, {from: 10s, to: 30s, rate: 55/s}]}}
+requests: {join: {does: [call: web]}}
+services: {web: {servers: 1, threads: 3, cores: 3, queue: 3, does: [logic: 100ms, publish: mails]}}
+queues: {mails: {consumers: {all: 4}, serviceTime: 100ms}}
+budgets: [{id: up, figure: availability, min: 99%}, {id: soon, figure: queueAge, queue: mails, max: 8s}]`);
+  expect(all).toContainEqual(
+    matching(/^What would help: 3 servers of web .* the goal “soon” would have been missed/),
+  );
+});

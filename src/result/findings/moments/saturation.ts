@@ -213,7 +213,8 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const isRate = /^(commits|reads)| a second$/.test(what ?? "");
   const span = [window, window + Math.ceil(TOGETHER_MS / series.partWindowMs)] as const;
   const together = countAt(result, ["series", "parts", family, "*", metric, span], [">", above]);
-  const all = countAt(result, ["series", "parts", family, "*", metric]);
+  // Not every service has threads, or cores.
+  const all = countAt(result, ["series", "parts", family, "*", family === "services" ? "callsRps" : metric]);
   const isAlone = isOnly || together.value === 1 || load.late !== undefined;
   // A service may be saturated in only one of its regions.
   const isInRegion =
@@ -251,6 +252,9 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     // Only the gala's readers know of clusters.
     if (together.value === all.value && family === "clusters" && !hasPackets(result))
       return msg`All access servers are ${how}`;
+    // The part that they wait for may lack something else, and is not in their count.
+    if (family === "services" && waits.length > 0 && together.value < all.value)
+      return msg`Several services are ${how}`;
     return together.value === all.value
       ? msg`${withText(all, (count) => (count === 2 ? "Both" : `All ${countText(count)}`))} ${many} are ${how}`
       : msg`${withText(together, countText)} of ${withText(all, countText)} ${many} are ${how}`;

@@ -318,6 +318,12 @@ export const COUNTS: readonly Form<Json>[] = [
     "Their clients sent no others meanwhile, so the goals hardly count this time",
     (own) => JSON.stringify(own).includes('"closed":') || "no clients wait for their answers",
   ],
+  [
+    "But a fault that loses requests began only (.+) before the end, so a longer run may miss goals",
+    (own, lasted) =>
+      own.incidents?.some(({ atMs }) => Math.abs(own.clock.toMs - atMs - msIn(lasted)) < 1000) === true ||
+      "no fault began then",
+  ],
   // These sentences repeat members of the result, or tell what was tried.
   [
     "(?:At the end, .+ (?:were still owe|too much was in wallet)|This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",

@@ -33,7 +33,13 @@ export async function hasNoSideEffect(compared: Compared): Promise<Verdict> {
   const isRescue = 2 * lostOf(own) > offeredOf(own) && 2 * lostOf(changed) < lostOf(own);
   // So may the age of messages, because many were lost.
   const savesMessages = 2 * ofBooks(changed, "missing") < ofBooks(own, "missing");
-  const isOwned = (isRescue || savesMessages) && broken.every(({ id }) => compared.text.includes(`“${id}”`));
+  // Unanswered requests publish no messages that could be late.
+  const publishesMore =
+    2 * lostOf(changed) < lostOf(own) &&
+    broken.every((goal) => "figure" in goal && ["queueAge", "lateRecords"].includes(String(goal.figure)));
+  const isOwned =
+    (isRescue || savesMessages || publishesMore) &&
+    broken.every(({ id }) => compared.text.includes(`“${id}”`));
   if (broken.length > 0 && !expectsFailure && !isOwned)
     return `it breaks ${broken.map(({ id }) => id).join()}`;
   // Requests that are answered publish more messages.
