@@ -278,8 +278,14 @@ export class Sizing {
     const isFitted = least.levers.length === 1 && goals.length > 0;
     let best = least;
     await untilTooMany(async () => {
-      for (const place of isFitted ? [] : least.levers.keys())
-        for (let factorMax = least.factor / 2; factorMax > SPARE; factorMax /= 2) {
+      // Once a later size is smaller, more of an earlier one may be useless.
+      const places = [...least.levers.keys()];
+      for (const place of isFitted ? [] : [...places, ...places.slice(0, -1)])
+        for (
+          let factorMax = Math.min(least.factor, best.levers[place]?.factorMax ?? least.factor) / 2;
+          factorMax > SPARE;
+          factorMax /= 2
+        ) {
           const levers = best.levers.map((lever, i) => (i === place ? { ...lever, factorMax } : lever));
           const outcome = await this.confirmed(
             { levers, goals, factor: least.factor },

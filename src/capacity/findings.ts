@@ -11,6 +11,7 @@ import type { Result } from "../result/result.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import { begunTogether } from "../scenario/flow/rates.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
+import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { busyByLoad, busyParts } from "./parts-full.ts";
@@ -87,9 +88,20 @@ function sizeOf(
   const [cheapest = all[0]] = all.filter(({ cost }) => cost > 0).sort((a, b) => a.cost - b.cost);
   if (cheapest === undefined || !(cheapest.lever.count > 0)) return null;
   const { cost, lever } = cheapest;
-  const { key, isCounted, count, name, size } = lever;
+  const { key, count, name, size } = lever;
+  // A part of a core would be a CPU limit, which makes servers stand still.
+  const isCounted = lever.isCounted || (/^services\..+\.cores$/.test(key) && Number.isInteger(count));
+  const partitions = key.endsWith(".consumers")
+    ? queuesByName(scenario.queues).get(name ?? "")?.consumersMax
+    : undefined;
   return {
     ...{ key, count, isCounted },
+    ...(partitions !== undefined && {
+      most: {
+        count: partitions,
+        why: `only one consumer can work for each of the ${partitions} partitions of ${name}`,
+      },
+    }),
     what:
       name === undefined
         ? alikeText(result, lever)

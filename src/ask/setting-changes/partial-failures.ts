@@ -29,7 +29,24 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
     serverCount(service, scenario) > service.shards && service.health.passive === undefined ? [name] : [],
   );
   const isCampusLost = activeFaults(scenario).some(({ kind }) => kind === "loseIdc");
-  return [...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []), ...ofServices];
+  return [
+    ...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []),
+    ...ofServices,
+    ...toLeastBusy(scenario),
+  ];
+}
+
+/** A slow server gets fewer requests if the load balancer counts those in progress. One that fails at once would get more. */
+function toLeastBusy(scenario: Scenario): SettingChange[] {
+  const slowed = activeFaults(scenario).filter(
+    (fault) => areSomeBad(fault) && fault.kind === "grayService" && (fault.failures ?? 0) === 0,
+  );
+  return [...partsHit({ faults: slowed })]
+    .filter((name) => ["inTurn", "random"].includes(scenario.services?.[name]?.choose ?? ""))
+    .map((name) => ({
+      what: `a load balancer that sends each request to the least busy server of ${name}`,
+      sets: [`services.${name}.choose=leastBusy`],
+    }));
 }
 
 /** Where a network or a service loses a few calls, callers call again. */

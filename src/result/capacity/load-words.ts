@@ -179,7 +179,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     // A scaling rule may exceed the limit already, so that no number of servers is known to fit.
     return most.count > count
       ? [`${full}. More than ${countText(most.count)} ${what} would not help: ${most.why}.`]
-      : [`${full}. Connections limit its growth: ${most.why}.`];
+      : [`${full}. Its growth is limited: ${most.why}.`];
   }
   const added = addedText({ parts, larger, bill, ...system }, larger.to);
   const load = perSecondText(system, larger.load);

@@ -4,7 +4,7 @@ import { sizeAt, withName } from "../parts/kinds.ts";
 import type { SystemPart } from "./system.ts";
 
 /** Finds the counted noun in the words of a size: "connections to provider". */
-const COUNTED = /^(.*?\b(?:gateway|server|set|thread|connection|worker|consumer|row))s\b(.*)$/;
+const COUNTED = /^(.*?\b(?:gateway|server|set|thread|connection|worker|consumer|row|core))s\b(.*)$/;
 
 /** The noun for the number at a key of the scenario: "access server" and " in fra"; undefined if the key is not a count. */
 export function nounAt(path: string): { one: string; where: string } | undefined {

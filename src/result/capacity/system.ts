@@ -36,7 +36,7 @@ const part = z.strictObject({
       holds: z.string().optional(),
       /** The cost of one more; null without a price. */
       each: share.nullable(),
-      /** The largest useful number, and why: with more, callers would open more connections than a service takes. Absent without such a limit. */
+      /** The largest useful number, and why: with more, callers would open more connections than a service takes, or consumers would lack partitions. Absent without such a limit. */
       most: z.strictObject({ count: positive, why: z.string() }).optional(),
     })
     .nullable(),

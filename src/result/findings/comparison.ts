@@ -341,6 +341,12 @@ export const harmIn = ({ before, after, measure }: Comparison): number =>
 export const isRefuted = (comparison: Comparison): boolean =>
   comparison.doubt !== undefined && savedBy({ ...comparison, ...comparison.doubt }) / savedBy(comparison) < 0;
 
+/** Whether a change hardly reduces a comparable harm with another seed. */
+export const isIdleOtherwise = ({ doubt, ...own }: Comparison): boolean =>
+  doubt !== undefined &&
+  doubt.before.value >= CONFIRMED * own.before.value &&
+  savedBy({ ...own, ...doubt }) <= COMPARABLE * savedBy(own);
+
 /** A cause is minor if it did less than this share of the harm. */
 const MINOR = 1 / 4;
 

@@ -6,7 +6,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { compareCure, isRefuted, savedBy } from "./comparison.ts";
+import { compareCure, isIdleOtherwise, isRefuted, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -48,7 +48,11 @@ function found(result: Result): Finding[] {
     const savedInAll = unansweredRequests(result).value - cure.unanswered;
     if (met.length === 0 && changed.only?.length === 1 && 2 * savedInAll < savedBy(changed)) return [];
     // A goal that all seeds meet is worth a change whose other effect depends on chance.
-    if (isRefuted(changed) && !met.some((id) => !changed.unconfirmedGoals?.includes(id))) return [];
+    if (
+      (isRefuted(changed) || isIdleOtherwise(changed)) &&
+      !met.some((id) => !changed.unconfirmedGoals?.includes(id))
+    )
+      return [];
     const degraded = sumAt(result, "cures", at, "degraded");
     const moreDegraded = degraded.value - sumAt(result, "totals", "*", "answered", "degraded").value;
     const unit = result.costs?.unit;
