@@ -84,7 +84,7 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
   const lengths = lengthsOf(disturbance);
   const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
   const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
-    const well = await findEdge(false, isWell, LOADS);
+    const well = await findEdge(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
     return { ...common, k: runs.k, well, safe: { holds: null, fails: null }, remedies: [] };
   };
   if (!(await runs.isWell())) return overloaded((load) => runs.isWell(load));

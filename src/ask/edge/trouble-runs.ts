@@ -3,6 +3,8 @@ import type { Recovery, Replication } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { steadyMs } from "../../run/recovery/recovered.ts";
+import { queueOverload } from "../../run/settling/overload.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { runAtAnyPhase } from "../limit/probe-phase.ts";
@@ -59,6 +61,14 @@ export class TroubleRuns {
     const coarsest = Math.max(this.k, coarsestScale(this.changed()));
     this.k = Math.min(coarsest, Math.max(this.k, Math.round((this.k * events) / EVENTS)));
     return recovery?.how === "back";
+  }
+
+  /** Whether all consumers can do their work, by calculation. A short run hardly shows a small overload. */
+  keepsUp(load: number): boolean {
+    const { scenario, ...window } = runOf(this.changed(), this.disturbance, load, 0);
+    return [...queuesByName(scenario.queues).keys()].every(
+      (queue) => queueOverload(queue, scenario, window) === undefined,
+    );
   }
 
   private async recovery(load: number, lastsMs: number, changes: Changes = {}): Promise<Recovery> {

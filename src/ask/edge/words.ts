@@ -34,7 +34,7 @@ export function troubleWords(
     (other) => other.at !== first.at && (!isOne || namedFault(other).one === namedFault(first).one),
   );
   const isOwn = scenario.faults.includes(first);
-  return isOwn && isRepeated
+  return (isOwn || !isOne) && isRepeated
     ? { ...words, one: `${words.one} at ${timeOfDay(scenario.run.from, first.at)}` }
     : words;
 }
