@@ -4,7 +4,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { stepsOf } from "../steps.ts";
 
-/** A service that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
+/** A service or an item that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
 export function saturatedAtEndText(result: Result): Sentence | undefined {
   const { series, clock } = result;
   // Clients that wait for their answers keep a service busy, but cannot overload it.
@@ -12,7 +12,7 @@ export function saturatedAtEndText(result: Result): Sentence | undefined {
     return undefined;
   const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
   const found = partLoads(result).find(
-    ({ kind, full }) => kind.family === "services" && (full[last] ?? 0) > FULL,
+    ({ kind, full }) => ["services", "items"].includes(kind.family) && (full[last] ?? 0) > FULL,
   );
   return found && msg`${{ name: found.name }} was saturated, so a longer run may miss goals`;
 }

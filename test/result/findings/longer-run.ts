@@ -13,6 +13,8 @@ export async function missedInLongerRun(text: string, own: Json): Promise<string
   const isWarned = own.findings?.some((finding) => /^(No verdict|At the end)|\. But /.test(finding.text));
   if (isWarned || own.goals?.some(({ isKept }) => isKept !== true)) return [];
   const system = parse(text);
+  // A scaling rule may act for the first time after a short run.
+  if (system.services.web.scaling !== undefined) return [];
   const end = system.run.to;
   system.run.to = `${LONGER * Number.parseInt(end, 10)}s`;
   for (const { background = [] } of Object.values<{ background?: { to: string }[] }>(system.traffic))
