@@ -208,8 +208,8 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
   const queues = Object.keys(late).filter((queue) => (late[queue] ?? 0) > least && !hasGoal(queue));
   const isDegraded = outcome.totalOf("degraded") > LOSS_SHARES.most * outcome.people("asked");
   const steps = Object.keys(requests);
-  // A goal on all requests hides the losses of a rare kind.
   const isNoticed = outcome.goalsThatAre("missed").some((goal) => outcome.isOf("availability", goal));
+  // A goal on all requests hides the losses of a rare kind.
   const failing = steps.filter(
     (step) =>
       steps.length > 1 &&

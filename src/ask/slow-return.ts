@@ -13,10 +13,11 @@ export function slowReturnMs(
   isOfPart: (fault: Fault) => boolean,
   takesMs: number,
 ): number | undefined {
-  const troubled = windowsWithLosses(result);
   return activeFaults(scenario)
     .flatMap((fault) =>
       fault.for !== undefined && (fault.kind === "loseIdc" || isOfPart(fault)) ? fault.at + fault.for : [],
     )
-    .find((backMs) => troubled.some(({ atMs }) => atMs >= backMs + LATER_MS && atMs < backMs + takesMs));
+    .find((backMs) =>
+      windowsWithLosses(result).some(({ atMs }) => atMs >= backMs + LATER_MS && atMs < backMs + takesMs),
+    );
 }

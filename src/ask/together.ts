@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { EXPLAINED } from "../result/losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./spared.ts";
 
@@ -13,9 +14,6 @@ export interface Together {
 /** A suspect hardly matters if this share of the effect remains when it is put back. */
 const NEARLY_ALL = 0.95;
 
-/** Share of the losses from which on single suspects explain them. */
-const MOST = 0.75;
-
 const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
   as.goalsThatAre("missed").filter((goal) => outcome.stateOf(goal) === "kept");
 
@@ -23,9 +21,8 @@ const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
 export function explainHarm(as: TrialOutcome, alone: readonly TrialOutcome[]): boolean {
   const harm = lossOf(as);
   if (harm === undefined) return alone.some((outcome) => goalsMetIn(as, outcome).length > 0);
-  return (
-    sum(alone, (outcome) => Math.max(0, as.people(harm) - outcome.people(harm))) >= MOST * as.people(harm)
-  );
+  const spared = sum(alone, (outcome) => Math.max(0, as.people(harm) - outcome.people(harm)));
+  return spared >= EXPLAINED * as.people(harm);
 }
 
 /**

@@ -89,7 +89,7 @@ function sizeOf(
   if (cheapest === undefined || !(cheapest.lever.count > 0)) return null;
   const { cost, lever } = cheapest;
   const { key, count, name, size } = lever;
-  // A part of a core would be a CPU limit, which makes servers stand still.
+  // A fraction of a core would be a CPU limit, which makes servers stand still.
   const isCounted = lever.isCounted || (/^services\..+\.cores$/.test(key) && Number.isInteger(count));
   const partitions = key.endsWith(".consumers")
     ? queuesByName(scenario.queues).get(name ?? "")?.consumersMax

@@ -93,8 +93,9 @@ export function fullAt(name: string, tried: readonly TestedLoad[], limit: number
   const reached = sum(({ load }) => load ** 2) / sum((testedLoad) => testedLoad.load * busyAt(testedLoad));
   if (full === undefined && seen.length === 0) return null;
   const load = Math.min(full?.load ?? Number.POSITIVE_INFINITY, seen.length === 0 ? limit : reached);
+  const wasFullBefore = full !== undefined && full.load <= limit;
   return {
-    load: (full?.load ?? limit) <= limit && full !== undefined ? load : Math.max(limit, load),
+    load: wasFullBefore ? load : Math.max(limit, load),
     how: full === undefined ? "estimated" : "seen",
     busy: 1,
   };

@@ -14,6 +14,9 @@ export const LOSS_SHARES = {
   nearlyAll: 0.99,
 } as const;
 
+/** Causes that together did less than this share of a harm leave a rest that needs a cause of its own. */
+export const EXPLAINED = 0.75;
+
 /** "nearly all", "about 80 %": rounded so that other seeds give the same text. */
 export const lossShareText = (share: number): string =>
   approximate(share) >= LOSS_SHARES.nearlyAll ? "nearly all" : `about ${percentText(approximate(share), 2)}`;

@@ -1,5 +1,5 @@
 import { listText } from "../result/listed.ts";
-import type { LoadEstimate } from "./flow/flow.ts";
+import { type LoadEstimate, usesDatabase } from "./flow/flow.ts";
 import { isActiveFault } from "./names.ts";
 import type { KindOfNote } from "./notes/kind-of-note.ts";
 import { faultTarget } from "./parts/faults.ts";
@@ -66,13 +66,9 @@ export function notesOnPlacement(scenario: Scenario): string[] {
 const OF_DATABASES = ["setDatabaseDown", "slowDatabase", "crashReplica", "slowReplicas", "partitionReplicas"];
 
 /** A file that describes its database as a service still has the built-in one, whose faults then do nothing. */
-export function notesOnIdleDatabase(
-  { faults, requests }: Scenario,
-  { storage, reads }: LoadEstimate,
-): string[] {
+export function notesOnIdleDatabase({ faults, requests }: Scenario, load: LoadEstimate): string[] {
   const place = faults.findIndex((fault) => isActiveFault(fault) && OF_DATABASES.includes(fault.kind));
-  const isUsed = [...storage.loads, ...reads.loads].some(({ rateRps }) => rateRps > 0);
-  return place < 0 || isUsed || requests === undefined
+  return place < 0 || usesDatabase(load) || requests === undefined
     ? []
     : [
         `faults.${place}: no request reads or writes the built-in database, so this fault does nothing. If a service is the database, use {kind: loseServers, service: NAME}`,

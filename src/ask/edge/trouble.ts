@@ -1,4 +1,5 @@
 import { greatest, groups, sum } from "d3-array";
+import { mergedSpans } from "../../result/span.ts";
 import { searchSteadyMs } from "../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
 import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
@@ -42,16 +43,11 @@ export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number)
   const rounds = curvesOf(scenario.traffic)
     .flatMap(([, { rounds }]) => rounds)
     .filter((round) => round.at >= fromMs && endOfRound(round) <= toMs);
-  const rushes: { atMs: number; endMs: number }[] = [];
-  for (const round of rounds.toSorted((a, b) => a.at - b.at)) {
-    const last = rushes.at(-1);
-    if (last !== undefined && round.at <= last.endMs) last.endMs = Math.max(last.endMs, endOfRound(round));
-    else rushes.push({ atMs: round.at, endMs: endOfRound(round) });
-  }
-  const highest = greatest(rushes, ({ atMs, endMs }) => peakRateOf(scenario, atMs, endMs));
+  const rushes = mergedSpans(rounds.map((round) => ({ fromMs: round.at, toMs: endOfRound(round) })));
+  const highest = greatest(rushes, (rush) => peakRateOf(scenario, rush.fromMs, rush.toMs));
   if (highest === undefined) return [];
-  const { atMs, endMs } = highest;
-  return [{ kind: "rush", faults: [], atMs, lastsMs: endMs - atMs, isOneOfSeveral: rushes.length > 1 }];
+  const [atMs, lastsMs] = [highest.fromMs, highest.toMs - highest.fromMs];
+  return [{ kind: "rush", faults: [], atMs, lastsMs, isOneOfSeveral: rushes.length > 1 }];
 }
 
 type Round = TrafficCurve["rounds"][number];

@@ -1,6 +1,6 @@
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { estimateLoad } from "../../scenario/flow/flow.ts";
+import { estimateLoad, usesDatabase } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
@@ -13,8 +13,7 @@ const FAILOVER_MS = 30_000;
 export function databaseFailover(scenario: Scenario, { incidents = [] }: Result): SettingChange[] {
   const isLost = incidents.some(({ kind }) => kind === "loseIdc");
   if (!isLost || !hasOnlyCustomRequests(scenario) || scenario.sets.elsewhere !== NO_LIMIT) return [];
-  const { storage, reads } = estimateLoad(scenario);
-  if (![...storage.loads, ...reads.loads].some(({ rateRps }) => rateRps > 0)) return [];
+  if (!usesDatabase(estimateLoad(scenario))) return [];
   return [
     {
       what: `a failover of databases to another data centre after ${durationText(FAILOVER_MS)}`,

@@ -26,7 +26,7 @@ export interface PartialFix extends Pick<SettingChange, "what" | "sets"> {
 interface Records {
   readonly isKept: IsKept;
   readonly tried: Set<string>;
-  readonly partial?: PartialFix[];
+  readonly partial: PartialFix[];
 }
 
 /**
@@ -77,7 +77,7 @@ export async function settingFixes(
     const isHarmless = isUnconditional && !isRegression(as, outcome);
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
-    if (isHarmless) partial?.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
+    if (isHarmless) partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
   }

@@ -161,8 +161,8 @@ const isSameHarm = (saved: SourcedNumber, harm: HarmAtTime | undefined): boolean
 /** Whether slow or degraded answers, repeated messages or a standstill may be a fault's harm. */
 const isHarmUncounted = (result: Result): boolean =>
   standstillText(result) !== undefined ||
-  (!hasPackets(result) && repeatedMessages(result).value > 0) ||
-  (!hasPackets(result) && sumAt(result, "totals", "*", "answered", "degraded").value > 0) ||
+  (!hasPackets(result) &&
+    (repeatedMessages(result).value > 0 || sumAt(result, "totals", "*", "answered", "degraded").value > 0)) ||
   result.goals?.some(
     (goal) => goal.isKept === false && (goal.unit === "ms" || budgetOf(result, goal)?.answers === "full"),
   ) === true;

@@ -8,6 +8,7 @@ import { partLabel } from "../first/words.ts";
 import { isLatenessAllowed, lateMessageCount } from "../late-messages.ts";
 import { listText } from "../listed.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
+import { EXPLAINED } from "../losses.ts";
 import { countAt, plainText, type Sentence } from "../message.ts";
 import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
@@ -43,9 +44,6 @@ const NAMED_MAX = 5;
 
 /** Without a cause that explains all harm, at most this share of it is left. */
 const LEFT = 0.05;
-
-/** Causes that together did less than this share of a harm leave a rest that needs a cause of its own. */
-const MOST = 0.75;
 
 /** Changes help about equally if each saves this share of what the best one saves. */
 const ALIKE = 0.95;
@@ -186,7 +184,7 @@ function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried
     ({ comparison, goals }) =>
       main.length === 0 ||
       goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
-      (!isMinor(comparison, goals) && leftBy(comparison) > (1 - MOST) * harmIn(comparison)),
+      (!isMinor(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
   );
   const most = Math.max(...sizes.map(({ comparison }) => savedBy(comparison)));
   const best = sizes.find(({ comparison }) => savedBy(comparison) >= ALIKE * most);

@@ -342,7 +342,7 @@ export const isRefuted = (comparison: Comparison): boolean =>
   comparison.doubt !== undefined && savedBy({ ...comparison, ...comparison.doubt }) / savedBy(comparison) < 0;
 
 /** Whether a change hardly reduces a comparable harm with another seed. */
-export const isIdleOtherwise = ({ doubt, ...own }: Comparison): boolean =>
+export const isUselessWithOtherSeed = ({ doubt, ...own }: Comparison): boolean =>
   doubt !== undefined &&
   doubt.before.value >= CONFIRMED * own.before.value &&
   savedBy({ ...own, ...doubt }) <= COMPARABLE * savedBy(own);

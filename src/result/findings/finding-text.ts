@@ -21,13 +21,13 @@ import {
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { keysSentence, needsTold } from "../parts/needs.ts";
-import { scenarioValue } from "../resolved.ts";
 import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
 import { cause, effectText, moreText, outcomeAndGoals, overText, remedy, sameText } from "./change-text.ts";
+import { hasClosedClients } from "./closed-clients.ts";
 import { savedBy } from "./comparison.ts";
 import {
   count,
@@ -60,7 +60,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "unanswered":
       return unanswered(result, finding);
     case "slow": {
-      const isClosed = scenarioValue(result, "traffic", finding.step, "closed") !== undefined;
+      const isClosed = hasClosedClients(result, finding.step);
       const [slow, all] = pairOf(finding.count, finding.of);
       const answered = unansweredRequests(result, finding.step).value > 0 ? "answered " : "";
       return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;

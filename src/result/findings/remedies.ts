@@ -6,7 +6,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { compareCure, isIdleOtherwise, isRefuted, savedBy } from "./comparison.ts";
+import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -49,7 +49,7 @@ function found(result: Result): Finding[] {
     if (met.length === 0 && changed.only?.length === 1 && 2 * savedInAll < savedBy(changed)) return [];
     // A goal that all seeds meet is worth a change whose other effect depends on chance.
     if (
-      (isRefuted(changed) || isIdleOtherwise(changed)) &&
+      (isRefuted(changed) || isUselessWithOtherSeed(changed)) &&
       !met.some((id) => !changed.unconfirmedGoals?.includes(id))
     )
       return [];

@@ -2,9 +2,9 @@ import { greatest, median } from "d3-array";
 import { requestNoun } from "../first/words.ts";
 import { minus, msg, type Sentence, withText, withTimeText } from "../message.ts";
 import { durationText } from "../number-text.ts";
-import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { stepsOf } from "../steps.ts";
+import { hasClosedClients } from "./closed-clients.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 
 /** A standstill lasts at least this long [ms], and would usually have had this many answers. */
@@ -17,7 +17,7 @@ const [LASTS_MS, ANSWERS_MIN] = [3000, 30];
 export function standstillText(result: Result): Sentence | undefined {
   const { series, clock, scale } = result;
   const all = stepsOf(result).flatMap((step) => {
-    if (scenarioValue(result, "traffic", step, "closed") === undefined) return [];
+    if (!hasClosedClients(result, step)) return [];
     const { full, degraded, inFlight } = series.steps[step];
     const answers = full.slice(0, windowAt(result, clock.toMs)).map((count, w) => count + (degraded[w] ?? 0));
     const usual = (median(answers.filter((count) => count > 0)) ?? 0) / scale.k;

@@ -71,6 +71,10 @@ export const partsOfFlow = ({
   ...[services, partners, queues].flatMap((parts) => [...parts.values()]),
 ];
 
+/** Whether any request reads or writes the built-in database. */
+export const usesDatabase = ({ storage, reads }: LoadEstimate): boolean =>
+  [...storage.loads, ...reads.loads].some(({ rateRps }) => rateRps > 0);
+
 /** Mean number of places held in a part, and of busy cores (Little's law). */
 export const busyPlaces = ({ loads }: Pick<PartLoad, "loads">): number =>
   sum(loads, ({ rateRps, heldMs }) => rateRps * heldMs) / 1000;
