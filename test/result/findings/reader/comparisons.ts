@@ -412,9 +412,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     "(?:However,|Undecided, because) (.+)",
     async ({ changed, set, simulate }, why) => {
       const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
-      // If no goal of the file covers requests, the search has added this one.
-      const usual = "budgets=[{id: answered, figure: availability, min: 99.9%}]";
-      return says(changed) || says(await simulate([...set, usual])) || "no wait grows";
+      // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.
+      const usual = ["budgets=[{id: answered, figure: availability, min: 99.9%}]", "published=null"];
+      return says(changed) || says(await simulate([...set, ...usual])) || "no wait grows";
     },
   ],
   // These sentences have no figures of the two runs.

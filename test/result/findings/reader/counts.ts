@@ -120,10 +120,15 @@ const SPELL = `(?:From|On and off from) ([^,]+), ${SHARE} (.+?) went unanswered`
 export function areTimesWhole(own: Json, text: string): Verdict {
   const spells = [...text.matchAll(new RegExp(SPELL, "g"))];
   const kinds = [...new Set(spells.flatMap(([, , , who = ""]) => kindsIn(own, who)))];
-  const part = sum(spells.map(([, when = ""]) => inTimes(own, when, kinds).lost)) / lostOf(own, kinds);
+  const lostUntil = (endMs?: number) =>
+    sum(spells.map(([, when = ""]) => inTimes(own, when, kinds, endMs).lost));
+  const endMs = trafficEndOf(own);
+  const told = text.includes("More went unanswered after the traffic had ended.")
+    ? lostUntil(endMs) + between(own, endMs, Number.POSITIVE_INFINITY, kinds).lost
+    : lostUntil();
+  const part = told / lostOf(own, kinds);
   return (
     spells.length === 0 ||
-    text.includes(" after the traffic had ended.") ||
     part >= (spells.length === 1 ? 0.9 : 0.8) ||
     `only ${part} of the losses are in this time`
   );
