@@ -49,6 +49,8 @@ const OTHER_SEEDS = [
 
 /** Number of other seeds for the fix of an outage that lasts to the end. Chance often decides whether a system collapses. */
 const AFTER_COLLAPSE = 3;
+/** Number of other seeds for a fix that meets a goal which chance decides without the cause, too. */
+const IN_DOUBT = 6;
 
 interface SearchSetup {
   /** Reads the scenario with overrides, and with its good budgets as goals. */
@@ -84,22 +86,23 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   const shown = firstFindings(own, ["why", "help"]).flatMap(
     (finding) => comparisonOf(finding)?.set.join(" ") ?? [],
   );
-  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + AFTER_COLLAPSE).slice(1));
-  const hasCollapsed = requestFindings(own).some((one) => one.kind === "unanswered" && one.isOpenEnded);
-  const tried = async <One extends Rerun | Cure>(one: One, k = own.scale.k): Promise<One> => {
-    const seeds = "more" in one && hasCollapsed ? AFTER_COLLAPSE : usual;
+  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + IN_DOUBT).slice(1));
+  const tried = async <One extends Rerun | Cure>(one: One, seeds: number, k = own.scale.k): Promise<One> => {
     if (usual === 0 || !shown.includes(one.set.join(" "))) return one;
     const before = await trials.runIfAffordable({ sets: [], k, seeds });
     const after = await trials.runIfAffordable({ sets: one.set, k, seeds });
     const others = (before && after?.beside(before)) ?? [];
     return others.length === 0 ? one : { ...one, others };
   };
-  const { reruns, cures } = own;
-  return {
-    ...own,
-    ...(reruns && { reruns: await Promise.all(reruns.map((rerun) => tried(rerun, rerun.k))) }),
-    ...(cures && { cures: await Promise.all(cures.map((cure) => tried(cure))) }),
-  };
+  const reruns = own.reruns && (await Promise.all(own.reruns.map((rerun) => tried(rerun, usual, rerun.k))));
+  const hasCollapsed = requestFindings(own).some((one) => one.kind === "unanswered" && one.isOpenEnded);
+  const shaky = (reruns ?? []).flatMap(({ missed, others = [] }) =>
+    others.flatMap((other) => other.missed ?? []).filter((goal) => !missed.includes(goal)),
+  );
+  const seedsFor = ({ goals }: Cure) =>
+    goals.some((goal) => shaky.includes(goal)) ? IN_DOUBT : hasCollapsed ? AFTER_COLLAPSE : usual;
+  const cures = own.cures && (await Promise.all(own.cures.map((cure) => tried(cure, seedsFor(cure)))));
+  return { ...own, ...(reruns && { reruns }), ...(cures && { cures }) };
 }
 
 interface Found {

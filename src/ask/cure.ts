@@ -1,6 +1,6 @@
-import { greatest, least, sum } from "d3-array";
+import { cross, greatest, least, sum } from "d3-array";
 import type { Cure } from "../result/cures.ts";
-import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
@@ -73,6 +73,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       } as const;
     }),
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
+    growingIn(result, missed),
     { kind: "undecided", all: own.goalsThatAre("edge") },
     { kind: "tried", all: tried },
     { kind: "untried", all: untried },
@@ -173,6 +174,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   if (list.unmet.length > 0) await findNeededSizes(search);
   const isHelpless = list.found.length === 0;
   await addUnconditional(search);
+  await addBoth(search);
   if (!isQuick && own.isShort && untried.length === 0) await addOnTop(search);
   const cures = await ranked(search);
   const left = missed.filter((goal) => list.unmet.includes(goal));
@@ -214,10 +216,10 @@ const CLOSER = 0.95;
 
 /** If goals are left, searches again on top of the change that spares most requests, or else comes closest, because two troubles may need two fixes. */
 async function addOnTop(search: CureSearch): Promise<void> {
-  const { trials, list, coarse } = search;
+  const { trials, list } = search;
   const isLeft = (goal: string) => list.missed.includes(goal) && list.unmet.includes(goal);
   const closest = least(list.partial, ({ distance }) => distance);
-  const first: Pick<Cure, "what" | "more" | "set" | "cost"> | undefined =
+  const first: Change | undefined =
     least(
       list.found.filter(({ cure }) => cure.condition === undefined),
       ({ outcome }) => outcome.people("unanswered") + outcome.people("late"),
@@ -235,17 +237,39 @@ async function addOnTop(search: CureSearch): Promise<void> {
     cures.filter(({ cure }) => cure.goals.some(isLeft)),
     ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),
   );
+  if (second !== undefined) await addTogether(search, first, second.cure, (kept) => kept.some(isLeft));
+}
+
+/** If no change meets all missed goals, but two share them, tries both together. */
+async function addBoth(search: CureSearch): Promise<void> {
+  const { found, missed } = search.list;
+  const areAll = (goals: readonly string[]) => missed.every((goal) => goals.includes(goal));
+  const cures = found.map(({ cure }) => cure).filter(({ condition }) => condition === undefined);
+  if (cures.some(({ goals }) => areAll(goals))) return;
+  const [first, second] = cross(cures, cures).find(([a, b]) => areAll([...a.goals, ...b.goals])) ?? [];
+  if (first !== undefined && second !== undefined) await addTogether(search, first, second, areAll);
+}
+
+type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition">;
+
+/** Adds two changes as one, if the goals that they meet together are worth it. */
+async function addTogether(
+  search: CureSearch,
+  first: Change,
+  second: Change,
+  isWorthIt: (kept: readonly string[]) => boolean,
+): Promise<void> {
+  const { trials, list, coarse, isQuick } = search;
   // A second change of the same key would need other words.
-  if (
-    second === undefined ||
-    second.cure.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)))
-  )
-    return;
-  const sets = mergeOverrides(first.set, second.cure.set);
-  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: list.own.seedsAtLimit });
-  if (!outcome?.goalsThatAre("kept").some(isLeft) || (await harmsQuietDay(search, sets, coarse))) return;
-  const both = [first, second.cure];
-  const { condition } = second.cure;
+  if (second.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)))) return;
+  const sets = mergeOverrides(first.set, second.set);
+  if (!trials.isValid(sets)) return;
+  const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;
+  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds });
+  if (outcome === undefined || !isWorthIt(outcome.goalsThatAre("kept"))) return;
+  if (await harmsQuietDay(search, sets, coarse)) return;
+  const both = [first, second];
+  const { condition } = second;
   const cost = sum(both, (one) => one.cost);
   list.add(
     outcome,

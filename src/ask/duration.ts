@@ -62,13 +62,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   return {
     tone: longestMs === null ? "bad" : isAllMet ? "good" : "warn",
     findings: [
+      ...blocked,
       ...(anyway.length > 0
         ? [{ kind: "limit", fails: testedAt(`even without ${trouble}`, without) } as const]
         : []),
       ...(anyway.length > 0 && !isAlone && longestMs === null
         ? []
         : lastingFindings(trouble, limit, isAlone ? "without the other faults" : undefined)),
-      ...blocked,
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
     ],
     tries: [

@@ -43,6 +43,8 @@ interface Plan {
   readonly switches: readonly SwitchEffect[];
   /** All helpful switches together; undefined with fewer than two. */
   readonly together: TrialOutcome | undefined;
+  /** The switches of `together`. */
+  readonly combined: readonly Thrown[];
   /** Faults that need no action, each alone. */
   readonly harmless: readonly Suspect[];
 }
@@ -149,7 +151,15 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const isAllMet = (outcome?: TrialOutcome) =>
     outcome?.goalsThatAre("missed").length === 0 && outcome.marginalGoals.length === 0;
   const harmless = calm.filter((_, i) => isAllMet(confirmed[i])).map(({ fault }) => fault);
-  return { own, beginsMs, endsMs: toMs, switches: [...helpers, ...others], together, harmless };
+  return {
+    own,
+    beginsMs,
+    endsMs: toMs,
+    switches: [...helpers, ...others],
+    together,
+    combined: some,
+    harmless,
+  };
 
   /** A switch whose harm outweighs its help while it stays on may help if it is thrown back when the faults end. */
   async function tryThrownBack(one: Switch, place: number): Promise<void> {

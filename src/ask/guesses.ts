@@ -1,5 +1,6 @@
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
@@ -55,9 +56,10 @@ type Section = keyof Scenario;
 
 /** Sections with facts of the scenario and decisions of a team, which are no guesses. */
 const KNOWN_SECTIONS: readonly Section[] = ["run", "traffic", "faults", "actions", "costs"];
-const isKnownValue = ({ path, role, mark }: NumberParameter): boolean =>
-  // That a service uses the published default of a tool is a guess.
-  (mark === "published" && !isIn(path, ["services"])) ||
+const isKnownValue = (scenario: Scenario, { path, role, mark }: NumberParameter): boolean =>
+  // That a service uses the published default of a tool is a guess, and so is that the users of another system behave as WeChat's do.
+  (mark === "published" &&
+    !isIn(path, hasOnlyCustomRequests(scenario) ? ["services", "client"] : ["services"])) ||
   role === "decision" ||
   path.endsWith(".shards") ||
   path === "sets.count" ||
@@ -144,7 +146,7 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   const changesGoals = (outcome: TrialOutcome) => changedGoals(outcome, screen.as, screen.goals).length > 0;
 
   const guessed = numberParametersOf(scenario)
-    .filter((dial) => !isKnownValue(dial))
+    .filter((dial) => !isKnownValue(scenario, dial))
     .sort((a, b) => rankOf(a) - rankOf(b))
     .flatMap((dial) =>
       [true, false].flatMap((isMore): Candidate[] => {

@@ -91,7 +91,9 @@ function excessDemands(scenario: Scenario, size: SizeParameter, to: number): Con
   const [before = [], after = []] = [scenario, resized(scenario, size, to)].map((one) =>
     connectionDemands(one, estimateLoad(one)).filter(exceedsLimit),
   );
-  return after.filter((demand) => !before.some((other) => other.to === demand.to));
+  return after.filter(
+    (demand) => !before.some((other) => other.to === demand.to && other.open >= demand.open),
+  );
 }
 
 /** Services whose `maxConnections` a larger size would exceed. */

@@ -13,11 +13,11 @@ import type { AnswerDetails, Experiment } from "./answer-details.ts";
 import { cureRecord } from "./cures/cure-list.ts";
 import { findPlan, type SwitchEffect, WORTH } from "./find-plan.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
-import { switchText, thrownText } from "./switches.ts";
+import { combinedText, switchText, thrownText } from "./switches.ts";
 
 /** Which switches to use and until when, which do harm, and which have no effect. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, beginsMs, endsMs, switches, together, harmless } = await findPlan(trials, scenario);
+  const { own, beginsMs, endsMs, switches, together, combined, harmless } = await findPlan(trials, scenario);
   const result = await trials.result();
   const missed = own.goalsThatAre("missed");
   const clock = (atMs: number | undefined) =>
@@ -62,12 +62,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const isWorseTogether =
     best && together && reducedHarms(together, best.outcome, WORTH).includes("unanswered");
   const all =
-    together && cureRecord(result, own, together, { what: "all of these switches, each at its time", goals });
+    together && cureRecord(result, own, together, { what: combinedText(scenario, combined), goals });
+  const ofAll =
+    all === undefined || isWorseTogether ? [] : remedies({ ...result, cures: [all] }).flatMap(ofRun);
+  const isBest = rowsThat("helps").every(({ saved }) => saved.length < goals.length);
   return {
     tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
     findings: [
+      ...(isBest ? ofAll : []),
       ...(helpful.length > 0 ? helpful : [unhelped]),
-      ...(all === undefined || isWorseTogether ? [] : remedies({ ...result, cures: [all] }).flatMap(ofRun)),
+      ...(isBest ? [] : ofAll),
       { kind: "notTogether", all: isWorseTogether ? rowsThat("helps").map(({ text }) => `"${text}"`) : [] },
       ...findingsThat("harms"),
       { kind: "idle", tried: "with the switch", all: rowsThat("nothing").map(({ text }) => `"${text}"`) },

@@ -9,7 +9,7 @@ import { faultsUnderSuspicion } from "./suspects.ts";
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;
 /** Two loads differ by more than this factor only if seeds disagreed between them. */
-const WIDE = 1.5;
+const WIDE = 1.25;
 
 /** How much the load can grow, with the scenario's faults, and without them if there are any. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
@@ -28,13 +28,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tone: toneOf(as),
     findings: [
       ...withFaults,
-      ...(without === undefined
-        ? []
-        : findingsOf(without, "without the faults").filter((one) => !isSaid(one))),
       // Threads that a fault has blocked for good may be why no load is safe.
       ...findingsOn("what", await trials.result()).filter(
         (one) => one.kind === "ofRun" && one.finding.kind === "unfinished",
       ),
+      ...(without === undefined
+        ? []
+        : findingsOf(without, "without the faults").filter((one) => !isSaid(one))),
       { kind: "warning", all: warnings },
       { kind: "unseen", all: unseen },
       {

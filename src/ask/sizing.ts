@@ -43,14 +43,15 @@ export function advisableSizes(scenario: Scenario, result: Result): (size: SizeP
 
 /**
  * Sizes for goals that nothing else meets: the servers of slowed services, although more of them are slow, too, and the cores of a service that is a
- * single machine, as databases are.
+ * single machine, as databases are, and the rate limits of partners.
  */
 export function lastResorts(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
   const slowed = partsSlowed(scenario, result);
   return ({ key, name = "" }) =>
     key === `services.${name}.servers`
       ? slowed.has(name)
-      : key === `services.${name}.cores` && scenario.services?.[name]?.servers === undefined;
+      : key === `partners.${name}.limit` ||
+        (key === `services.${name}.cores` && scenario.services?.[name]?.servers === undefined);
 }
 
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */
@@ -59,6 +60,7 @@ export function conditionOf(scenario: Scenario, { key, name = "" }: SizeParamete
   if (key === `services.${name}.servers` && service?.servers === 1 && isDatabase(name, scenario))
     return `the work of ${name} can be spread over replicas or shards`;
   if (/^partners\..+\.connections$/.test(key)) return `${name} can take as many`;
+  if (key === `partners.${name}.limit`) return `${name} agrees`;
   return key.endsWith(".threads") && service?.cores === undefined && callsOfService(service).length === 0
     ? `${name} has CPU time to spare`
     : undefined;

@@ -1,4 +1,5 @@
 import { timeOfDay } from "../result/clock-text.ts";
+import { listText } from "../result/listed.ts";
 import { windowsWithLosses } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
@@ -91,9 +92,22 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
 }
 
 /** 'the switch "longer pause", thrown at 20:10:00' */
-export function thrownText(scenario: Scenario, { switch: one, atMs, backMs }: Thrown): string {
-  const [at, back] = [atMs, backMs].map((ms) => ms !== undefined && timeOfDay(scenario.run.from, ms));
-  return `the switch "${switchText(scenario, one)}", thrown at ${at}${back ? ` and back at ${back}` : ""}`;
+export const thrownText = (scenario: Scenario, thrown: Thrown): string =>
+  `the switch "${switchText(scenario, thrown.switch)}", ${whenText(scenario, thrown)}`;
+
+/** 'the switches "more servers" and "no search" together, thrown at 20:10:00' */
+export function combinedText(scenario: Scenario, all: readonly Thrown[]): string {
+  const [when, ...others] = new Set(all.map((thrown) => whenText(scenario, thrown)));
+  const names = all.map(
+    (thrown) =>
+      `"${switchText(scenario, thrown.switch)}"${others.length > 0 ? ` (${whenText(scenario, thrown)})` : ""}`,
+  );
+  return `the switches ${listText(names, names.length)} together${others.length > 0 ? "" : `, ${when}`}`;
+}
+
+function whenText({ run }: Scenario, { atMs, backMs }: Thrown): string {
+  const [at, back] = [atMs, backMs].map((ms) => ms !== undefined && timeOfDay(run.from, ms));
+  return `thrown at ${at}${back ? ` and back at ${back}` : ""}`;
 }
 
 /** The scenario's name for a switch, or "handsets: pause of 8s between shakes". */

@@ -1,5 +1,5 @@
 import { rerunsOf } from "../result/ask/reruns-of.ts";
-import { findingsOn } from "../result/findings/answer-text.ts";
+import { findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
 import { hasLittleHeadroom, headroomByPart } from "../result/parts/headroom.ts";
@@ -92,6 +92,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         kind: isOnlyOpen ? "anyway" : "unexplained",
         all: open.filter((goal) => !isOnlyOpen || !isTold(goal)),
       },
+      growingIn(result, own.goalsThatAre("missed")),
       edge,
     ],
     tries,

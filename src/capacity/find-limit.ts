@@ -15,6 +15,7 @@ import {
 import { nounAt, partText } from "../result/capacity/size-words.ts";
 import type { System } from "../result/capacity/system.ts";
 import { isVague } from "../result/capacity/vague.ts";
+import { factorText } from "../result/number-text.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { overloadsOf } from "../run/settling/overload.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
@@ -102,6 +103,7 @@ export async function findLimit(
     status,
     ...(least !== undefined && { isLeast: true as const }),
     ...limit,
+    ...(found.gap !== undefined && { gap: placeOf(span, found.gap) }),
     proven: proven === undefined ? null : { at: placeOf(span, proven.x), seeds: proven.seeds },
     first: first ?? null,
     next: next?.id ?? null,
@@ -123,7 +125,7 @@ export async function findLimit(
 const withUnit = (note: string, axis: string): string =>
   note.replace(/^at ([\d.]+) /, (bare, value: string) =>
     axis === LOAD
-      ? `at ${value} times the traffic, `
+      ? `at ${factorText(Number(value))} times the traffic, `
       : nounAt(axis)
         ? `with ${partText(axis, value)}, `
         : bare,

@@ -7,6 +7,7 @@ import { LOAD } from "../result/capacity/axis.ts";
 import { brokenThroughout } from "../result/capacity/budget-used.ts";
 import type { CapacityResult } from "../result/capacity/capacity-result.ts";
 import { changedCommand } from "../result/command-text.ts";
+import { factorText } from "../result/number-text.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Range } from "../scenario/units/range.ts";
@@ -58,7 +59,14 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
     false,
   );
   const isAnswer = found.limit !== null || found.status === "all hold";
-  if (!isAnswer || found.system === undefined) return whole;
+  if (!isAnswer) return whole;
+  if (found.system === undefined) {
+    const most = factorText((found.limit?.at ?? found.to).number);
+    return {
+      ...whole,
+      notes: [`without its faults, all goals are met up to about ${most} times its traffic`, ...whole.notes],
+    };
+  }
   const withoutFaults = brokenThroughout(whole).map(({ id }) => id);
   return { ...found, system: { ...found.system, withoutFaults } };
 }

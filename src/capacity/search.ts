@@ -11,6 +11,8 @@ export interface Found {
   status: "found" | NoLimit;
   bracket?: Bracket;
   proven?: { x: number; seeds: number };
+  /** The first value that misses a budget, if values between it and the limit meet all. */
+  gap?: number;
   notes: string[];
 }
 
@@ -30,13 +32,17 @@ export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS): Promis
   const moved = isMoved ? await narrowLimit(tested, endSeeds, 0) : first;
   const { bracket, badEnd, isTight } = typeof moved === "string" ? first : moved;
   await findNextFailure(tested, bracket, badEnd);
+  const { again, gap } = furtherLimits(tested, bracket);
   return {
     status: "found",
     bracket,
-    ...(proven === undefined ? {} : { proven }),
+    // Beyond a gap, a value that passes promises nothing for those before it.
+    ...(gap !== undefined ? { gap } : proven === undefined ? {} : { proven }),
     notes: [
       ...(isTight ? [] : ["the runs allowed were too few to come closer to the limit"]),
-      ...notesOnFurtherLimits(tested, bracket),
+      ...(again.length === 0
+        ? []
+        : [`beyond the limit all budgets hold again at ${again.map((x) => tested.span.text(x)).join(", ")}`]),
     ],
   };
 }
@@ -107,19 +113,13 @@ export function breaksBetween(
 /** A value within this factor of the limit is the limit to a reader. */
 const NEAR = 1.05;
 
-/** Notes on further limits: values on the other side that unexpectedly pass or fail. Values within the limit's interval are ignored. */
-function notesOnFurtherLimits(tested: SearchRuns, { at, good, bad, low, high }: Bracket): string[] {
-  const { span } = tested;
+/** Values on the other side of the limit that unexpectedly pass, and the first that unexpectedly fails. Values within its interval are ignored. */
+export function furtherLimits(tested: SearchRuns, { at, good, bad, low, high }: Bracket) {
   const [least, most] = [Math.min(low, good, bad, at / NEAR), Math.max(high, good, bad, at * NEAR)];
   const [below, above] = [tested.values.filter((x) => x < least), tested.values.filter((x) => x > most)];
   const [before, beyond] = bad > good ? [below, above] : [above, below];
-  const again = beyond.filter((x) => tested.holds(x));
   const sooner = before.filter((x) => tested.breaks(x));
-  const listed = (values: readonly number[]) => values.map((x) => span.text(x)).join(", ");
-  return [
-    ...(again.length > 0 ? [`beyond the limit all budgets hold again at ${listed(again)}`] : []),
-    ...(sooner.length > 0 ? [`before the limit a budget breaks at ${listed(sooner)}`] : []),
-  ];
+  return { again: beyond.filter((x) => tested.holds(x)), gap: sooner.at(bad > good ? 0 : -1) };
 }
 
 /** Maximum number of seeds to prove a value. */

@@ -91,6 +91,8 @@ const scenario = z.strictObject({
   blame: z.literal("scenario").optional(),
   /** Assumptions of passing budgets about sizes that the scenario does not set, and the line of `defaults: neutral`. */
   onlyIf: z.strictObject({ text: z.string(), place }).optional(),
+  /** If all budgets pass: why that says less than it seems to, in a sentence. */
+  caveat: z.string().optional(),
   verdicts: z.array(judgedSchema),
 });
 

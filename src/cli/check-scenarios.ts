@@ -128,6 +128,9 @@ export function checkedScenario(
         ),
   );
   const onlyIf = conditionOf(replications, verdicts);
+  const warned = verdicts.every(({ verdict }) => verdict === "pass")
+    ? replications.find(({ caveat }) => caveat !== undefined)
+    : undefined;
   const set = flags.filter((_, i) => flags[i - 1] === "--set");
   return {
     file,
@@ -145,6 +148,7 @@ export function checkedScenario(
     ...(onlyIf === undefined
       ? {}
       : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
+    ...(warned && { caveat: `But with seed ${warned.seed}, ${warned.caveat}.` }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,
       place: places[verdict.budget] ?? { file, line: null, column: null },

@@ -4,7 +4,9 @@ import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
+import { caveatOfCheck } from "../result/findings/caveat.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { plainText, type Sentence } from "../result/message.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
@@ -37,7 +39,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
     },
   };
   try {
-    const { result, budgets, figures, people, needs, isRetrying, encode } = await byKind<
+    const { result, budgets, figures, people, needs, isRetrying, caveat, encode } = await byKind<
       AnyScenario,
       Promise<RunData>
     >(scenario, {
@@ -55,6 +57,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       ...(people === undefined ? {} : { people }),
       ...(needs === undefined ? {} : { needs }),
       ...(isRetrying === true && { isRetrying }),
+      ...(caveat === undefined ? {} : { caveat: plainText(caveat) }),
     };
     return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
   } catch (error) {
@@ -72,6 +75,7 @@ interface RunData {
   people?: People;
   needs?: Result["needs"];
   isRetrying?: boolean;
+  caveat?: Sentence | undefined;
   /** The text of result.json. */
   encode: () => string;
 }
@@ -91,6 +95,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     isRetrying: Object.values(result.services ?? {}).some(
       ({ calls, tries }) => tries - calls >= REPORTED_MIN * result.scale.k,
     ),
+    caveat: caveatOfCheck(result),
     encode: () => encodeResult(result),
   };
 }

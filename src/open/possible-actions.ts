@@ -56,8 +56,7 @@ export function possibleActions(scenario: Scenario): PossibleAction[] {
         ? { part: "mask a set", text: String(to) }
         : actionText({ set, to, ...(name === undefined ? {} : { name }) } as Action, requests);
     return {
-      // Somebody's own system has no sets.
-      ...{ part, text: isGala(scenario) ? text : text.replace(" per set", "") },
+      ...{ part, text },
       adds: { list: "actions", set, to: written[i] ?? "" },
       isUsual: to === usualValue(scenario, set),
     };

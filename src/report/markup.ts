@@ -65,3 +65,7 @@ export function jsonForScript(value: unknown): Markup {
 export function hashSource(text: string): string {
   return `'sha256-${btoa(String.fromCharCode(...sha256(text)))}'`;
 }
+
+/** Names of settings stand between backticks. */
+export const withCode = (text: string): Markup =>
+  html`${text.split("`").map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part))}`;

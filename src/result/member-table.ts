@@ -67,14 +67,18 @@ export function cellAt(result: Result, path: Path): ReportCell {
   return [withText(at, (number) => figureText(number, unitAt(path)))];
 }
 
+/** Members of a result that have an entry for each part of the scenario, and those with one for each kind of requests, too. */
+const BY_PART = ["books", "items", "partners", "services"];
+const BY_NAME = [...BY_PART, "totals", "simulated", "latencyMs"];
+
 /** The unit of a figure, from its name or from the names of the members that hold it: "latencyMs.shake.client.p50". */
 function unitAt(path: Path): FigureUnit {
   const key = String(path.at(-1));
   if (key === "count") return "count";
   if (key === "availability" || key === "theory") return "share";
-  if (path.includes("bytes")) return "B";
-  // A step is called "share", too.
-  const names = path.map(String).filter((name, i) => name !== "share" || i === path.length - 1);
+  // A request may have any name: "share", "signup".
+  const names = path.map(String).filter((_, i) => i !== 1 || !BY_NAME.includes(String(path[0])));
+  if (names.includes("bytes")) return "B";
   const unit = names.map(unitOf).findLast((name) => name !== "count");
   return UNITS[unit ?? ""] ?? "count";
 }
@@ -108,7 +112,7 @@ export function schemaTable(
   table: Omit<ReportTable, "columns" | "rows">,
   more: Readonly<Record<string, string>> = {},
 ): ReportTable {
-  const isRecord = ["books", "items", "partners", "services"].includes(member);
+  const isRecord = BY_PART.includes(member);
   const members: Path[] = isRecord ? membersAt(result, member) : [[member]];
   const start = members[0]?.join(".") ?? member;
   const figures = countsOf(result, member)

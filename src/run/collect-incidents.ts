@@ -14,6 +14,7 @@ import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts
 import type { Result } from "../result/result.ts";
 import { isRemembered, isWithin } from "../scenario/names.ts";
 import { wordsOf } from "../scenario/parts/faults.ts";
+import { queuesByName } from "../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../scenario/windows.ts";
 import { WindowedCounts } from "../stats/time-series.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
@@ -312,10 +313,15 @@ function lateMessages(world: WorldSnapshot, { part, atMs, untilMs }: IncidentSna
     const faults = incidents.filter((other) => other.part === queue);
     // Messages that were late before have another cause.
     if (queue !== part && (faults.length > 0 || (counts[first - 1] ?? 0) > 0)) return [];
-    const next = faults.filter((other) => other.atMs > atMs).map((other) => windowOf(other.atMs));
+    // Messages count when they are due, so those of an earlier fault may fall into the time of the next one.
+    const due = Math.floor(
+      (queuesByName(params.scenario.queues).get(queue)?.allowedLag ?? 0) / PART_WINDOW_MS,
+    );
+    const from = first + (queue === part && faults.some((other) => other.atMs < atMs) ? due : 0);
+    const next = faults.filter((other) => other.atMs > atMs).map((other) => windowOf(other.atMs) + due);
     const over = counts.findIndex((count, w) => w > windowOf(untilMs ?? nowMs) && count === 0);
     const end = queue === part ? Math.min(...next) : over < 0 ? counts.length : over;
-    return [{ queue, counts: counts.map((count, w) => (w < first || w >= end ? 0 : count)) }];
+    return [{ queue, counts: counts.map((count, w) => (w < from || w >= end ? 0 : count)) }];
   });
 }
 

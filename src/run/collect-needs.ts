@@ -68,7 +68,9 @@ function protectionsOf(
       ...ownParts.flatMap(([, { serversLeftOut = [] }]) => serversLeftOut.map(Number)),
     );
     const [health, waiting] = ["health", "queue"].map((key) => `services.${name}.${key}`) as [string, string];
+    const start = `services.${name}.start.takes`;
     return [
+      ...(silent.includes(start) ? [{ key: start, most: 1 }] : []),
       ...(silent.includes(health) && leftOut > 0 ? [{ key: health, most: roundedUp(leftOut) }] : []),
       ...(silent.includes(waiting) && (called[name]?.refused ?? 0) > 0 && ownParts.some(refusesInQueue)
         ? [{ key: waiting, most: queue }]

@@ -1,4 +1,5 @@
 import { isWritten, nodeAt, type SourceNode } from "./located.ts";
+import { activeFaults } from "./names.ts";
 import { customTraffic } from "./parts/traffic.ts";
 import { usualCallTimeout } from "./patience.ts";
 import type { Scenario } from "./scenario.ts";
@@ -15,6 +16,13 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const ofServices = Object.keys(services).flatMap((name) =>
     OF_SERVICE.map((key) => `services.${name}.${key}`),
   );
+  const isUpdated = (name: string) =>
+    activeFaults(scenario).some(
+      (fault) => fault.kind === "restartServers" && fault.service === name && fault.batches === undefined,
+    );
+  const ofStarts = Object.entries(services).flatMap(([name, { scaling, start }]) =>
+    start.takes === 0 && (scaling !== undefined || isUpdated(name)) ? [`services.${name}.start.takes`] : [],
+  );
   const isOmitted = (key: string) => !isWritten(nodeAt(tree, key.split(".")));
   const hasClosedClients = Object.keys(requests).some(
     (name) => customTraffic(scenario.traffic, name)?.closed !== undefined,
@@ -22,7 +30,7 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const ofClients = hasClosedClients ? ["carriers"] : [];
   // A scenario that describes a cache, but not its hit rate, gets that of the 2015 gala.
   const ofCache = scenario.defaults === "neutral" && sets.cache.hit > 0 ? ["sets.cache.hit"] : [];
-  const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofCache].filter(isOmitted);
+  const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofStarts, ...ofCache].filter(isOmitted);
   if (scenario.defaults !== "neutral" || !isOmitted("network.callTimeout")) return { ...scenario, silent };
   const network = { ...scenario.network, callTimeout: usualCallTimeout(scenario) };
   return { ...scenario, network, silent: [...silent, "network.callTimeout"] };

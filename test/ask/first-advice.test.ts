@@ -253,7 +253,7 @@ budgets: [{id: sales, figure: availability, min: 95%}]
 `);
   // 90 people a second for 20 s are 1,800, or 32.7 a second for 55 s.
   expect(cures[0]).toMatchObject({
-    condition: "people may wait up to 35 s, which no goal counts",
+    condition: "people accept a wait of up to 35 s (no goal counts this wait)",
     set: ["traffic.buy.rounds.0.frames=[{after: 0s, rate: 32.7/s}, {after: 55s, rate: 32.7/s}]"],
   });
 });
@@ -467,4 +467,34 @@ services: {db: {threads: 200, cores: 2, does: {read: [logic: 20ms], report: [log
     condition: "there is a time of day with hardly any other traffic",
     set: ["traffic.stats.background.0.rate=0/s"],
   });
+});
+
+test("Two fixes that each meet one of two missed goals are advised together.", async () => {
+  const { cures } = await advise(`
+traffic:
+  reading: {background: [{from: 0s, to: 60s, rate: 60/s}]}
+  chart: {background: [{from: 0s, to: 60s, rate: 20/s}]}
+requests: {reading: {does: [publish: readings]}, chart: {does: [call: db/query]}}
+services:
+  db: {servers: 1, threads: 32, cores: 2, does: {insert: [logic: {exponential: 18ms}], query: [logic: 20ms]}}
+queues: {readings: {consumers: {all: 24}, calls: db/insert, depthMax: 500, whenFull: dropOldest}}
+faults: [{kind: stopConsumers, queue: readings, at: 5s, for: 15s}]
+budgets:
+  - {id: charts, figure: latency, step: chart, clock: service, quantile: 95%, max: 150ms}
+  - {id: fresh, figure: queueAge, queue: readings, max: 1min}`);
+  expect(cures[0]).toMatchObject({
+    goals: ["charts", "fresh"],
+    set: [expect.stringContaining(".servers="), expect.stringContaining(".depthMax=")],
+  });
+});
+
+test("A partner's rate limit is raised only if nothing else helps, and with a condition.", async () => {
+  const { cures } = await advise(`
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 20/s}]}}
+requests: {pay: {does: [call: cards]}}
+partners: {cards: {serviceTime: 50ms, limit: 14/s, whenFull: refuse}}
+budgets: [{id: paying, figure: availability, min: 99%}]`);
+  expect(cures).toMatchObject([
+    { condition: "cards agrees", set: [expect.stringMatching(/^partners\.cards\.limit=/)] },
+  ]);
 });

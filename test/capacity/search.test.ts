@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bracketOf } from "../../src/ask/limit/bracket.ts";
 import { brokenBefore } from "../../src/capacity/find-limit.ts";
-import { breaksBetween, prove, search } from "../../src/capacity/search.ts";
+import { breaksBetween, furtherLimits, prove, search } from "../../src/capacity/search.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import { documentText } from "../../src/result/canonical-json.ts";
 import { capacityAnswer } from "../../src/result/capacity/capacity-answer.ts";
@@ -184,6 +184,18 @@ test("Where a figure leaps, three seeds that agree are enough for the limit, whi
   expect(bracket).toMatchObject({ good: 1.438, bad: 1.469, low: 1.438, high: 1.469 });
   expect(proven).toEqual({ x: 1.438, seeds: 10 });
   expect(tested.replications(1.469)).toHaveLength(3);
+});
+
+test("If a value before the limit misses a goal, too, the first such value is a gap.", async () => {
+  const isGood = (x: number) => x < 1.8 && x !== 1.2 && x !== 1.4;
+  const tested = madeUp("1.0..2.0", good, (x) =>
+    runOf({ good: ratio(isGood(x) ? 99_999 : 50_000, 100_000) }),
+  );
+  await tested.test([1.1, 1.3, 1.78, 1.82], 3);
+  const bracket = bracketOf(tested, 1.78, 1.82);
+  expect(furtherLimits(tested, bracket).gap).toBeUndefined();
+  await tested.test([1.2, 1.4], 3);
+  expect(furtherLimits(tested, bracket).gap).toBe(1.2);
 });
 
 test("If runs are so short that even one without losses proves nothing, no run is made to prove a value.", async () => {

@@ -132,7 +132,7 @@ services: {web: {threads: 30, queue: 0, does: [wait: 300ms]}}
   const terminal = fakeTerminal();
   const words = [join(folder, "shop.yaml"), "--vary", "traffic.load=0.1..2", "--runs", "10", "--quiet"];
   await main(["capacity", ...words, "--workers", "1", "--out", out("asks-nothing")], terminal);
-  expect(terminal.printed.stdout).toMatch(/\nThe first goal to break: [^.]*\(answered\)\./);
+  expect(terminal.printed.stdout).toMatch(/\nThe first goal to break: “answered” \([^.]*\)\./);
 });
 
 test.each<[words: string[], complaint: RegExp]>([

@@ -127,6 +127,13 @@ export class CureList {
   }
 }
 
+/** The members of a record that describe the change. All others come from a run, and hold only for that run. */
+const descriptionOf = ({ more = [], ...how }: Partial<Cure>): Pick<Cure, "more"> => ({
+  more,
+  ...Object.fromEntries(Object.entries(how).filter(([name]) => DESCRIBING.includes(name))),
+});
+const DESCRIBING = ["what", "condition", "isUntuned", "refuses", "fitsOnlyThis", "standby", "cost"];
+
 /** A change as a result records it, with the counts of the run that the printed command reproduces. */
 export function cureRecord(
   result: Result,
@@ -160,7 +167,13 @@ export function cureRecord(
   return {
     ...(others.length > 0 && { others }),
     ...(unconfirmedGoals.length > 0 && { unconfirmedGoals }),
-    ...{ more: [], ...how, set: [...outcome.trial.sets], closeGoals, missed: outcome.missedInRun },
+    ...{
+      ...descriptionOf(how),
+      goals: how.goals,
+      set: [...outcome.trial.sets],
+      closeGoals,
+      missed: outcome.missedInRun,
+    },
     ...(unsettled !== undefined && { unsettled }),
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },

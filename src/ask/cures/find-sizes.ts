@@ -10,7 +10,7 @@ import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
 import { limitsExceededBy, poolsToMatch, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
-import { ALIKE } from "../setting-changes/fixes.ts";
+import { ALIKE, changesText } from "../setting-changes/fixes.ts";
 import { isRegression, rejectionOf } from "../setting-changes/regression.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
@@ -44,6 +44,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const { trials, scenario, list, coarse, isQuick } = search;
   const { k: asked } = list.own.trial;
   const size = new Sizing(trials, scenario, list.own, list.isKept);
+  await addTimeoutsAlone(search, size);
   const isOffered = advisableSizes(scenario, result);
   const saturated = [...new Set(undersizedParameters(scenario, result).flat())];
   const lacked = saturated.filter(isOffered);
@@ -54,7 +55,10 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const last = saturated
     .filter(lastResorts(scenario, result))
     // Machines have whole cores.
-    .map((lever) => ({ ...lever, isCounted: Number.isInteger(lever.count) }));
+    .map((lever) => ({
+      ...lever,
+      isCounted: lever.key.endsWith(".limit") ? lever.isCounted : Number.isInteger(lever.count),
+    }));
   // More databases also mean more queues, and would seem to help for that reason.
   const isUsed = ({ name, kinds }: SizeParameter) =>
     name !== undefined || rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
@@ -84,6 +88,15 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       }
     }
   }
+}
+
+/** The time-outs that come with every size may be enough without any. */
+async function addTimeoutsAlone({ trials, list }: CureSearch, { timeouts }: Sizing): Promise<void> {
+  if (timeouts.length === 0 || list.open.length === 0) return;
+  const sets = timeouts.flatMap((change) => change.sets);
+  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: SEEDS });
+  if (list.missed.some((goal) => list.open.includes(goal) && outcome?.stateOf(goal) === "kept") && outcome)
+    list.add(outcome, { what: changesText(timeouts) });
 }
 
 /** "12 servers of web". Another number may do more, so the text has the one that was run. */
@@ -194,13 +207,13 @@ async function addCheapest(
 
 /** The sizes that do as much as the advised one at scale 1/k, and no other harm. */
 async function equivalentSizes(
-  { trials }: CureSearch,
+  { trials, list }: CureSearch,
   size: Sizing,
   advised: ResizeFix,
   ways: readonly ResizeFix[],
   k: number,
 ): Promise<ResizeFix[]> {
-  const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  const run = (sets: Overrides, seeds = 1) => trials.runIfAffordable({ sets, k, seeds });
   const before = await run([]);
   const best = ways.length === 0 ? undefined : await run(size.setsOf(advised.levers, advised.factor));
   if (before === undefined || best === undefined) return [];
@@ -210,7 +223,11 @@ async function equivalentSizes(
   const found: ResizeFix[] = [];
   for (const way of ways) {
     const after = await run(size.setsOf(way.levers, way.factor));
-    if (after !== undefined && isAlike(after) && !isRegression(before, after)) found.push(way);
+    if (after === undefined || !isAlike(after) || isRegression(before, after)) continue;
+    // The size was fitted to the first seed, so it is held to as many seeds as the advised one.
+    const confirmed = await run(after.trial.sets, list.own.seedsAtLimit);
+    if (advised.goals.every((goal) => confirmed !== undefined && list.isKept(confirmed, goal)))
+      found.push(way);
   }
   return found;
 }

@@ -22,7 +22,11 @@ const MORE = 2;
 
 /** Free changes, then larger sizes for parts that were saturated while the system was down. */
 export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
-  const free = settingChanges(scenario, down).map(({ what, condition, sets }) => ({
+  // The search sets the traffic itself, so a change that reshapes it would be tried on another one.
+  const changes = settingChanges(scenario, down).filter(
+    ({ sets }) => !sets.some((set) => set.startsWith("traffic.")),
+  );
+  const free = changes.map(({ what, condition, sets }) => ({
     what,
     condition,
     sets,

@@ -45,7 +45,8 @@ export function rejectionOf(...runs: Parameters<typeof regressionOf>): string | 
   const [before, after] = runs;
   const harm = regressionOf(...runs);
   const met = before.goalsThatAre("missed").filter((goal) => after.stateOf(goal) === "kept");
-  return harm && `${met.length === 0 ? "helps" : `meets ${goalsText(met)}`}, but ${harm}`;
+  if (harm === undefined || met.length > 0) return harm && `meets ${goalsText(met)}, but ${harm}`;
+  return after.people("unanswered") < before.people("unanswered") ? `helps, but ${harm}` : harm;
 }
 
 export const isRegression = (...runs: Parameters<typeof regressionOf>): boolean =>

@@ -29,16 +29,26 @@ export function waitingRooms(scenario: Scenario, result: Result): SettingChange[
   const room = (what: string, rushes: readonly SpreadRush[]): SettingChange => ({
     what: `a waiting room that spreads ${what}`,
     sets: rushes.flatMap(({ sets }) => sets),
-    condition: `people may wait up to ${durationText(max(rushes, ({ waitMs }) => waitMs) ?? 0)}, which no goal counts`,
+    condition: `people accept a wait of up to ${durationText(max(rushes, ({ waitMs }) => waitMs) ?? 0)} (no goal counts this wait)`,
     isFeltByUsers: true,
   });
   return groups(all, ({ name }) => name).flatMap(([name, rushes]) => {
-    const shortest = rushes.filter((rush, i) => rushes[i - 1]?.atMs !== rush.atMs);
+    const heavy = rushes.some(({ isTooHigh }) => isTooHigh)
+      ? rushes.filter(({ isTooHigh }) => isTooHigh)
+      : rushes;
+    const shortest = heavy.filter((rush, i) => heavy[i - 1]?.atMs !== rush.atMs);
     const isOnly = customTraffic(scenario.traffic, name)?.rounds.length === 1;
     const when = ({ atMs }: SpreadRush) => (isOnly ? "" : ` at ${timeOfDay(scenario.run.from, atMs)}`);
     return [
-      ...(shortest.length === 1 ? [] : [room(`each rush of “${name}” requests`, shortest)]),
-      ...rushes.map((rush) =>
+      ...(shortest.length === 1
+        ? []
+        : [
+            room(
+              `${heavy.length < rushes.length ? "the highest rushes" : "each rush"} of “${name}” requests`,
+              shortest,
+            ),
+          ]),
+      ...[...new Set([...heavy, ...rushes])].map((rush) =>
         room(`the rush of “${name}” requests${when(rush)} over ${durationText(rush.lastsMs)}`, [rush]),
       ),
     ];
@@ -67,6 +77,8 @@ interface SpreadRush {
   readonly lastsMs: number;
   /** The longest time that anybody waits. */
   readonly waitMs: number;
+  /** Whether its peak alone gives some part more work than it can do. */
+  readonly isTooHigh: boolean;
   readonly sets: readonly string[];
 }
 
@@ -92,7 +104,13 @@ function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): 
         const earlyMs = -Math.min(0, ...(waitMs === 0 ? waits : waits.slice(0, waits.indexOf(waitMs))));
         if (areCore && earlyMs > waitMs / 2) return [];
         return {
-          ...{ name, atMs: at, lastsMs, waitMs: toSeconds(waitMs) },
+          ...{
+            name,
+            atMs: at,
+            lastsMs,
+            waitMs: toSeconds(waitMs),
+            isTooHigh: most < FLATTER * peakOf(round),
+          },
           sets: [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`],
         };
       });

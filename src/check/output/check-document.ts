@@ -16,7 +16,7 @@ export const checkDocument = (report: CheckReport, title = "hongbao check"): Rep
   title,
   sentences: [countsText(report), ...leftOutText(report)],
   tables: report.scenarios.map((scenario) => {
-    const { file, name, verdicts, error, onlyIf } = scenario;
+    const { file, name, verdicts, error, onlyIf, caveat } = scenario;
     const caption = `${file}: ${name} (${runText(scenario)})`;
     const table = verdictTable(caption, verdicts, (judged) => {
       const worst = worstText(judged, scenario);
@@ -30,7 +30,7 @@ export const checkDocument = (report: CheckReport, title = "hongbao check"): Rep
       ];
     });
     const broken = error === null ? undefined : `${brokenText(scenario)}: ${error}`;
-    const notes = [onlyIf?.text, confidenceText(scenario, report), broken];
+    const notes = [caveat, onlyIf?.text, confidenceText(scenario, report), broken];
     return { ...table, notes: notes.filter((note) => note !== undefined) };
   }),
 });

@@ -4,7 +4,16 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { scattered } from "../service/scattered.ts";
 import type { SetCell } from "../site/set-cell.ts";
 import { READ_SOURCE } from "../storage/read-path.ts";
-import { LATER, NONE_LEFT, NOT_THERE, OK, SET_BUSY, TOO_LATE, UNAVAILABLE } from "../workflow/mail.ts";
+import {
+  LATER,
+  NONE_LEFT,
+  NOT_THERE,
+  OK,
+  SET_BUSY,
+  SILENT,
+  TOO_LATE,
+  UNAVAILABLE,
+} from "../workflow/mail.ts";
 import { orderNumber, packetOfOrder } from "../workflow/order-number.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import { NOT_DONE } from "./idempotency-store.ts";
@@ -181,7 +190,7 @@ export class SetWork {
     visit.status = status;
     visit.doneMs = doneMs;
     visit.value = status === OK ? orderNumber(visit.set, visit.ref) : 0;
-    this.answer(visit);
+    if (status !== SILENT) this.answer(visit);
     this.idle.push(number);
   }
 
@@ -240,7 +249,7 @@ export class SetWork {
       return;
     }
     cell.unavailable++;
-    visit.status = LATER;
+    visit.status = cell.databaseHangs ? SILENT : LATER;
   }
 
   /** Writes rows without contention, one commit after another. A service writes them for each call. */
@@ -380,10 +389,10 @@ export class SetWork {
     return half + (scattered(call + step + Math.imul(user, 31)) >>> 11) * 2 ** 32;
   }
 
-  /** Fails because the database is down. A new order can go to another set; other requests must come back later. */
+  /** Fails because the database is down, without an answer if it hangs. A new order can go to another set; other requests must come back later. */
   private failWithoutDatabase(visit: Visit, cell: SetCell): void {
     cell.unavailable++;
-    visit.status = this.requestOf(visit).isNew ? UNAVAILABLE : LATER;
+    visit.status = cell.databaseHangs ? SILENT : this.requestOf(visit).isNew ? UNAVAILABLE : LATER;
   }
 
   private requestOf({ step }: Visit): CustomRequest {

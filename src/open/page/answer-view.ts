@@ -1,4 +1,4 @@
-import { html, type Markup } from "../../report/markup.ts";
+import { html, type Markup, withCode } from "../../report/markup.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -157,10 +157,6 @@ function goalsMarkup({ goals = [] }: Result): Markup {
   const met = goals.filter(({ isKept }) => isKept === true).map(({ id }) => id);
   return html`${others}${met.length > 0 && html`<li class="met">${met.length > 3 ? `${met.length} goals met` : `${met.length > 1 ? "Goals" : "Goal"} met: ${met.join(", ")}`}</li>`}`;
 }
-
-/** Names of settings stand between backticks. */
-const withCode = (text: string): Markup =>
-  html`${text.split("`").map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part))}`;
 
 /** Whether no setting replaces the part that failed. */
 const isStandby = ({ kind }: FindingText): boolean => kind === "standby";

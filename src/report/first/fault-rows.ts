@@ -2,7 +2,7 @@ import { least } from "d3-array";
 import { lateWords } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
-import { type HarmAtTime, harmAtTimeOf } from "../../result/findings/harm-at-time.ts";
+import { type HarmAtTime, harmAtTimeOf, isHiddenByOutage } from "../../result/findings/harm-at-time.ts";
 import { standstillText } from "../../result/findings/standstill.ts";
 import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
@@ -136,7 +136,9 @@ function harmMarkup(
   }
   // A run without the fault had about as much harm in all, so the harm at its time has another cause.
   if (finding?.kind === "harmless" && harm !== undefined)
-    return html`<span class="muted">about as much harm without it</span>`;
+    return html`<span class="muted">the run fares no better without it</span>`;
+  if (harm === undefined && fault !== undefined && isHiddenByOutage(result, fault))
+    return html`<span class="muted">not known: most requests were already being lost</span>`;
   if (harm === undefined)
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null

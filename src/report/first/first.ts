@@ -5,7 +5,7 @@ import { headline } from "../../result/findings/headline.ts";
 import { aboutOf } from "../../result/first/about.ts";
 import { faultGroupsOf } from "../../result/first/fault-groups.ts";
 import { judgementOf } from "../../result/judgement.ts";
-import { joined } from "../../result/message.ts";
+import { joined, plainText } from "../../result/message.ts";
 import { answerHeader } from "../answer.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
@@ -41,15 +41,21 @@ export function first(view: View, map?: Markup): Markup {
   const isShown = (finding: Finding) =>
     finding.kind === "beside" ||
     (finding.kind === "goals" && finding.weight > 0 && finding.partly === undefined);
+  const title = headline(result);
   const below = findings
     .filter((finding) => finding.question === "what" && !isShown(finding))
     .filter(({ kind }, i) => i < FINDINGS_MAX || kind === "goals")
-    .map((finding) => findingText(result, finding));
+    .map((finding) =>
+      finding.kind === "noVerdict" && plainText(finding.why) === plainText(title)
+        ? (finding.hint ?? [])
+        : findingText(result, finding),
+    )
+    .filter(({ length }) => length > 0);
   const { before } = view;
   const top =
     before === undefined
       ? html`<header class="top"><p class="kicker"><b>A simulation:</b> <bdi>${shorten(result.scenario.name, NAME_MAX)}</bdi>, ${clock.date()}. <bdi>${shorten(aboutOf(result), ABOUT_MAX)}</bdi></p>
-<h1 class="headline ${tone}">${sentence(headline(result), 200)}</h1>
+<h1 class="headline ${tone}">${sentence(title, 200)}</h1>
 <p class="stand">${seeds.length === 0 ? null : html`${sentence(judge(view), 200)}. `}${sentence(joined(below, " "), 200)}</p>${published(view)}</header>`
       : answerHeader(
           changeAnswer(before, view),

@@ -125,7 +125,7 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><span>${sentence(capitaliseSentence(text), 160)} <code>${shorten(goal.id, ID_MAX)}</code>${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Because <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><span>${sentence(capitaliseSentence(text), 160)} <code>${shorten(goal.id, ID_MAX)}</code>${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
 }
 

@@ -7,8 +7,19 @@ import { valueAnswer } from "./value-words.ts";
 
 /** The largest load or the smallest size at which all goals are met, the part that is full first, and the cost of more capacity. */
 export function capacityAnswer(result: CapacityResult): SearchAnswer {
-  const { axis, system } = result;
-  return axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result);
+  const { axis, system, gap, limit, find } = result;
+  const answer = axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result);
+  if (gap === undefined || limit === null) return answer;
+  const [[figure, missed], [, met]] = [
+    valueTexts(result, gap),
+    valueTexts(result, find === "largest" ? limit.low : limit.high),
+  ];
+  const opening = system?.withoutFaults === undefined ? "There" : "Without its faults, there";
+  return {
+    ...{ ...answer, figure, more: [], tone: answer.tone === "bad" ? "bad" : "warn" },
+    headline: `${opening} is no clear limit: a goal is missed at ${missed}, but not at ${met}`,
+    details: [`Plan for ${find === "largest" ? "less" : "more"} than ${missed}.`],
+  };
 }
 
 /** The result of a search for a terminal, with the answer first. */
@@ -22,7 +33,9 @@ export function capacityLines(result: CapacityResult): string[] {
     ...details,
     ...(but === undefined ? [] : [but]),
     ...more,
-    ...firstText(result, (id) => (system?.goals[id] === undefined ? id : `${goalText(result, id)} (${id})`)),
+    ...firstText(result, (id) =>
+      system?.goals[id] === undefined ? id : `“${id}” (${goalText(result, id)})`,
+    ),
     ...sureText(result),
     ...notes.map((note) => `Note: ${note}.`),
   ]
@@ -40,13 +53,14 @@ export function capacityLines(result: CapacityResult): string[] {
 export function firstText(result: CapacityResult, named = (id: string) => goalText(result, id)): string[] {
   const { first, next, budgets } = result;
   if (first === null) return [];
+  const opening = result.find === "smallest" ? "With less, the" : "The";
   const at = (id: string) => {
     const { breaks = null } = budgets.find((budget) => budget.id === id) ?? {};
     return breaks === null ? undefined : valueTexts(result, breaks)[1];
   };
   const where = next === null ? undefined : at(next);
-  if (next === null || where === undefined) return [`The first goal to break: ${named(first)}.`];
+  if (next === null || where === undefined) return [`${opening} first goal to break: ${named(first)}.`];
   return where === at(first)
-    ? [`The first goals to break: ${named(first)}, and ${named(next)}.`]
-    : [`The first goal to break: ${named(first)}. The next, at about ${where}: ${named(next)}.`];
+    ? [`${opening} first goals to break: ${named(first)}, and ${named(next)}.`]
+    : [`${opening} first goal to break: ${named(first)}. The next, at about ${where}: ${named(next)}.`];
 }

@@ -31,6 +31,8 @@ export const capacityResultSchema = z.strictObject({
   find: z.enum(["largest", "smallest"]).nullable(),
   /** The value at which the first budget breaks, with its 95 % interval. For whole numbers, the last value without a missed budget. */
   limit: z.strictObject({ at: place, low: place, high: place }).nullable(),
+  /** The first value that misses a budget, although values between it and the limit meet all. Nothing is proven then. */
+  gap: place.optional(),
   /** The furthest value at which all budgets pass a check with their confidence. */
   proven: z.strictObject({ at: place, seeds: z.number() }).nullable(),
   /** The required budget that breaks first, and the budget that would break next. */

@@ -55,7 +55,7 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     tone,
     figure,
     headline,
-    details: [...details, ...(isShort ? steps : []), ...conditions, ...faultsText(system)],
+    details: [...details, ...faultsText(system), ...(isShort ? steps : []), ...conditions],
     more: [...(isShort ? [] : steps), ...keysText(needs)],
     but: lostText(system),
   });
@@ -104,11 +104,12 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       ? `Today’s busiest second has ${perSecondText(system, own.load)}`
       : `The plan is ${perSecondText(system, plan.load)}, ${timesWords(plan.load / own.load)} ${today}`;
   const whose = plan === null ? "Today’s traffic" : "The plan";
+  const about = result.proven === null ? "about " : "";
   // Within the interval of the limit, the load may be above or below it.
   if (load > most && load > high)
     return answer(
       "bad",
-      `${whose} does not fit: all goals are met only up to ${figure} requests/s`,
+      `${whose} does not fit: all goals are met only up to ${about}${figure} requests/s`,
       `${opening}.`,
     );
   if (load > Math.min(most, low))
@@ -121,7 +122,7 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   if (plan === null)
     return answer(
       tone,
-      `All goals are met up to ${figure} requests/s, ${timesWords(most / own.load)} today’s traffic`,
+      `All goals are met up to ${about}${figure} requests/s, ${timesWords(most / own.load)} today’s traffic`,
     );
   return answer(
     tone,
@@ -170,7 +171,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     first.full.busy >= NEARLY ? "full first" : `the bottleneck, at ${percentText(first.full.busy, 2)} busy`;
   // A part that is full long before any goal is missed may have nothing to do with the limit.
   const full =
-    first.full.load < EARLY * limit && next !== undefined
+    first.full.load < EARLY * limit && next?.full != null && EARLY * next.full.load < limit
       ? `${is(first)} full from ${perSecondText(system, first.full.load)} requests/s on, with all goals met. ${is(next)} next`
       : `${is(first)} ${state}`;
   if (larger === null) {
@@ -187,7 +188,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     return [`${full}. Even ${added} did not carry ${load} requests/s in a simulation.`];
   const cost = larger.cost === null || bill === null ? "" : `: ${costText(larger.cost, bill.unit)} more`;
   const how = larger.holds === null ? "by estimate" : "as one simulation shows";
-  return [`${full}. ${load} requests/s need ${added}${cost}, ${how}.`];
+  return [`${full}. Carrying ${load} requests/s takes ${added}${cost}, ${how}.`];
 }
 
 const theName = (name: string): string => (isMany(name) ? name : `the ${name}`);
@@ -209,8 +210,13 @@ const isMany = (name: string): boolean =>
 /** The reason for leaving out the scenario's faults. */
 function faultsText({ withoutFaults }: System): string[] {
   if (withoutFaults === undefined) return [];
-  const goals = withoutFaults.length === 1 ? "a goal is" : `${withoutFaults.length} goals are`;
-  return [`With the scenario's faults, ${goals} missed at every tested load.`];
+  const goals = listText(
+    withoutFaults.map((id) => `“${id}”`),
+    3,
+  );
+  const subject =
+    withoutFaults.length > 1 ? `the goals ${goals} are` : goals === "" ? "a goal is" : `the goal ${goals} is`;
+  return [`With its faults, ${subject} missed at every tested load.`];
 }
 
 /** The effect of losing a data centre: "Without the data centre fra-1, only 2 of 3 requests are answered." */

@@ -45,12 +45,13 @@ export const numbersOf = ({ values, tested }: CapacityResult): readonly number[]
 
 export const goalText = ({ system }: CapacityResult, id: string): string => system?.goals[id] ?? id;
 
-/** "“99 of 100 reservations answered within 2 s” and “no seat given twice” are missed" */
+/** "“99 of 100 reservations answered within 2 s” is missed"; several goals go by their ids. */
 export function missedText(result: CapacityResult): string {
-  const names = brokenThroughout(result).map(({ id }) => `“${goalText(result, id)}”`);
-  return names.length === 0
-    ? "A goal is missed"
-    : `${listText(names)} ${names.length === 1 ? "is" : "are"} missed`;
+  const [first, ...others] = brokenThroughout(result);
+  if (first === undefined) return "A goal is missed";
+  return others.length === 0
+    ? `“${goalText(result, first.id)}” is missed`
+    : `The goals ${listText([first, ...others].map(({ id }) => `“${id}”`))} are missed`;
 }
 
 /**
@@ -91,17 +92,17 @@ export function fullestText(
 /** How well the limit is known, in sentences. */
 export function sureText(result: CapacityResult): string[] {
   const { limit, proven, axis, budgets } = result;
-  if (limit === null) return [];
+  if (limit === null || result.gap !== undefined) return [];
   const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
   const count = budgets.filter(({ severity }) => severity === "error").length;
   const near = nounAt(axis) === undefined ? "At" : "With";
   return [
     low === high
-      ? `The limit is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
+      ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
       : `The limit lies between ${low} and ${most}.`,
     proven === null
       ? "That is an estimate. The runs were too few (--runs) or too short to promise that a check passes."
-      : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.${proven.at.number === limit.at.number ? "" : " Nearer the limit, it may be undecided."}`,
+      : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.${[low, valueTexts(result, limit.at)[0]].includes(valueTexts(result, proven.at)[0]) ? "" : " Nearer the limit, it may be undecided."}`,
   ];
 }
 

@@ -19,7 +19,8 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   const { axis, from, to, bound, assumes, status, find, limit, proven, system } = result;
   const valueWords = (place: Place): string =>
     axis === LOAD ? valueTexts(result, place)[1] : partText(axis, place.text);
-  const elsewhere = `The limit is outside this range. To search another range: --vary ${axis}=LOWEST..HIGHEST`;
+  const vary = `--vary ${axis}=LOWEST..HIGHEST`;
+  const elsewhere = `This range has no limit in it. To search another: ${vary}`;
   const answer = (
     tone: Answer["tone"],
     place: Place,
@@ -65,13 +66,13 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       to,
       isCounted
         ? `Not even ${enoughText(valueWords(to), to)}${forLoad}`
-        : `No value of ${axis} from ${from.text} to ${to.text} meets all goals`,
+        : axis === LOAD
+          ? `Not even ${valueWords(from)} meets all goals`
+          : `No value of ${axis} from ${from.text} to ${to.text} meets all goals`,
       `${missedText(result)} at every tested value.`,
       ...(isUnmoved(result)
         ? [`That hardly depends on ${axis}. Ask “why” for the cause.`]
-        : bound === undefined
-          ? [elsewhere]
-          : []),
+        : [`Ask “why” for the cause${bound === undefined ? `, or search another range: ${vary}` : "."}`]),
     );
   if (limit === null)
     return answer(

@@ -85,66 +85,78 @@ export function betterSide(
   changes: Comparison["changes"],
   pairs: number,
 ): Answer {
-  const figures = onceEach(compared);
-  const sure = figures.filter(({ move }) => move === "better" || move === "worse");
-  const perhaps = figures.filter(
-    (figure) => figure.move.startsWith("perhaps") || (figure.move === "not judged" && isNoticeable(figure)),
-  );
+  // Another traffic changes the rate of answers by itself.
+  const isOtherTraffic = changes.some(({ path }) => path.startsWith("traffic."));
+  const figures = onceEach(compared).filter(({ id }) => !(isOtherTraffic && id.endsWith(".goodput")));
+  const moved = figures.filter((figure) => isNoticeable(figure) && !isForAnswers(figure, compared));
+  const sure = moved.filter(isSureMove);
+  const perhaps = moved.filter(({ move }) => move.startsWith("perhaps") || move === "not judged");
   const isSure = sure.length > 0;
-  const all = [...(isSure ? sure : perhaps)].sort(
+  const all = (isSure ? sure : perhaps).toSorted(
     (figure, other) => Number(isAskedFor(other)) - Number(isAskedFor(figure)) || byNotice(figure, other),
   );
   const [first] = all;
-  if (first === undefined) {
-    const isSame = compared.every(({ a, b }) => a === b);
-    return {
-      tone: "warn",
-      headline: "No difference was seen.",
-      details: pairs === 0 || isSame ? [] : [MORE_SEEDS],
-    };
-  }
-  const isAgainst = (figure: MovedFigure): boolean =>
-    directionOf(figure) !== directionOf(first) && isNoticeable(figure) && !isForAnswers(figure, compared);
+  if (first === undefined) return withoutDifference(compared, moved.length > 0 && pairs > 0);
+  const isAgainst = (figure: MovedFigure): boolean => directionOf(figure) !== directionOf(first);
   const against = all.find(isAgainst);
   // A more noticeable figure may have changed in the other direction, but without significance.
   const unsure = isSure
-    ? [...perhaps].sort(byNotice).find((figure) => isAgainst(figure) && byNotice(figure, first) < 0)
+    ? perhaps.toSorted(byNotice).find((figure) => isAgainst(figure) && byNotice(figure, first) < 0)
     : undefined;
+  const side = `${sideText(changes)} ${isSure ? "is" : "may be"}`;
+  const doubts = isSure ? [] : [MORE_SEEDS];
+  if (against !== undefined && isSeenByUsers(against))
+    return {
+      tone: "warn",
+      headline: `${side} better in one way and worse in another.`,
+      details: [...[first, against].map((figure) => capitalised(movedText(figure))), ...doubts],
+    };
   return {
     tone: !isSure ? "warn" : directionOf(first) === "better" ? "good" : "bad",
-    headline: `${sideText(changes)} ${isSure ? "is" : "may be"} ${movedText(first)}`,
+    headline: `${side} ${movedText(first)}`,
     details: [
       ...(against === undefined ? [] : [`${isSure ? "But" : "Perhaps"} ${movedText(against)}`]),
       ...(unsure === undefined ? [] : [`Perhaps ${movedText(unsure)} ${MORE_SEEDS}`]),
-      ...(all.length > 1 ? [countsText(all, isSure)] : []),
-      ...(isSure ? [] : [MORE_SEEDS]),
+      ...doubts,
     ],
+  };
+}
+
+const isSureMove = ({ move }: MovedFigure): boolean => move === "better" || move === "worse";
+
+const isSeenByUsers = (figure: FigureSides): boolean =>
+  isAskedFor(figure) || NOTICED.some((pattern) => pattern.test(figure.id));
+
+/** @param isOpen whether a figure moved noticeably, but within chance */
+function withoutDifference(compared: readonly MovedFigure[], isOpen: boolean): Answer {
+  const isSame = compared.every(({ a, b }) => a === b);
+  return {
+    tone: "warn",
+    headline: isOpen
+      ? "No difference was seen beyond chance."
+      : `No difference was seen${isSame ? "" : " that users would notice"}.`,
+    details: isOpen ? [MORE_SEEDS] : [],
   };
 }
 
 function sideText(changes: Comparison["changes"]): string {
   const called = calledBy(changes, "after");
-  return called === null ? "B" : `${capitalised(called)} it`;
+  return called === null ? "B" : `${capitalised(called)}, it`;
 }
 
 const directionOf = ({ a, b, better }: MovedFigure): "better" | "worse" =>
   b > a === (better === "more") ? "better" : "worse";
 
+/** "better: the share of buy requests answered went from 97 % to 100 %." */
 function movedText(figure: MovedFigure): string {
   const { text, unit, a, b } = figure;
-  return `${directionOf(figure)}: ${inPlainWords(text)} ${figureText(b, unit, a)} instead of ${figureText(a, unit, b)}.`;
+  const words = inPlainWords(text)
+    .replace(/, (?!or )(.+)$/, " ($1)")
+    .replace(/^attempts (?:a (.+)|for each of (.+)s)$/, "number of attempts per $1$2");
+  const isShareOf = unit === "share" && /answered|refused|failed|later than|not handled|^stale/.test(words);
+  const subject = isShareOf ? `the share of ${words}` : /^(what|the) /.test(words) ? words : `the ${words}`;
+  return `${directionOf(figure)}: ${subject} went from ${figureText(a, unit, b)} to ${figureText(b, unit, a)}.`;
 }
-
-/** "3 figures better, 1 figure worse." */
-function countsText(all: readonly MovedFigure[], isSure: boolean): string {
-  const counts = (["better", "worse"] as const).flatMap((way) => {
-    const count = all.filter((figure) => directionOf(figure) === way).length;
-    return count === 0 ? [] : [`${figuresText(count)} ${isSure ? "" : "perhaps "}${way}`];
-  });
-  return `${counts.join(", ")}.`;
-}
-
-const figuresText = (count: number): string => `${count} figure${count === 1 ? "" : "s"}`;
 
 /** The changes of settings, without the name and description. */
 export const settingsIn = (changes: Comparison["changes"]): Comparison["changes"] =>
@@ -162,7 +174,11 @@ export function settingText(path: string, written: string): string {
   const [group = "", last = ""] = names.length > 1 ? names.slice(-2) : ["", ...names];
   if (group === "servers") return `${settingText(group, written)} in ${clip(last, 40)}`;
   const [family = "", part = ""] = names;
-  if (names.length === 3 && ["services", "partners", "queues"].includes(family))
+  if (names.length === 5 && names[2] === "calls")
+    return `${settingText(last, written)} for calls from ${clip(part, 40)} to ${clip(group, 40)}`;
+  if (path === "traffic.load" && /^[\d.]+$/.test(written)) return `with ${written} times the traffic`;
+  if (names.length === 3 && last === "admit") return `with ${written} of ${clip(part, 40)} requests admitted`;
+  if (names.length === 3 && ["services", "partners", "queues", "requests"].includes(family))
     return `${settingText(last, written)} of ${clip(part, 40)}`;
   const name = last === "count" ? group : last;
   const words = clip(name.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase(), 40);

@@ -137,6 +137,8 @@ export const replicationSchema = z.strictObject({
   people: peopleSchema.optional(),
   /** Whether many calls to a service were sent again. With another seed, such a system may collapse. */
   isRetrying: z.literal(true).optional(),
+  /** Why met goals say less than they seem to: "most answers to page requests were degraded". */
+  caveat: z.string().optional(),
   /** Loads of parts without a limit in the scenario. */
   needs: z.array(needSchema).optional(),
 });

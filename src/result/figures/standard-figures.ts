@@ -117,7 +117,7 @@ function queueFigures(result: Result): Figure[] {
     const lost = ratio(missing / result.scale.k, (written + missing) / result.scale.k);
     return [
       figure(result, `${id}.late`, "share", "less", text, lateRecords(result, queue)),
-      figure(result, `${id}.lost`, "share", "less", `${queue} messages never handled`, lost),
+      figure(result, `${id}.lost`, "share", "less", `${queue} messages not handled by the end`, lost),
       age,
     ];
   });

@@ -55,6 +55,9 @@ const LISTED = {
   /** Goals on which seeds disagree. */
   undecided: (all) =>
     `Too close to call with three seeds: ${goals(all)}. The command “check” tries more seeds.`,
+  /** Goals without a verdict in a single run, which questions count as missed. */
+  growing: (all, why = "") =>
+    `Here, ${goals(all)} ${all.length === 1 ? "counts" : "count"} as missed: ${why}.`,
   /** Goals so close to their limits that any change may decide them. */
   close: (all) => `Left out as too close to call: ${goals(all)}.`,
   /** Goals that are missed now, and that no lower load meets with all seeds. */
@@ -99,7 +102,7 @@ const LISTED = {
   /** What a question does not vary. */
   fixed: (all) => `Not varied: ${names(all)}.`,
   /** Values that decide a goal with some seeds only. */
-  unsure: (all) => `Halved or doubled, ${names(all)} may decide a goal: that depends on chance.`,
+  unsure: (all) => `Halved or doubled, these decide a goal in some runs only: ${names(all)}.`,
   /** Changes that do as much as the one before. */
   alike: (all) => `${capitalised(names(all, "or"))} would do the same.`,
   /** What was skipped to save time. */
@@ -115,6 +118,19 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 /** The findings of a run on a question. */
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
   findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
+
+/** The reason why a question counts goals as missed that the run leaves undecided. */
+export function growingIn({ goals = [] }: Result, missed: readonly string[]): AnswerFinding {
+  const open = goals.filter(
+    ({ id, isKept, unsettled }) => isKept === null && unsettled && missed.includes(id),
+  );
+  const why = open[0]?.unsettled ?? "";
+  return {
+    kind: "growing",
+    all: open.flatMap(({ id, unsettled }) => (unsettled === why ? [id] : [])),
+    tried: why,
+  };
+}
 
 /**
  * A system that answers again has not recovered if a trouble has blocked threads for good.

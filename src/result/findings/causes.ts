@@ -244,11 +244,12 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   });
 }
 
-/** Missed goals that a rerun clearly misses, too. */
-const stillMissed = ({ goals = [] }: Result, { missed, closeGoals = [] }: Rerun): string[] =>
-  missed.filter(
-    (id) => !closeGoals.includes(id) && goals.some((goal) => goal.id === id && goal.isKept === false),
-  );
+/** Missed goals that a rerun clearly misses, too. If there are any, goals that only the rerun misses are among them. */
+function stillMissed({ goals = [] }: Result, { missed, closeGoals = [] }: Rerun): string[] {
+  const clearly = goals.filter(({ id }) => missed.includes(id) && !closeGoals.includes(id));
+  const isAnyLeft = clearly.some(({ isKept }) => isKept === false);
+  return clearly.flatMap(({ id, isKept }) => (isAnyLeft && isKept !== null ? [id] : []));
+}
 
 function isHelping({ comparison: { effect, measure, worse }, goals }: Tried): boolean {
   // Answers that fail instead of being slow are no gain.

@@ -2,6 +2,7 @@ import { amountText } from "../bill.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import {
+  capitalised,
   constant,
   joined,
   minus,
@@ -28,6 +29,8 @@ import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 /** "ten times as many", if the shortage has named the same size. */
 export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
   const [, few, size] = /^too (few|little) (.+)$/.exec(plainText(what)) ?? [];
+  const [, inServers] = /^\w+ in the (servers of .+)$/.exec(size ?? "") ?? [];
+  if (plainText(more) === `ten times the ${inServers}`) return ["ten times as many servers"];
   return plainText(more) === `ten times the ${size}`
     ? [`ten times as ${few === "few" ? "many" : "much"}`]
     : more;
@@ -104,7 +107,12 @@ export function sameText(result: Result, { without, missed }: FindingOf<"harmles
 const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ name: text }}.`]);
 
 /** The outcome of a change, and the goals that it meets. If it alters no count, or only how many requests clients send, the goals are enough. */
-export function outcomeAndGoals(result: Result, comparison: Comparison, goals: readonly string[]): Sentence {
+export function outcomeAndGoals(
+  result: Result,
+  comparison: Comparison,
+  goals: readonly string[],
+  beforeHarm = "But",
+): Sentence {
   const { effect, measure, after, worse } = comparison;
   const met = verdictText("cause", comparison, goals);
   const { clear, close, unconfirmed } = byCertainty(goals, comparison);
@@ -131,7 +139,7 @@ export function outcomeAndGoals(result: Result, comparison: Comparison, goals: r
       msg`${outcome(result, comparison)}.`,
       ...alsoText(result, comparison),
       ...meets,
-      ...worseText(result, comparison),
+      ...worseText(result, comparison, beforeHarm),
       ...doubtText(comparison),
     ],
     " ",
@@ -155,9 +163,9 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     goals,
   } = finding;
   const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ", each enough alone" : ""}`;
-  const then = outcomeAndGoals(result, without, goals);
+  const then = outcomeAndGoals(result, without, goals, finding.isPart ? "And" : "But");
   if (shortage !== undefined)
-    return msg`Cause: ${what}, and ${shortage.what}. Without the former and with ${shortage.more}, ${then}`;
+    return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
   if (finding.isPart === true) return msg`Leaving out only ${what} is not enough: ${then}`;
   const them = (faults.length > 1 && happened === what) || finding.isList ? "them" : "that";
   return joined(
@@ -172,12 +180,14 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 
 /** What else the runs show about a cause. */
 export function contextText({ goals = [] }: Result, { partner, missed }: FindingOf<"cause">): Sentence[] {
-  const areAll = missed.length > 1 && missed.length === goals.filter(({ isKept }) => isKept === false).length;
+  const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
+  const newly = missed.filter((id) => !still.includes(id));
+  const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined ? [] : [msg`The harm needed ${partner}, too.`]),
-    ...(missed.length === 0
+    ...(partner === undefined ? [] : [msg`This cause does harm only together with ${partner}.`]),
+    ...(still.length === 0
       ? []
-      : [msg`Even so, ${{ name: areAll ? "the same goals" : goalsText(missed) }} would have been missed.`]),
+      : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
   ];
 }
 
@@ -228,6 +238,18 @@ export function doubtText(comparison: Comparison): Sentence[] {
   return [msg`With other random numbers, ${effect}.`];
 }
 
+/** A harm that grows, or that is new. */
+function increaseText(
+  who: Sentence,
+  fared: Sentence,
+  { before, after }: Pick<Change, "before" | "after">,
+): Sentence {
+  const [is, was] = pairOf(after, before);
+  return before.value === 0
+    ? msg`${is} ${inNumber(after, who)} would have ${fared}, instead of none.`
+    : msg`more ${who} would have ${fared}: ${is} instead of ${was}.`;
+}
+
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
@@ -235,14 +257,11 @@ export function worseText(
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, before, after, how, ...slow }) => {
-    const [is, was] = pairOf(after, before);
     const fared = how === "unanswered" ? ["gone unanswered"] : msg`taken ${overText(slow)}`;
-    return msg`more ${requestNoun(result, step)} would have ${fared}: ${is} instead of ${was}.`;
+    return increaseText(requestNoun(result, step), fared, { before, after });
   });
-  const messages = (change: Change | undefined, how: string) => {
-    const [is, was] = change === undefined ? [] : pairOf(change.after, change.before);
-    return is && was ? [msg`more messages would have been ${how}: ${is} instead of ${was}.`] : [];
-  };
+  const messages = (change: Change | undefined, how: string) =>
+    change === undefined ? [] : [increaseText(["messages"], [`been ${how}`], change)];
   // Missing messages count as late, too.
   const areAllMissing =
     moreLost !== undefined && moreLost.after.value >= (1 - TENTH) * (moreLate?.after.value ?? 0);
@@ -311,6 +330,7 @@ export function conditionsText(
       : []),
     ...(isGenerous &&
     !changed.unconfirmedGoals?.length &&
+    !goals.some((goal) => changed.closeGoals.includes(goal)) &&
     ((goals.length > 0 && missed.length + undecided.length === 0) || changed.after.value === 0)
       ? [["A smaller increase may be enough."]]
       : []),
@@ -357,12 +377,10 @@ function stillLostText(result: Result, { effect, measure, only, after }: Compari
 /** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
 export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
   const { changed, goals } = finding;
-  const isStillMissed = finding.kind === "remedy" && finding.missed.length + finding.undecided.length > 0;
-  const isBroken = finding.kind === "remedy" && finding.broken.length > 0;
+  const isBad =
+    finding.kind === "remedy" && [...finding.missed, ...finding.undecided, ...finding.broken].length > 0;
   // "But" follows good news only.
-  const [beforeBroken, beforeHarm] = [isStillMissed, isStillMissed || isBroken].map((isBad) =>
-    isBad ? "And" : "But",
-  ) as [string, string];
+  const beforeHarm = isBad ? "And" : "But";
   // A verdict follows the gain, because "this" after a harm would refer to the harm.
   const counts = (word: string, verdicts: readonly Sentence[] = []) => [
     ...(changed.effect === "none"
@@ -378,12 +396,9 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
       " ",
     );
-  const verdicts = [
-    ...verdict(verdictText("remedy", changed, goals, finding.missed, finding.undecided)),
-    ...(finding.broken.length === 0
-      ? []
-      : [msg`${beforeBroken} with it, ${{ name: goalsText(finding.broken) }} would have been missed.`]),
-  ];
+  const verdicts = verdict(
+    verdictText("remedy", changed, goals, finding.missed, finding.undecided, finding.broken),
+  );
   // A change that sheds requests on purpose is told by their kind.
   const harms =
     changed.effect === "worse" && changed.worse.length > 0

@@ -20,7 +20,7 @@ import {
   withTimeText,
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
-import { keysSentence, needsTold } from "../parts/needs.ts";
+import { keysSentence, needsTold, whenSlowedText } from "../parts/needs.ts";
 import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
@@ -74,12 +74,12 @@ export function findingText(result: Result, finding: Finding): Sentence {
         ? ["never handled"]
         : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return capitaliseSentence(
-        msg`${late} ${messages(result, finding.queue)} were ${how}.${missingText(result, finding)}`,
+        msg`${late} ${messages(result, finding.queue)} ${wasWere(finding.count)} ${how}.${missingText(result, finding)}`,
       );
     }
     case "twice":
       return capitaliseSentence(
-        msg`${partOf(result, finding)} ${messages(result, finding.queue)} were handled twice.`,
+        msg`${partOf(result, finding)} ${messages(result, finding.queue)} ${wasWere(finding.count)} handled twice.`,
       );
     case "unfinished":
       return msg`At the end, ${finding.what}.`;
@@ -95,7 +95,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`${when}, ${shareText(finding.share)} ${requestNoun(result, finding.step)} went unanswered.`;
     }
     case "assumes":
-      return msg`This assumes that ${needsTold(result, finding.needs, "has")}. ${keysSentence(finding.needs)}.`;
+      return msg`This assumes that ${needsTold(result, finding.needs, "has")}${whenSlowedText(result, finding.needs)}. ${keysSentence(finding.needs)}.`;
     case "beside":
       return msg`${{ name: finding.name }}: ${shareText(finding.share)} ${requestNoun(result, finding.step)} went unanswered.`;
     case "cause":
@@ -146,11 +146,13 @@ export function findingText(result: Result, finding: Finding): Sentence {
   }
 }
 
+const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");
+
 /** Follows the count of late messages, which includes the missing ones. */
 function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
   if (missing === undefined) return [];
   const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
-  return msg` Of these messages, ${count(missing)} ${missing.value === 1 ? "was" : "were"} ${how}.`;
+  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}.`;
 }
 
 /** Changes may contain commas. */

@@ -68,17 +68,24 @@ export function firstFindings(
     const isLost = ({ kind }: Finding) => Number(kind === "unanswered");
     const next = others.filter((finding) => !isMinor(finding)).sort((a, b) => isLost(b) - isLost(a));
     const all = [first, ...next];
-    // If space is short, a cause is left out that one before it names as its partner.
+    // A cause is left out that one before it names as its partner, unless it decides another goal.
     const isNamed = (one: Finding | undefined, at: number) =>
-      all.length > FIRST_MAX[question] &&
       one?.kind === "cause" &&
-      all.slice(0, at).some((other) => other?.kind === "cause" && other.partner === one.what);
+      all
+        .slice(0, at)
+        .some(
+          (other) =>
+            other?.kind === "cause" &&
+            other.partner === one.what &&
+            one.overMs === undefined &&
+            one.goals.every((goal) => other.goals.includes(goal)),
+        );
     const shown = all.filter((one, at) => !isNamed(one, at)).slice(0, FIRST_MAX[question]);
     return some.filter((finding) => finding.kind === "goals" || shown.includes(finding));
   });
 }
 
-/** The first remedy, the first one without a condition, one that meets more goals than these, and one for lost messages. What is no remedy, such as a standby, stays. */
+/** The first remedy, the first one without a condition, one that meets more goals than these, one for lost messages, and one for a goal that is left. What is no remedy, such as a standby, stays. */
 function firstRemedies(all: readonly Finding[]): Finding[] {
   const remedies = all.filter((finding) => finding.kind === "remedy");
   const first = [remedies[0], remedies.find(({ condition }) => condition === undefined)];
@@ -88,6 +95,8 @@ function firstRemedies(all: readonly Finding[]): Finding[] {
     remedies.find(({ goals }) => goals.length > most),
     remedies.find(({ changed }) => changed.measure === "missing"),
   ];
+  const met = shown.flatMap((remedy) => remedy?.goals ?? []);
+  shown.push(remedies.find(({ goals }) => goals.some((goal) => !met.includes(goal))));
   return all.filter((finding) => finding.kind !== "remedy" || shown.includes(finding));
 }
 

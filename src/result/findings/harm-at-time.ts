@@ -91,3 +91,13 @@ function lostDuring(result: Result, { fromMs, windowMs, counts }: FaultHarm): So
   const span = [windowAt(result, fromMs), windowAt(result, fromMs + counts.length * windowMs)] as const;
   return requests(result, span, "refused", "failed");
 }
+
+/** Whether most requests were lost anyway while faults lasted, so that their own harm cannot be counted. */
+export function isHiddenByOutage(result: Result, { atMs, untilMs }: FaultGroup): boolean {
+  const span = [windowAt(result, atMs), windowAt(result, untilMs ?? result.clock.toMs)] as const;
+  const [lost, answered] = [
+    requests(result, span, "refused", "failed"),
+    requests(result, span, "full", "degraded"),
+  ];
+  return lost.value > answered.value;
+}

@@ -29,15 +29,13 @@ import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
+import { caveatText } from "./caveat.ts";
 import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { idleFaultText } from "./idle-fault.ts";
-import { lateFaultText } from "./late-fault.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { lossWeight, slowAnswers } from "./slow-answers.ts";
 import { type Spell, spellsOf } from "./spells.ts";
-import { standstillText } from "./standstill.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** Maximum number of spells that a sentence names. */
@@ -361,7 +359,7 @@ function goals(result: Result): Finding[] {
   const alone = partlyMet(result);
   const partly =
     alone === undefined
-      ? (idleFaultText(result) ?? standstillText(result) ?? lateFaultText(result))
+      ? caveatText(result)
       : msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`;
   const slow = slowAnswers(result);
   const byLosses = goals.flatMap((goal) =>
@@ -388,11 +386,16 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
   const { goals = [] } = result;
   // A single lost request may spoil a second, which is no outage to a reader.
   const hasNoOutage = !areManyRequests(result, unansweredRequests(result));
+  const lost = requestFindings(result).find((one) => one.kind === "unanswered");
+  const lastedMs = (lost?.spells.at(-1)?.toMs.value ?? 0) - (lost?.spells[0]?.fromMs.value ?? 0);
+  // The first sentence has the time of nearly all losses, which may be shorter than the goal allows.
+  const seemsRecovered = ({ max }: Goal) =>
+    hasNoOutage || (lost?.isOpenEnded === false && lastedMs <= (max ?? 0));
   const place = goals.findIndex(
     (goal) =>
       goal.isKept === false &&
       goal.value !== null &&
-      (UNCOUNTED.includes(goal.figure ?? "") || (goal.figure === "recovery" && hasNoOutage)) &&
+      (UNCOUNTED.includes(goal.figure ?? "") || (goal.figure === "recovery" && seemsRecovered(goal))) &&
       !isClaim(result, goal),
   );
   const goal = goals[place];
@@ -424,10 +427,10 @@ function whyUndecided(goals: readonly Goal[]): string | undefined {
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
-    return `chance may decide ${them}: this run ${isWithin ? "meets" : "misses"} ${them}`;
+    return `this run ${isWithin ? "meets" : "misses"} ${them}, but one with other random numbers may not`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
-  return reasons.length > 0 && reasons.every((why) => why?.startsWith("chance may decide"))
+  return reasons.length > 0 && reasons.every((why) => why?.endsWith("random numbers may not"))
     ? "chance may decide them"
     : undefined;
 }

@@ -43,6 +43,7 @@ export function verdictText(
   met: readonly string[],
   missed: readonly string[] = [],
   undecided: readonly string[] = [],
+  broken: readonly string[] = [],
 ): string {
   const { clear, close, unconfirmed } = byCertainty(met, comparison);
   const verbs = VERBS[of];
@@ -53,6 +54,7 @@ export function verdictText(
       [verbs.unconfirmed, unconfirmed],
       ["still misses *", missed],
       ["may still miss *", undecided],
+      ["newly misses *", broken],
     ] as const
   )
     .filter(([, ids]) => ids.length > 0)

@@ -63,6 +63,15 @@ const KINDS = [
       unit: "",
     },
   },
+  {
+    ...{ key: /^services\.(.+)\.start\.takes$/, any: 0, few: Number.POSITIVE_INFINITY, what: "" },
+    ...{
+      who: "new servers of *",
+      has: "are ready at once",
+      would: "would have to be ready at once",
+      unit: "",
+    },
+  },
   // Users of slow requests wait longer than for a page.
   {
     ...{ key: /^client\.timeout$/, any: 0, few: Number.POSITIVE_INFINITY, what: "s" },
@@ -153,19 +162,26 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
     const name = kind.key.exec(need.key)?.[1] ?? "";
     const figure = withText(sumAt(result, "needs", place, "most"), (count) => countText(count));
     const what = need.most === 1 ? kind.what.replace(/s$/, "") : kind.what;
-    const isSlowed =
-      kind.who === OF_DATABASE.who && result.incidents?.some((fault) => fault.kind === "slowDatabase");
     return [
       {
         who: name || kind.who,
         used:
           kind.has === "takes"
             ? msg`got up to ${figure} ${what} in one second`
-            : msg`needs ${figure} ${what}${kind.unit}${isSlowed ? " to keep up when it is slowed" : ""}`,
+            : msg`needs ${figure} ${what}${kind.unit}${isSlowed(result, need) ? " to keep up when it is slowed" : ""}`,
       },
     ];
   });
 }
+
+const isSlowed = ({ incidents = [] }: Result, need: Need): boolean =>
+  kindOf(need)?.who === OF_DATABASE.who && incidents.some(({ kind }) => kind === "slowDatabase");
+
+/** Follows needs that are far above the traffic, because a fault slows a database. */
+export const whenSlowedText = (result: Result, needs: readonly Need[]): string =>
+  needs.some((need) => isSlowed(result, need))
+    ? ". A database needs that much to keep up when a fault slows it"
+    : "";
 
 /** "Not set in the file: `services.app.cores`" */
 export const keysSentence = (needs: readonly Need[]): Sentence =>

@@ -18,7 +18,7 @@ export function threadsRunOut(
   const lost = world.edges.flatMap(({ services }) => services?.lostThreads ?? []);
   if (lost.length === 0) return undefined;
   const { fromMs } = steadySpan(world, result, met);
-  const { toMs, fromMs: startMs } = world.params;
+  const { toMs } = world.params;
   if (fromMs >= toMs) return undefined;
   const found = lost.flatMap((threads) => {
     const isMet = met.has(threads.service) && !showsRestart(threads.service, world, result);
@@ -34,7 +34,7 @@ export function threadsRunOut(
   const when =
     blocked.length >= first.all
       ? `has run out of ${what}`
-      : `runs out of ${what} after ${durationText(atMs - startMs, 2)}`;
+      : `runs out of ${what} ${durationText(atMs - toMs, 2)} after the run’s end`;
   return `${service} ${when}: calls from ${caller} to ${called} that get no answer keep them. A timeout frees them: \`services.${caller}.calls.${called}.timeout\``;
 }
 

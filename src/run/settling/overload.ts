@@ -13,6 +13,8 @@ import {
   type OfferedLoad,
   utilisationOf,
 } from "../../scenario/flow/flow.ts";
+import { operationsOf } from "../../scenario/flow/operations.ts";
+import { meanMs } from "../../scenario/flow/times.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { namedSetting } from "../../scenario/parts/actions.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
@@ -59,12 +61,14 @@ interface Overload {
   leastRps: number;
   capacityRps: number;
   room: number;
+  /** The queue that grows, if it is not the part's own. */
+  queue?: string | undefined;
   /** Whether `room` are calls that a rate limit allows in advance. Further calls are rejected. */
   isBurst?: boolean;
 }
 
 /**
- * The message if steady traffic alone overloads the access servers, a service, a partner or a bounded queue during the whole run, and its queue is still not
+ * The message if steady traffic alone overloads the access servers, a service, a partner, a bounded queue or an item during the whole run, and its queue is still not
  * full at the end: then figures depend on the length of the run. Short peaks and full queues need no message, because the figures show
  * them.
  *
@@ -78,6 +82,7 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
     ...servicesAsked(scenario, minimumLoad),
     ...partnersAsked(scenario, minimumLoad),
     ...refusingQueuesAsked(scenario, minimumLoad),
+    ...itemsAsked(scenario, minimumLoad),
   ].find(
     ({ id, leastRps, capacityRps, room }) =>
       leastRps >= capacityRps &&
@@ -86,10 +91,10 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
       !wasFull(id),
   );
   if (overloaded === undefined) return undefined;
-  const { id, label = id, leastRps, capacityRps, room, isBurst } = overloaded;
+  const { id, label = id, leastRps, capacityRps, room, queue, isBurst } = overloaded;
   const [asked, can] = ratesApart(leastRps, capacityRps);
   if (isBurst !== true)
-    return `${label} receives ${asked} and can serve ${can}, so its queue grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`;
+    return `${label} receives ${asked} and can serve ${can}, so ${queue === undefined ? "its queue" : `the queue ${queue}`} grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`;
   const lastsMs = (1000 * room) / (leastRps - capacityRps);
   return `${id} receives ${asked} and accepts ${can}: its burst of ${countText(room)} calls ends after ${durationText(lastsMs, 2)}`;
 }
@@ -187,6 +192,23 @@ function refusingQueuesAsked(scenario: Scenario, flow: LoadEstimate): Overload[]
   });
 }
 
+/** The load of the busiest rows of items. Only a request's first use of an item is certain, because it may find nothing left. */
+function itemsAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
+  return Object.entries(scenario.items ?? {}).flatMap(([id, { count, turn, hot }]) => {
+    if (turn === undefined) return [];
+    const lockingRps = sum(flow.access.loads, ({ rateRps, work }) => {
+      const first = operationsOf(work).find(({ operation: { read, write, take } }) =>
+        [read, write, take].includes(id),
+      );
+      return first === undefined || first.operation.read === id ? 0 : first.share * rateRps;
+    });
+    const rows = Math.min(count, hot?.count ?? count);
+    const [leastRps, capacityRps] = [(lockingRps * (hot?.share ?? 1)) / rows, 1000 / meanMs(turn)];
+    const label = count > 1 ? `a row of ${id}` : id;
+    return [{ id, label, leastRps, capacityRps, room: Number.POSITIVE_INFINITY }];
+  });
+}
+
 /** The load of partners from all their callers, which include consumers of queues. */
 function partnersAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
   return Object.entries(scenario.partners ?? {}).flatMap(([id, partner]) => {
@@ -206,9 +228,10 @@ function partnersAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
         if (capacityRps === undefined || leastRps < capacityRps) return [];
         const places = maxWaiting(flow.access.loads, id, scenario, callGraphOf(scenario));
         const inQueues = roomInQueues(callers, timeout, scenario);
-        return [
-          { id, leastRps, capacityRps, room: Math.min(places, (capacityRps * waitMs) / 1000) + inQueues },
-        ];
+        const room = Math.min(places, (capacityRps * waitMs) / 1000) + inQueues;
+        // Only consumers wait at the partner. Their messages wait in the queue.
+        const [busiest] = callers.toSorted((a, b) => b.rateRps - a.rateRps);
+        return [{ id, leastRps, capacityRps, room, queue: busiest?.kind || undefined }];
       },
     );
   });

@@ -2,9 +2,9 @@ import { sum } from "d3-array";
 import type { STEPS } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { lowestRps, peakRps } from "../checks/traffic.ts";
-import { customTraffic } from "../parts/traffic.ts";
+import { curvesOf, customTraffic } from "../parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario.ts";
-import { accessTimeOf } from "../steps.ts";
+import { accessTimeOf, hasOnlyCustomRequests } from "../steps.ts";
 import type { WorkStep } from "./operations.ts";
 import { meanMs, timesNeeded } from "./times.ts";
 
@@ -54,6 +54,45 @@ export function begunIn(scenario: Scenario, during: Span | undefined): StartRate
 
 /** Number of requests of all kinds that begin in the busiest second. */
 export function begunTogether(scenario: Scenario): number {
-  const { requests, steps } = begunIn(scenario, undefined);
-  return sum([...requests.values(), ...Object.values(steps)]);
+  const { traffic, requests = {} } = scenario;
+  const curves = curvesOf(traffic);
+  if (!hasOnlyCustomRequests(scenario) || curves.some(([, { closed }]) => closed !== undefined)) {
+    const begun = begunIn(scenario, undefined);
+    return sum([...begun.requests.values(), ...Object.values(begun.steps)]);
+  }
+  // Peaks at different times do not add up.
+  const withFollowers = (name: string, curve: TrafficCurve): TrafficCurve[] => [
+    curve,
+    ...(requests[name]?.then ?? []).flatMap((next) =>
+      withFollowers(next.request, following(curve, next.share, meanMs(next.after))),
+    ),
+  ];
+  const all = curves.flatMap(([name, curve]) => withFollowers(name, curve));
+  const together = {
+    background: all.flatMap(({ background }) => background),
+    rounds: all.flatMap(({ rounds }) => rounds),
+    measured: all.flatMap(({ measured = [] }) => measured),
+  };
+  return (traffic.load ?? 1) * peakRps(together);
+}
+
+/** The traffic of a request that a share of the users send some time after another one. */
+function following(
+  { background, rounds, measured = [] }: TrafficCurve,
+  share: number,
+  afterMs: number,
+): TrafficCurve {
+  const later = <Level extends { from: number; to: number; rate: number }>(level: Level): Level => ({
+    ...level,
+    ...{ from: level.from + afterMs, to: level.to + afterMs, rate: share * level.rate },
+  });
+  return {
+    background: background.map(later),
+    measured: measured.map(later),
+    rounds: rounds.map((round) => ({
+      ...round,
+      at: round.at + afterMs,
+      frames: round.frames.map((frame) => ({ ...frame, rate: share * frame.rate })),
+    })),
+  };
 }

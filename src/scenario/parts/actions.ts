@@ -195,7 +195,8 @@ function changeOf<More extends z.ZodRawShape>(custom: CustomNames | undefined, m
 /** The part that an action changes and its new value, as reports print them. @param requests the name of users' requests in these texts */
 export function actionText(action: Change, requests: "shakes" | "requests"): { part: string; text: string } {
   const [part, text] = partAndText(action, requests);
-  return { part, text: action.name ?? text };
+  // Somebody's own system has no sets.
+  return { part, text: action.name ?? (requests === "requests" ? text.replace(/ per set$/, "") : text) };
 }
 
 function partAndText({ set, to }: Change, requests: string): [part: string, text: string] {

@@ -95,7 +95,9 @@ const KINDS = {
     {
       set: aSet(),
       hangs: flag(
-        whatIf("Whether calls to the database hang until their deadline, instead of failing at once"),
+        whatIf(
+          "Whether calls to the database hang until their deadline (network.callTimeout), instead of failing at once",
+        ),
       ).prefault(false),
     },
   ),

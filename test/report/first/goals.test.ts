@@ -32,6 +32,6 @@ test("a goal whose figure had not settled says so only if that leaves it without
     const goal = { ...missed("slow"), isKept, unsettled: "9 more calls wait at node" };
     return goals(viewOf({ ...fixtureResult(), goals: [goal] }), [], [])?.text.replace(/<[^>]*>/g, "");
   };
-  expect(textOf(null)).toContain("Because 9 more calls wait at node");
+  expect(textOf(null)).toContain("Undecided: 9 more calls wait at node");
   expect(textOf(false)).not.toContain("9 more calls");
 });

@@ -131,7 +131,10 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: soon, figure: queueAg
     "5min",
   );
   expect(await answerAbout(system, "edge")).toEqual([matching(/too much for the system, even without /)]);
-  expect(await answerAbout(system, "why")).toEqual([matching(/^Cause: too few consumers of thumbs\./)]);
+  expect(await answerAbout(system, "why")).toEqual([
+    matching(/^Cause: too few consumers of thumbs\./),
+    matching(/^Here, the goal “soon” counts as missed: thumbs receives /),
+  ]);
 });
 
 test("More servers come with smaller pools if their database takes no more connections.", async () => {

@@ -40,7 +40,9 @@ faults:
   - {kind: grayPartner, partner: pages, failures: 100%, at: 5s, for: 45s}
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
-    matching(/^Cause: second failed\. .* The harm needed the failing partner first, too\./),
+    matching(
+      /^Cause: second failed\. .* This cause does harm only together with the failing partner first\./,
+    ),
   );
 });
 
@@ -137,7 +139,5 @@ requests: {join: {does: [call: web]}}
 services: {web: {servers: 1, threads: 3, cores: 3, queue: 3, does: [logic: 100ms, publish: mails]}}
 queues: {mails: {consumers: {all: 4}, serviceTime: 100ms}}
 budgets: [{id: up, figure: availability, min: 99%}, {id: soon, figure: queueAge, queue: mails, max: 8s}]`);
-  expect(all).toContainEqual(
-    matching(/^What would help: 3 servers of web .* the goal “soon” would have been missed/),
-  );
+  expect(all).toContainEqual(matching(/^What would help: 3 servers of web .*, but newly misses “soon”/));
 });

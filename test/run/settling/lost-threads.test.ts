@@ -26,12 +26,12 @@ const whyOf = async (text: string): Promise<string | undefined> => {
 
 test("A short run passes no check if calls that are never answered will block all threads, and the reason says when.", async () => {
   expect(await verdictsOf(shop())).toEqual({ orders: "undecided" });
-  // 0.2 threads a second are lost, so 40 threads last for 200 s.
+  // 0.2 threads a second are lost, so 40 threads last for 200 s, of which the run has 120.
   const why = (await whyOf(shop())) ?? "";
   const [, minutes = "0", seconds = "0"] =
-    /^shop runs out of threads after (\d+) min(?: (\d+) s)?: /.exec(why) ?? [];
-  expect(60 * Number(minutes) + Number(seconds)).toBeGreaterThan(120);
-  expect(60 * Number(minutes) + Number(seconds)).toBeLessThan(300);
+    /^shop runs out of threads (?:(\d+) min )?(?:(\d+) s )?after the run’s end: /.exec(why) ?? [];
+  expect(60 * Number(minutes) + Number(seconds)).toBeGreaterThan(0);
+  expect(60 * Number(minutes) + Number(seconds)).toBeLessThan(180);
   expect(why).toContain("`services.shop.calls.post.timeout`");
 });
 
@@ -72,5 +72,7 @@ test("A run passes if the number of busy threads grows only with the traffic.", 
 
 test("Without a limit on threads, calls that are never answered block the connections of a pool.", async () => {
   const pooled = shop(", calls: {post: {pool: 20, whenFull: wait}}").replace("threads: 20", "threads: none");
-  expect(await whyOf(pooled)).toMatch(/^shop runs out of connections to post after [2-4] min/);
+  expect(await whyOf(pooled)).toMatch(
+    /^shop runs out of connections to post (\d+ s|[12] min).* after the run’s end/,
+  );
 });

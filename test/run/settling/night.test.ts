@@ -168,7 +168,7 @@ queues: {mail: {calls: provider}}
       `queues.mail.consumers=${consumers}`,
     );
   expect(queueAlone(400)).toBe(
-    "provider receives 120/s and can serve 100/s, so its queue grows without limit",
+    "provider receives 120/s and can serve 100/s, so the queue mail grows without limit",
   );
   expect(queueAlone(800)).toBeUndefined();
   // After 20 s calls run out of time, or find all threads taken and the queue full: the figures show both.

@@ -81,8 +81,8 @@ export function refusedConnections(result: Result): Moment[] {
     );
     const end = since.findIndex(isEnd);
     const most = since.slice(0, end < 0 ? undefined : end).at(-1)?.text ?? text;
-    const said = most === text ? text : most.replace(/ on (?=\d)/, " on up to ");
-    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: said }}`, [], part);
+    const later = most === text ? [] : msg`later ${{ name: most.replace(/^.* (?=on )/, "") }}`;
+    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}`, later, part);
   });
 }
 

@@ -39,9 +39,11 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
       const more = isFirst ? i * offered : offered - before;
       const isMany = more >= REPORTED_MIN * result.scale.k && isSignificant(offered, before, result.scale.k);
       // Requests that follow others set in some time after the start.
-      const isRampingUp =
-        i <= 1 &&
-        (scenarioValue(result, "traffic", step) === undefined || (before > 0 && isFollowing(result, step)));
+      const isAtStart = i <= 1 || windows.slice(0, i - 1).every((earlier) => earlier.offered === 0);
+      const hasOwnTraffic = ["background", "rounds", "measured"].some(
+        (key) => scenarioList(result, "traffic", step, key).length > 0,
+      );
+      const isRampingUp = isFollowing(result, step) && (hasOwnTraffic ? i <= 1 && before > 0 : isAtStart);
       return !isRampingUp && isNear && isMany && offered >= SURGE_MIN * before;
     });
     const [before, now] = [windows[w - 1], windows[w]];

@@ -15,9 +15,13 @@ export interface Answer {
   readonly guesses?: { readonly quiet?: readonly string[] | undefined } | undefined;
 }
 
-/** An answer while its sentences are read, with the unchanged run. */
-export interface Asked {
+/** An answer while its sentences are read. */
+export interface Asked extends Runs {
   readonly answer: Answer;
+}
+
+/** The unchanged run of a scenario, and a way to run it with changes. */
+export interface Runs {
   readonly own: Json;
   readonly simulate: Simulate;
   /** Whether the scenario accepts these changes. */
@@ -27,15 +31,15 @@ export interface Asked {
 export type Changes = readonly string[];
 
 /** Seeds that no search uses. */
-const NEW_SEEDS = ["new/1", "new/2", "new/3"];
+export const NEW_SEEDS = ["new/1", "new/2", "new/3"];
 
 /** Whether something is so in the run that a user would try, or else with every new seed. */
-export async function isSeen(asked: Asked, set: Changes, isSo: (run: Json) => boolean): Promise<boolean> {
+export async function isSeen(asked: Runs, set: Changes, isSo: (run: Json) => boolean): Promise<boolean> {
   return isSo(await asked.simulate(set)) || isAlways(asked, set, isSo);
 }
 
 export async function isAlways(
-  { own, simulate }: Asked,
+  { own, simulate }: Runs,
   set: Changes,
   isSo: (run: Json) => boolean,
 ): Promise<boolean> {
@@ -53,7 +57,7 @@ export const goalsIn = (text: string): string[] => idsIn(text.replace(/^the goal
 
 /** No variant has the opposite verdict on any of these goals. */
 export async function haveVerdict(
-  asked: Asked,
+  asked: Runs,
   variants: readonly Changes[],
   goals: readonly string[],
   isMet: boolean,
@@ -66,7 +70,7 @@ export async function haveVerdict(
 }
 
 /** Goals that have one verdict with the scenario's own seed and all new ones. */
-export async function clearGoals(asked: Asked, isMet: boolean): Promise<string[]> {
+export async function clearGoals(asked: Runs, isMet: boolean): Promise<string[]> {
   const found: string[] = [];
   for (const goal of goalsOf(asked.own)) {
     const isSo = (run: Json) => verdictOn(run, goal) === isMet;
@@ -84,10 +88,10 @@ export async function allOf(...checks: (() => Verdict | Promise<Verdict>)[]): Pr
   return true;
 }
 
-export const faultsOf = ({ own }: Asked) => (own.scenario.resolved.faults ?? []) as readonly Fault[];
+export const faultsOf = ({ own }: Runs) => (own.scenario.resolved.faults ?? []) as readonly Fault[];
 
 /** Switches off all faults but one. */
-export const withoutFaults = (asked: Asked, but?: Fault): Changes =>
+export const withoutFaults = (asked: Runs, but?: Fault): Changes =>
   faultsOf(asked).flatMap((fault, i) => (fault === but ? [] : [`faults.${i}.off=true`]));
 
 export const msText = (ms: number): string => `${Math.round(ms)}ms`;

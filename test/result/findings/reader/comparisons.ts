@@ -100,11 +100,22 @@ const VERDICTS: readonly Form<Compared>[] = [
     (compared, list) => areGoals(compared, list, isWithin),
   ],
   ["may still miss (.+)", (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== false)],
+  [
+    "newly misses (.+)",
+    (compared, list) => {
+      const wasMissed = areGoals(
+        { ...compared, changed: compared.own },
+        list,
+        (goal) => goal.isKept !== false,
+      );
+      return wasMissed === true ? areGoals(compared, list, (goal) => goal.isKept === false) : wasMissed;
+    },
+  ],
   ["still misses (.+)", (compared, list) => areGoals(compared, list, (goal) => goal.isKept === false)],
 ];
 
 const clausesOf = (text: string): string[] =>
-  text.replace(/the goals? /, "").split(/, (?:and |but )?(?=would|meets|only just|still|may still)/);
+  text.replace(/the goals? /, "").split(/, (?:and |but )?(?=would|meets|only just|still|may still|newly)/);
 
 async function areVerdicts(compared: Compared, text: string): Promise<Verdict> {
   for (const clause of clausesOf(text)) {
@@ -244,7 +255,7 @@ async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
 export async function isConfirmed(compared: Compared): Promise<Verdict> {
   const [, verdicts = ""] = /This ((?:would|meets|only just) [^.]+)/.exec(compared.text) ?? [];
   const met = clausesOf(verdicts)
-    .filter((clause) => !/^(may )?still/.test(clause))
+    .filter((clause) => !/^((may )?still|newly)/.test(clause))
     .flatMap((clause) => idsIn(clause.replace(/^[^“]+/, "")).ids);
   const missed = (await missedWithOtherSeeds(compared)).filter((id) => met.includes(id));
   if (missed.length > 0) return `other seeds miss ${missed}`;
@@ -286,6 +297,10 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    `(?:But|And|Then|With it,) ${COUNT} (.+) would have ${VERBS}, instead of none`,
+    (compared, now, who, verb) => areCounts(compared, countOf(compared.own, who, verb), now, "0"),
+  ],
+  [
     "Leaving out only (.+) is not enough: (.+)",
     (compared, what, outcome) => {
       const isEnough = compared.changed.goals?.every(isMet) === true;
@@ -298,14 +313,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ set }) => set.some((change) => change.includes(".pool=")) || "it changes no pool",
   ],
   [
-    "Even so, the same goals would have been missed",
-    ({ own, changed }) =>
-      own.goals?.every(({ isKept }, i) => isKept !== false || changed.goals?.[i]?.isKept === false) ||
-      "some goal is not missed",
-  ],
-  [
-    "(?:(?:But|And) with it|Even so), (.+) would have been missed",
-    (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => goal.isKept === false),
+    "The goals? (.+) would still have been missed(?:, and the goals? (.+) too)?",
+    (compared, still, newly) => areGoals(compared, `${still}, ${newly}`, (goal) => goal.isKept === false),
   ],
   [
     `Even so, ${COUNT} requests? would have gone unanswered`,
@@ -325,7 +334,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => !isMet(goal)),
   ],
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
-  ["This ((?:would|meets|only just|still|may still) .+)", areVerdicts],
+  ["This ((?:would|meets|only just|still|may still|newly) .+)", areVerdicts],
   [
     "With other random numbers, there was hardly any harm to begin with, so chance decides whether it happens",
     async (compared) => {
@@ -358,13 +367,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "The harm needed .+, too",
+    "This cause does harm only together with .+",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
       const { set = [] } =
         own.findings?.find(
-          ({ text, set }) => text.includes(" The harm needed ") && set?.join() !== compared.set.join(),
+          ({ text, set }) => text.includes(" only together with ") && set?.join() !== compared.set.join(),
         ) ?? {};
       const left = [count(changed), count(await simulate(set))];
       return (

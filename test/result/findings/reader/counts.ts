@@ -205,7 +205,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `${PART} (?:payments|messages of (.+)) were not handled within ${DURATION}`,
+    `${PART} (?:payments|messages of (.+)) (?:was|were) not handled within ${DURATION}`,
     (own, part, whole, queue) => {
       const { late = 0, missing = 0, owed = 0 } = own.books?.[queue || "wallet"] ?? {};
       return isPart(own, [part, whole], queue === "" ? lateOf(own) : late + missing, owed);
@@ -228,14 +228,14 @@ export const COUNTS: readonly Form<Json>[] = [
       "no queue lacks as many",
   ],
   [
-    `${PART} messages of (.+) were handled twice`,
+    `${PART} messages of (.+) (?:was|were) handled twice`,
     (own, part, whole, queue) => {
       const { writtenTwice = 0, publishedTwice = 0, owed = 0 } = own.books?.[queue] ?? {};
       return isPart(own, [part, whole], writtenTwice + publishedTwice, owed);
     },
   ],
   [
-    `${PART} messages of (.+) were never handled`,
+    `${PART} messages of (.+) (?:was|were) never handled`,
     (own, part, whole, queue) => {
       const { missing = 0, owed = 0 } = own.books?.[queue] ?? {};
       return isPart(own, [part, whole], missing, owed);
@@ -331,7 +331,7 @@ export const COUNTS: readonly Form<Json>[] = [
   ],
   // These sentences repeat members of the result, or tell what was tried.
   [
-    "(?:At the end, .+ (?:were still owe|too much was in wallet)|This assumes |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
+    "(?:At the end, .+ (?:were still owe|too much was in wallet)|This assumes |A database needs that much |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
     () => true,
   ],
   [

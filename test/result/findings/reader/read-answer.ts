@@ -149,6 +149,12 @@ const FORMS: readonly Form<Asked>[] = [
         (list, i) => list === "" || idsIn(list).ids.every((id) => id in ([own.totals, own.books][i] ?? {})),
       ) || "no such part",
   ],
+  [
+    "Here, (.+) counts? as missed: (.+)",
+    ({ own }, goals, why) =>
+      goalsIn(goals).every((id) => own.goals?.some((goal) => goal.id === id && goal.unsettled === why)) ||
+      "the run gives another reason",
+  ],
   ["No cause was found for missing (.+)", areMissed],
   [
     "Even without the cause, (.+) would have been missed",

@@ -1,0 +1,25 @@
+import { mostReduced } from "../first/left-out.ts";
+import { requestNoun } from "../first/words.ts";
+import { LOSS_SHARES } from "../losses.ts";
+import { msg, type Sentence } from "../message.ts";
+import type { Result } from "../result.ts";
+import { idleFaultText } from "./idle-fault.ts";
+import { lateFaultText } from "./late-fault.ts";
+import { saturatedAtEndText } from "./saturated-at-end.ts";
+import { standstillText } from "./standstill.ts";
+
+/** Why met goals say less than they seem to, as a clause that fits after "but". */
+export const caveatText = (result: Result): Sentence | undefined =>
+  idleFaultText(result) ?? standstillText(result) ?? lateFaultText(result);
+
+/** The caveat of a check, which prints no other findings of a run. */
+export function caveatOfCheck(result: Result): Sentence | undefined {
+  const most = mostReduced(result);
+  const isMostlyDegraded = most !== undefined && most.share.value > LOSS_SHARES.most;
+  const saturated = saturatedAtEndText(result);
+  return (
+    caveatText(result) ??
+    (saturated && msg`at the end, ${saturated}`) ??
+    (isMostlyDegraded ? msg`most answers to ${requestNoun(result, most.step)} were degraded` : undefined)
+  );
+}

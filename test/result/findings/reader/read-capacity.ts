@@ -1,0 +1,217 @@
+/** Reads the sentences of `hongbao capacity` back, and runs the scenario at the loads and sizes that they name. */
+import {
+  allOf,
+  type Changes,
+  goalsOf,
+  haveVerdict,
+  isAlways,
+  type Runs,
+  verdictOn,
+  withoutFaults,
+} from "./answer-runs.ts";
+import {
+  answeredOf,
+  COUNT,
+  checked,
+  type Form,
+  numberIn,
+  offeredOf,
+  shareIn,
+  type Verdict,
+} from "./figures.ts";
+
+/** The members of `capacity.json` that are read. */
+export interface Search {
+  readonly axis: string;
+  readonly from: { readonly text: string };
+  readonly limit: { readonly high: { readonly number: number } } | null;
+  readonly system?: {
+    readonly own: { readonly load: number; readonly perSecond: number };
+    readonly larger: { readonly sets: Changes } | null;
+  };
+}
+
+interface Searched extends Runs {
+  readonly search: Search;
+  /** The changes that all runs of the search had. */
+  readonly base: Changes;
+}
+
+/** "About" may be off by this factor, and a figure of two digits by half as much. */
+const ABOUT = 1.1;
+
+/** What is wrong with the sentences of a search; empty if all are true. */
+export async function falseCapacities(
+  runs: Runs,
+  search: Search,
+  lines: readonly string[],
+): Promise<string[]> {
+  const base = lines[0]?.startsWith("Without its faults") ? withoutFaults(runs) : [];
+  const wrong: string[] = [];
+  for (const sentence of lines.flatMap((line) => line.replace(/\.$/, "").split(/\. (?=[A-Z“\d])/))) {
+    const plain = sentence.replace(/^Without its faults, (.)/, (_, first: string) => first.toUpperCase());
+    const verdict = await checked(FORMS, { ...runs, search, base }, plain);
+    if (verdict !== true) wrong.push(`${sentence} (${verdict})`);
+  }
+  return wrong;
+}
+
+const atLoad = ({ base }: Searched, load: number): Changes => [
+  ...base,
+  `traffic.load=${load.toPrecision(4)}`,
+];
+
+function atRate(searched: Searched, rate: string, factor = 1): Changes {
+  const { load = 1, perSecond = 1 } = searched.search.system?.own ?? {};
+  return atLoad(searched, (factor * load * numberIn(rate)) / perSecond);
+}
+
+const withSize = ({ search }: Searched, count: number): Changes => [`${search.axis}=${count}`];
+
+/** No goal is missed with every new seed. */
+async function isCarried(runs: Runs, ...variants: Changes[]): Promise<Verdict> {
+  for (const set of variants.filter(runs.isValid))
+    for (const goal of goalsOf(runs.own))
+      if (await isAlways(runs, set, (run) => verdictOn(run, goal) === false))
+        return `${goal} is missed with ${set.join(" ")}`;
+  return true;
+}
+
+/** Some new seed does not meet all goals. */
+async function isTooMuch(runs: Runs, set: Changes): Promise<Verdict> {
+  const isAllMet =
+    runs.isValid(set) &&
+    (await isAlways(runs, set, (run) => goalsOf(run).every((goal) => verdictOn(run, goal))));
+  return !isAllMet || `all goals are met with ${set.join(" ")}`;
+}
+
+const isMetUpTo = (searched: Searched, about: string, rate: string): Promise<Verdict> =>
+  isCarried(searched, ...[about === "" ? 1 : 1 / ABOUT, 0.7].map((factor) => atRate(searched, rate, factor)));
+
+/** Beyond the limit, no other goal is always missed while these are always met. */
+async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
+  const ids = [...named.matchAll(/“(.+?)”/g)].map(([, id = ""]) => id);
+  const high = searched.search.limit?.high.number;
+  if (searched.search.axis !== "traffic.load" || high === undefined) return true;
+  const set = atLoad(searched, ABOUT * high);
+  const areMet = await isAlways(searched, set, (run) => ids.every((id) => verdictOn(run, id)));
+  return !areMet || isCarried(searched, set);
+}
+
+async function losesCampus(searched: Searched, campus: string, share: string): Promise<Verdict> {
+  const faults = (searched.own.scenario.resolved.faults ?? []).length;
+  const set = [...withoutFaults(searched), `faults.${faults}={kind: loseIdc, idc: ${campus}, at: 0s}`];
+  const run = await searched.simulate(
+    searched.isValid(set) ? set : [`faults=[{kind: loseIdc, idc: ${campus}, at: 0s}]`],
+  );
+  const answered = answeredOf(run) / offeredOf(run);
+  return Math.abs(answered - shareIn(share)) < 0.07 || `${answered} are answered`;
+}
+
+const RATE = `${COUNT} requests(?:/s| a second)`;
+const SIZE = String.raw`(\d+) [^,]+?`;
+
+const FORMS: readonly Form<Searched>[] = [
+  [
+    `All goals are met up to (about )?${RATE}, (?:twice|([\\d.]+) (times|% more than)) today’s traffic`,
+    (searched, about, rate, number, how) => {
+      const factor = how === "" ? 2 : how === "times" ? Number(number) : 1 + Number(number) / 100;
+      const rateOfFactor = factor * (searched.search.system?.own.perSecond ?? Number.NaN);
+      if (Math.abs(rateOfFactor / numberIn(rate) - 1) > 0.06) return `that factor gives ${rateOfFactor}`;
+      return allOf(
+        () => isMetUpTo(searched, about, rate),
+        () => isCarried(searched, searched.base),
+      );
+    },
+  ],
+  [
+    `Today’s traffic does not fit: all goals are met only up to (about )?${RATE}`,
+    (searched, about, rate) =>
+      allOf(
+        () => isMetUpTo(searched, about, rate),
+        () => isTooMuch(searched, searched.base),
+      ),
+  ],
+  [`Today’s traffic hardly fits: all goals are met up to (about )${RATE}`, isMetUpTo],
+  [
+    `All goals are met up to at least ${RATE}, and not at ${COUNT}`,
+    (searched, low, high) =>
+      allOf(
+        () => isMetUpTo(searched, "", low),
+        () => isTooMuch(searched, atRate(searched, high, ABOUT)),
+      ),
+  ],
+  [`No limit found up to ${RATE}.*`, (searched, rate) => isMetUpTo(searched, "", rate)],
+  [
+    "Not even ([\\d.]+) times its traffic meets all goals",
+    (searched, load) => isTooMuch(searched, atLoad(searched, Number(load))),
+  ],
+  [
+    "(?:Note: without its faults, all|All) goals are met up to (?:about )?([\\d.]+) times its traffic",
+    (searched, load) =>
+      isCarried(searched, [
+        ...withoutFaults(searched),
+        ...atLoad({ ...searched, base: [] }, Number(load) / ABOUT),
+      ]),
+  ],
+  [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
+  [
+    `The limit (?:lies between ${COUNT} and|is about) ${RATE}`,
+    (searched, low, high) =>
+      allOf(
+        () => isCarried(searched, atRate(searched, low || high, 1 / ABOUT)),
+        () => isTooMuch(searched, atRate(searched, high, ABOUT ** 2)),
+      ),
+  ],
+  [
+    `At ${RATE}, .+ met in \\d+ simulations, so a check passes there`,
+    (searched, rate) => isCarried(searched, atRate(searched, rate)),
+  ],
+  [
+    `Carrying ${RATE} takes .+, (by estimate|as one simulation shows)`,
+    (searched, rate, how) =>
+      isCarried(searched, [
+        ...atRate(searched, rate, how === "by estimate" ? 1 / ABOUT : 1),
+        ...(searched.search.system?.larger?.sets ?? []),
+      ]),
+  ],
+  [
+    `.+ full from ${RATE} on, with all goals met`,
+    (searched, rate) => isCarried(searched, atRate(searched, rate)),
+  ],
+  ["(?:With less, t|T)he first goals? to break: (.+)", breakFirst],
+  [
+    "With its faults, the goals? (.+) (?:is|are) missed at every tested load",
+    (searched, goals) =>
+      haveVerdict(
+        searched,
+        [[]],
+        [...goals.matchAll(/“(.+?)”/g)].map(([, id = ""]) => id),
+        false,
+      ),
+  ],
+  ["Without the data centre (\\S+), (?:only )?(.+) requests are answered", losesCampus],
+  [
+    `Not even ${SIZE} (?:is|are) enough.*`,
+    (searched, count) => isTooMuch(searched, withSize(searched, Number(count))),
+  ],
+  [
+    `${SIZE} may be enough.*, and (\\d+) are`,
+    (searched, _, count) => isCarried(searched, withSize(searched, Number(count))),
+  ],
+  [
+    `(?:With )?${SIZE}(?: (?:is|are) enough.*|, .+ so a check passes there)`,
+    (searched, count) => isCarried(searched, withSize(searched, Number(count))),
+  ],
+  // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
+  [
+    [
+      "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|There is no clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
+      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the bottleneck, at .+)",
+      "The runs were too few .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
+      "This assumes .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",
+      "No tested value .+|They miss different goals.+|To find it, .+|The limit is not known|At an end .+|A goal has no figure .+",
+    ].join("|"),
+    () => true,
+  ],
+];

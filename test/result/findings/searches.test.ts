@@ -1,0 +1,83 @@
+import { expect, test } from "vitest";
+import { begunTogether } from "../../../src/scenario/flow/rates.ts";
+import { scenarioOf } from "../../laws/small-night.ts";
+import { changesFor, searched } from "./searches-of.ts";
+import { variedSystem } from "./varied-system.ts";
+
+/** `test/study/searches.study.ts` tries more systems. */
+const SEEDS = ["c/0", "c/3", "c/10"];
+/** A busy machine may give the tests a tenth of a processor. */
+const PATIENCE_MS = 300_000;
+
+test.each(SEEDS)(
+  "No sentence of capacity or compare about the random system %s is refuted.",
+  async (seed) => {
+    const { capacity, compare } = await searched(variedSystem(seed));
+    const answers = [await capacity()];
+    for (const change of changesFor(seed, 2)) answers.push(await compare(change));
+    for (const { lines, refuted } of answers) {
+      expect(lines).not.toEqual([]);
+      expect(await refuted()).toEqual([]);
+    }
+  },
+  PATIENCE_MS,
+);
+
+/** Two cores that take 20 ms for a request carry under 100 requests a second. */
+const SHOP = `
+version: 1
+name: shop
+defaults: neutral
+run: {to: 20s, drain: 5s, scale: 1/1}
+client: {retries: 0}
+traffic: {page: {background: [{from: 0s, to: 20s, rate: 50/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, threads: 20, cores: 1, does: [logic: 20ms]}}
+budgets:
+  - {id: up, figure: availability, min: 95%}
+  - {id: fast, figure: latency, step: page, clock: service, quantile: 90%, max: 500ms}
+`;
+
+test("A limit that is too high, and a size that is too small, are found.", async () => {
+  const { lines, refuted } = await (await searched(SHOP)).capacity();
+  expect(await refuted()).toEqual([]);
+  const doubled = (pattern: RegExp) =>
+    lines.map((line) => line.replace(pattern, (rate) => String(2 * Number(rate))));
+  expect(await refuted(doubled(/(?<=The limit (?:lies between|is about) )\d+/))).toEqual([
+    expect.stringMatching(/^The limit .*\(\w+ is missed with traffic\.load=/),
+  ]);
+  expect(await refuted(doubled(/(?<=Carrying )\d+/))).toEqual([
+    expect.stringMatching(/^Carrying .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
+  ]);
+});
+
+test("A change that answers faster by answering less is not called better, and a sentence that hides its harm is found.", async () => {
+  const { compare } = await searched(SHOP.replace("50/s", "95/s"));
+  const { lines, refuted } = await compare("requests.page.admit=50%");
+  expect(lines[0]).toBe("With 50% of page requests admitted, it is better in one way and worse in another.");
+  expect(lines).toContainEqual(
+    expect.stringMatching(/^Worse: the share of .* answered went from 100 % to \d\d/),
+  );
+  expect(await refuted()).toEqual([]);
+  expect(await refuted(["B is better."])).toEqual([expect.stringMatching(/\(B is worse: /)]);
+});
+
+test("Less traffic is not called worse because fewer requests are answered each second.", async () => {
+  const { lines } = await (await searched(SHOP)).compare("traffic.load=0.5");
+  expect(lines.join(" ")).toMatch(/^With 0\.5 times the traffic, it is better: /);
+  expect(lines.join(" ")).not.toMatch(/worse/i);
+});
+
+test("Requests that follow a rush a minute later do not add to its busiest second.", async () => {
+  const exam = (after: string) =>
+    SHOP.replace("to: 20s, drain", "to: 90s, drain")
+      .replace(
+        /traffic: .*/,
+        "traffic: {page: {rounds: [{name: exam, at: 1s, frames: [{after: 0s, rate: 40/s}, {after: 10s, rate: 40/s}]}]}}",
+      )
+      .replace(
+        /requests: .*/,
+        `requests: {page: {does: [call: web], then: [{request: save, after: ${after}}]}, save: {does: [call: web]}}`,
+      );
+  expect(["60s", "2s"].map((after) => begunTogether(scenarioOf(exam(after), [])))).toEqual([40, 80]);
+});
