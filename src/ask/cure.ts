@@ -15,7 +15,7 @@ import { CureList, type CureSearch, type Found } from "./cures/cure-list.ts";
 import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
 import { findSizes } from "./cures/find-sizes.ts";
-import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
+import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
 import { ownOutcome } from "./losses.ts";
@@ -287,10 +287,11 @@ async function addTogether(
 async function addUnconditional(search: CureSearch): Promise<void> {
   const { trials, list, coarse } = search;
   const { found, sparing, own } = list;
-  if (sparing === undefined) return;
-  if (found.some(({ cure }) => cure.condition === undefined)) return;
-  const { changes, sets } = sparing;
-  const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
-  if (outcome !== undefined && !(await harmsQuietDay(search, sets, coarse)))
-    list.add(outcome, { what: changesText(changes) }, { place: 0 });
+  for (const { changes, sets } of sparing) {
+    if (found.some(({ cure }) => cure.condition === undefined)) return;
+    const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
+    if (outcome === undefined || degradesForGood(outcome, await trials.result())) continue;
+    if (!(await harmsQuietDay(search, sets, coarse)))
+      list.add(outcome, { what: changesText(changes) }, { place: 0 });
+  }
 }

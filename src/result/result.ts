@@ -65,7 +65,7 @@ export type FaultWords = z.infer<typeof faultWords>;
 const faultHarm = z.strictObject({
   /**
    * unanswered: requests without an answer. putOff: requests answered only later. late: late messages. again: requests sent again. stale:
-   * reads of data that was more than a second old. slow: answers that took more than a second; the count is a minimum.
+   * reads of data that was more than a second old. slow: answers that took more than a second; before version 0.25, the count is a minimum.
    */
   kind: z.enum(["unanswered", "putOff", "late", "again", "stale", "slow"]),
   /** The step or queue with nearly all of the harm. */

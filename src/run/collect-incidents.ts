@@ -9,6 +9,7 @@ import {
   OUTSIDE,
   UNSEEN,
 } from "../model/measure/blast-counts.ts";
+import type { Latencies } from "../model/measure/latencies.ts";
 import { missedBefore } from "../model/site/access-layer.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
 import type { Result } from "../result/result.ts";
@@ -29,7 +30,11 @@ const HURT_SHARE = 0.02;
 /**
  * The effect of each fault: when it was detected and avoided, when users had recovered, the affected requests, and which parts took over.
  */
-export function collectIncidents(world: WorldSnapshot, series: Result["series"]): Incidents {
+export function collectIncidents(
+  world: WorldSnapshot,
+  series: Result["series"],
+  latencies: Latencies,
+): Incidents {
   const { scenario, startMs, fromMs, k } = world.params;
   const { parts } = series;
   return world.incidents
@@ -75,6 +80,7 @@ export function collectIncidents(world: WorldSnapshot, series: Result["series"])
           rows: windows,
           missed,
           late,
+          latencies,
         }),
         blast: incident.counts.length === 0 ? null : blastOf(world, incident, windows),
         survivors: collectSurvivors(

@@ -199,7 +199,7 @@ export function collectLatencySeries(
   });
 }
 
-function inPartWindows(kept: LatencyWindows): LatencyWindows {
+export function inPartWindows(kept: LatencyWindows): LatencyWindows {
   return kept.windowMs < PART_WINDOW_MS ? kept.widened(PART_WINDOW_MS / kept.windowMs) : kept;
 }
 

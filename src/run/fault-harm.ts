@@ -7,9 +7,11 @@ import {
   OUTSIDE,
   UNSEEN,
 } from "../model/measure/blast-counts.ts";
+import type { Latencies, LatencyWindows } from "../model/measure/latencies.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
 import type { FaultHarm, Result, Step } from "../result/result.ts";
 import { unansweredForChart } from "../result/unanswered.ts";
+import { inPartWindows } from "./collect-steps.ts";
 
 type Series = Result["series"];
 type Counts = readonly number[];
@@ -25,6 +27,8 @@ interface FaultCounts {
   readonly missed: number;
   /** By queue and part window: messages that the fault made late. */
   readonly late: readonly { readonly queue: string; readonly counts: Counts }[];
+  /** Of all answered requests. */
+  readonly latencies: Latencies;
 }
 
 /** Requests that a fault delayed may fail this long after its end [ms]. */
@@ -44,7 +48,7 @@ export function harmOfFault(
   { params, nowMs, incidents }: WorldSnapshot,
   { atMs, untilMs = nowMs, counts }: IncidentSnapshot,
   series: Series,
-  { rows, missed, late }: FaultCounts,
+  { rows, missed, late, latencies }: FaultCounts,
 ): FaultHarm {
   const span: Span = [Math.max(atMs, series.fromMs), Math.min(untilMs + AFTERMATH_MS, nowMs)];
   const real = (counts: Counts): Counts => counts.map((count) => params.k * count);
@@ -72,9 +76,12 @@ export function harmOfFault(
     { kind: "stale", ...inParts, counts: counts.length > 0 ? oldReads(series, span) : [] },
   ];
   const worst = all.reduce((most, harm) => (sum(harm.counts) > sum(most.counts) ? harm : most));
-  return withTotal(
-    sum(worst.counts) > 0 ? worst : { kind: "slow", ...inParts, counts: slowAnswers(series, span) },
-  );
+  if (sum(worst.counts) > 0) return withTotal(worst);
+  const slow = params.steps.map((step, at) => ({
+    step,
+    counts: real(slowAnswers(inPartWindows(latencies.clientWindows[at] as LatencyWindows), series, span)),
+  }));
+  return withTotal({ kind: "slow", ...inParts, ...ofMainStep(slow) });
 }
 
 const sum = (counts: Counts): number => counts.reduce((total, count) => total + count, 0);
@@ -136,15 +143,16 @@ function unanswered(
       endMs += AFTERMATH_MS;
     return [{ step, counts: lost.slice(...windowsIn(series, windowMs, [fromMs, endMs])) }];
   });
-  const longest = Math.max(0, ...hurt.map(({ counts }) => counts.length));
-  const counts = Array.from({ length: longest }, (_, w) => sum(hurt.map((step) => step.counts[w] ?? 0)));
-  const main = hurt.find((step) => sum(step.counts) >= NEARLY_ALL * sum(counts));
   const [first] = windowsIn(series, windowMs, [fromMs, toMs]);
-  return {
-    kind: "unanswered",
-    ...(main && { of: main.step }),
-    ...{ fromMs: series.fromMs + first * windowMs, windowMs, counts: main?.counts ?? counts },
-  };
+  return { kind: "unanswered", fromMs: series.fromMs + first * windowMs, windowMs, ...ofMainStep(hurt) };
+}
+
+/** The counts of the step that has nearly all of them, or else their sums. */
+function ofMainStep(steps: readonly { step: string; counts: Counts }[]): Pick<Harm, "of" | "counts"> {
+  const longest = Math.max(0, ...steps.map(({ counts }) => counts.length));
+  const counts = Array.from({ length: longest }, (_, w) => sum(steps.map((step) => step.counts[w] ?? 0)));
+  const main = steps.find((step) => sum(counts) > 0 && sum(step.counts) >= NEARLY_ALL * sum(counts));
+  return main === undefined ? { counts } : { of: main.step, counts: main.counts };
 }
 
 /** Reads by part window that returned data more than a second old. */
@@ -156,23 +164,17 @@ function oldReads(series: Series, span: Span): Counts {
   return old.map((count, w) => (isMore && w >= first && w < end ? (count ?? 0) : 0));
 }
 
-const QUANTILES = [
-  ["clientP50Ms", 0.5],
-  ["clientP90Ms", 0.1],
-  ["clientP95Ms", 0.05],
-  ["clientP99Ms", 0.01],
-] as const;
+/** Slow answers of a window count if they are more than this share, and twice their share before the fault. Mobile networks cause fewer. */
+const SLOW_SHARE_MIN = 0.02;
 
-/** The smallest number of slow answers by part window that the quantiles prove, of steps that had fewer before the fault. */
-function slowAnswers(series: Series, span: Span): Counts {
+/** Slow answers of a step by part window. */
+function slowAnswers(latencies: LatencyWindows, series: Series, span: Span): Counts {
   const [first, end] = windowsIn(series, series.partWindowMs, span);
-  const slow = Object.values(series.latency).map((latency) => {
-    const shareIn = (w: number) =>
-      QUANTILES.find(([quantile]) => (latency[quantile]?.[w] ?? 0) > SLOW_MS)?.[1] ?? 0;
-    const usual = shareIn(first - 1);
-    return (latency.answered ?? []).map((count, w) =>
-      w >= first && w < end && shareIn(w) > usual ? shareIn(w) * (count ?? 0) : 0,
-    );
-  });
-  return Array.from({ length: end }, (_, w) => Math.round(sum(slow.map((counts) => counts[w] ?? 0))));
+  const shareIn = (w: number) => latencies.count(w, SLOW_MS) / Math.max(1, latencies.count(w));
+  const usual = shareIn(first - 1);
+  // A share above a half cannot double.
+  const least = Math.max(SLOW_SHARE_MIN, Math.min(2 * usual, (1 + usual) / 2));
+  return Array.from({ length: end }, (_, w) =>
+    w >= first && shareIn(w) > least ? latencies.count(w, SLOW_MS) : 0,
+  );
 }

@@ -16,7 +16,8 @@ import { type RunOptions, worldOptionsOf } from "./run-options.ts";
 import { inWordsOf } from "./scenario-fault.ts";
 import { lastingLosses } from "./settling/lasting-losses.ts";
 import { overloadMessage, queueOverload } from "./settling/overload.ts";
-import { queueOf } from "./settling/unfinished.ts";
+import { burstRunsOut } from "./settling/quota.ts";
+import { caughtUpWithoutTraffic, queueOf } from "./settling/unfinished.ts";
 import { Waits } from "./settling/waits.ts";
 import type { runOnThreads } from "./threads/on-threads.ts";
 import { whyOpen } from "./why-open.ts";
@@ -52,7 +53,7 @@ export async function simulate(
   const broken = brokenLaws(world, collected);
   if (broken.length > 0)
     throw new InvariantError("world", broken.join("; "), { timeMs: world.nowMs, seed: world.params.seed });
-  const overload = overloadMessage(scenario, worldOptions, collected);
+  const overload = overloadMessage(scenario, worldOptions, collected) ?? burstRunsOut(scenario, collected);
   const waits = new Waits(world, collected);
   const observed = scenario.budgets
     .filter(({ severity }) => severity !== "off")
@@ -70,6 +71,7 @@ export async function simulate(
           overload ??
           (isGood ? waits.threadsRunOut(budget) : undefined) ??
           (isGood ? queueOverload(queueOf(budget), scenario, worldOptions) : undefined) ??
+          (isGood ? caughtUpWithoutTraffic(budget, collected) : undefined) ??
           whyOpen(budget, figure, collected, scenario) ??
           lastingLosses(budget, figure, { world, result: collected });
         return why === undefined ? figure : { ...figure, unsettled: { why, endless: false } };

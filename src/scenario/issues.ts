@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import { z } from "zod";
 import { listText } from "../result/listed.ts";
 import { nearest } from "../result/nearest.ts";
 import { helpfulKeys } from "./custom-names.ts";
@@ -50,7 +50,11 @@ function problemOf(issue: z.core.$ZodIssue, root: SourceNode, schema: Schema): P
   const kind = complaint?.kind ?? "bad-value";
   const found = complaint?.found ?? foundText(node);
   const odd = node?.kind === "scalar" && typeof node.value === "string" ? whyOdd(node.value) : undefined;
-  const suggestion = complaint?.suggestion ?? suggestedBy(issue, node) ?? odd?.suggestion;
+  const suggestion =
+    complaint?.suggestion ??
+    suggestedBy(issue, node) ??
+    forEachKey(issue, node, schemaAt(schema, root, path)) ??
+    odd?.suggestion;
   const why = odd?.why ?? complaint?.why ?? whyNotSimulated(node);
   return {
     kind,
@@ -163,6 +167,21 @@ function suggestedBy(issue: z.core.$ZodIssue, node: SourceNode | undefined): str
     return node.text;
   const words = issue.code === "invalid_value" ? issue.values : (optionsOf(issue) ?? []);
   return typeof node.value === "string" ? nearest(node.value, words.map(String)) : undefined;
+}
+
+/** `timeout: 5s` stands for `{wifi: 5s, cellular: 5s}` if all keys of a small map accept the value. */
+function forEachKey(
+  issue: z.core.$ZodIssue,
+  node: SourceNode | undefined,
+  schema: Schema | undefined,
+): string | undefined {
+  if (issue.code !== "invalid_type" || issue.expected !== "object" || node?.kind !== "scalar")
+    return undefined;
+  const members = Object.entries((schema && membersOf(schema, () => undefined)) ?? {});
+  const isAccepted = members.every(([, member]) => z.safeParse(member, node.value).success);
+  return isAccepted && members.length > 0 && members.length <= SHOWN_KEYS_MAX
+    ? `{${members.map(([key]) => `${key}: ${node.text}`).join(", ")}}`
+    : undefined;
 }
 
 /** The schema of the value at a path. If it has several shapes, the tree decides. */

@@ -1,8 +1,9 @@
+import { sum } from "d3-array";
 import { inOwnWords, PART_KINDS, type PartKind, type Size, withName } from "../result/parts/kinds.ts";
 import { billOf } from "./bill.ts";
 import { setCount } from "./names.ts";
 import { queuesByName } from "./parts/queues.ts";
-import { type NumberPlace, placesAt } from "./places-at.ts";
+import { placesAt } from "./places-at.ts";
 import type { Scenario } from "./scenario.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 import { NO_LIMIT } from "./units/unit.ts";
@@ -20,6 +21,8 @@ export interface SizeParameter {
   readonly kinds: readonly PartKind[];
   readonly name: string | undefined;
   readonly size: Size;
+  /** Whether the maximum of a scaling rule grows only as far as the new number needs. Otherwise it grows in proportion. */
+  readonly keepsMax?: boolean;
 }
 
 /** All sizes of a scenario's parts, in the order in which a request meets them. Unlimited parts are left out. */
@@ -72,15 +75,24 @@ const isOfAllSets = (name: string | undefined, { queues }: Scenario): boolean =>
 /** The scenario with another number. If each region has its own number, they keep their proportions. */
 export function resized(
   scenario: Scenario,
-  { size, name, count, isCounted }: SizeParameter,
+  { size, name, count, isCounted, keepsMax = false }: SizeParameter,
   to: number,
 ): Scenario {
   const changed = structuredClone(scenario);
-  const change = ({ value, put }: NumberPlace): void => {
-    const more = (value * to) / count;
-    put(isCounted ? Math.max(Math.min(1, value), Math.round(more)) : more);
-  };
-  for (const key of size.keys) placesAt(changed, key, name).forEach(change);
+  for (const key of size.keys) {
+    const places = placesAt(changed, key, name);
+    const isKept = keepsMax && key.endsWith(".scaling.max");
+    const from = isKept
+      ? Math.min(
+          to,
+          sum(places, ({ value }) => value),
+        )
+      : count;
+    for (const { value, put } of places) {
+      const more = (value * to) / from;
+      put(isCounted ? Math.max(Math.min(1, value), Math.round(more)) : more);
+    }
+  }
   for (const { value, put } of size.shared === undefined ? [] : placesAt(changed, size.shared, name)) {
     const each = Math.floor((value * count) / to);
     // A single seat cannot be split.

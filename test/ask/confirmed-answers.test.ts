@@ -56,7 +56,9 @@ test("A guess that decides a goal with the file's seed alone is not called idle.
     share(seed > 0 || Number(services?.shop?.threads) >= 10),
   );
   expect(guesses?.unsure).toEqual(["services.shop.threads"]);
-  expect(all[0]).toMatch(/^Halved or doubled, services\.shop\.threads may decide a goal/);
+  expect(all[0]).toMatch(
+    /^Halved or doubled, these decide a goal in some runs only: services\.shop\.threads/,
+  );
 });
 
 test("A system has not recovered while its answers stay degraded.", async () => {
@@ -120,7 +122,9 @@ switches:
 budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(all).toContainEqual(
-    expect.stringMatching(/^What would help: all of these switches, .* meets the goal “up”/),
+    expect.stringMatching(
+      /^What would help: the switches .no ads. \(thrown at .* together.* meets the goal “up”/,
+    ),
   );
 });
 

@@ -72,7 +72,8 @@ test("A cure of a long run meets its goal in the whole run; a run of several min
   expect(await curesAfter(6e7, true)).toHaveLength(1);
 });
 
-test("If no larger size helps, the cure is a prepared switch, thrown when the first fault begins.", async () => {
+/** The cures of a shop whose ratings stay silent. */
+async function curesOfShop(goal: string) {
   const read = (sets: readonly string[]) =>
     withGoals(
       scenarioOf(
@@ -88,13 +89,22 @@ services:
   ratings: {threads: none, does: [wait: 20ms]}
 faults: [{kind: grayService, service: ratings, silent: 100%, at: 10s, for: 15s}]
 switches: [{name: no ratings, set: services.web.calls.ratings.made, to: 0%}]
-budgets: [{id: answered, figure: availability, min: 90%}]
+budgets: [{id: answered, ${goal}}]
 `,
         sets,
       ),
     );
-  const { cures } = await curesOfRun(await run(read([])), { read, window: {}, executor: inProcess() });
-  expect(cures).toMatchObject([
-    { goals: ["answered"], what: 'the switch "no ratings", thrown at 12:00:10', more: [] },
+  return (await curesOfRun(await run(read([])), { read, window: {}, executor: inProcess() })).cures;
+}
+
+test("If no larger size helps, the cure is a prepared switch, thrown when the first fault begins.", async () => {
+  expect(
+    await curesOfShop("figure: latency, step: page, clock: service, quantile: 90%, max: 100ms"),
+  ).toMatchObject([{ goals: ["answered"], what: 'the switch "no ratings", thrown at 12:00:10', more: [] }]);
+});
+
+test("A time-out that is enough comes without a larger size.", async () => {
+  expect(await curesOfShop("figure: availability, min: 90%")).toMatchObject([
+    { goals: ["answered"], what: "a time-out of 160 ms for calls from web to ratings", more: [] },
   ]);
 });

@@ -94,7 +94,9 @@ test.each(SYSTEMS)(
       ),
     );
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");
-    expect(page.replace(/\s+/g, " ")).toMatch(new RegExp(`Up to ${printedRate} requests.* 1 ${first} `, "i"));
+    expect(page.replace(/\s+/g, " ")).toMatch(
+      new RegExp(`Up to (about )?${printedRate} requests.* 1 ${first} `, "i"),
+    );
 
     const { sets = [], load = 0 } = system?.larger ?? {};
     const larger = [...sets, `traffic.load=${load}`].flatMap((set) => ["--set", set]);

@@ -78,7 +78,7 @@ test("Without a plan and prices, the answer names the maximum request rate and t
   expect(stdout).toMatch(
     /^All goals are met up to (about )?\d+ requests\/s, \d+ % more than today’s traffic\./,
   );
-  expect(stdout).toMatch(
+  expect(stdout.replaceAll("\n  ", " ")).toMatch(
     /\nWeb servers are full first\. Carrying \d+ requests\/s takes \d more web servers, by estimate\./,
   );
   expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: null } });

@@ -67,7 +67,7 @@ const CASES: [string, string, string][] = [
   [
     "one value where a map of few keys is due",
     "client: {timeout: 10s}",
-    'f.yaml:6:19: client.timeout: found "10s", expected a map of wifi and cellular',
+    'f.yaml:6:19: client.timeout: found "10s", expected a map of wifi and cellular (did you mean "{wifi: 10s, cellular: 10s}"?)',
   ],
   [
     "a key without a value",

@@ -48,8 +48,8 @@ export class CureList {
   open: readonly string[];
   /** Goals that no change meets at all. */
   unmet: readonly string[];
-  /** A change without a condition that meets no goal, but spares some requests. */
-  sparing: SettingFix | undefined;
+  /** Changes without a condition that meet no goal, but spare some requests, best first. */
+  readonly sparing: SettingFix[] = [];
   /** The harmless changes that were tried alone. */
   readonly partial: PartialFix[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */

@@ -13,6 +13,7 @@ import {
   setsIfLonger,
   settingFixes,
 } from "../setting-changes/fixes.ts";
+import { MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch } from "./cure-list.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./quiet-day.ts";
 
@@ -36,7 +37,9 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
     affordable >= all.length ? all : worstFaultFirst(all, await trials.result()).slice(0, affordable);
   for (const way of await settingFixes(trials, some, list.open, as, list)) {
     const [condition] = conditionsOf(way);
-    if (way.goals.length === 0) list.sparing ??= way;
+    // A change that halves the losses with one seed may not quite do so with the others.
+    if (condition === undefined && way.goals.every((goal) => goal === MOST_ANSWERED_GOAL))
+      list.sparing.push(way);
     const wanted = condition === undefined ? list.open : list.unmet;
     if (!way.goals.some((goal) => wanted.includes(goal))) continue;
     const isEnough = async (sets: Overrides) => {

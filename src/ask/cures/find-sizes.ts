@@ -4,8 +4,10 @@ import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/p
 import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { sizesText } from "../../result/sizes-text.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { serverCount } from "../../scenario/services/work.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
 import { limitsExceededBy, poolsToMatch, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
@@ -74,7 +76,9 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     list.compareWith((await trials.run([{ sets: [], k, seeds: 1 }]))[0] as TrialOutcome);
     const hopeless = k === coarse ? [] : await size.lostWithPlenty(list.open);
     for (const { levers: all, factor } of rounds) {
-      const levers = all.map((lever) => withinLimits(scenario, whereNeeded(scenario, lever, rooms)));
+      const levers = all.map((lever) =>
+        withinLimits(scenario, withMaxKept(scenario, whereNeeded(scenario, lever, rooms))),
+      );
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
       if (all === last && !list.missed.some((goal) => list.unmet.includes(goal))) break;
@@ -116,6 +120,17 @@ function withinLimits(scenario: Scenario, lever: SizeParameter): Lever {
   const fits = (factor: number) => limitsExceededBy(scenario, lever, amountOf(lever, factor)).length === 0;
   const factorMax = !lever.key.endsWith(".pool") || fits(MOST) ? undefined : SMALLER.find(fits);
   return factorMax === undefined ? lever : { ...lever, factorMax };
+}
+
+/** A scaling rule whose maximum is enough for the peak keeps it. A higher one would need smaller pools, or cost more. */
+function withMaxKept(scenario: Scenario, lever: SizeParameter): SizeParameter {
+  const { name = "", key, count } = lever;
+  const service = scenario.services?.[name];
+  const load = estimateLoad(scenario).services.get(name);
+  if (key !== `services.${name}.servers` || service?.scaling === undefined || load === undefined)
+    return lever;
+  const most = serverCount({ ...service, servers: service.scaling.max }, scenario);
+  return { ...lever, keepsMax: (utilisationOf(load) * count) / most < service.scaling.target };
 }
 
 /** Servers are added only in the region that lacks them, if that is a single one. */

@@ -226,12 +226,14 @@ export class LatencyWindows {
     return { binsAnOctave: 1 << BINS_AN_OCTAVE_LOG2, bins };
   }
 
-  /** Number of latencies in a window. */
-  count(window: number): number {
+  /** Number of latencies in a window, or of those in bins that lie wholly above a limit. */
+  count(window: number, overMs?: number): number {
     const bins = this.bins[window] ?? EMPTY;
+    this.scratch[0] = overMs ?? 0;
+    const first = overMs === undefined ? 0 : binOf(this.scratchBits[1]) + 1;
     let count = 0;
     // Not `for ... of`, which would create an object for each of up to 25 million bins.
-    for (let bin = 0; bin < bins.length; bin++) count += bins[bin];
+    for (let bin = first; bin < bins.length; bin++) count += bins[bin];
     return count;
   }
 

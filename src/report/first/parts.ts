@@ -108,7 +108,7 @@ function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
       : msg`at ${share} of the load that it can handle in time${lateQueues(result).some(({ queue }) => queue === load.name) ? `, but messages were ${result.books?.[load.name]?.late === 0 ? "lost" : "late"} for another reason` : ""}`;
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
   const lasts = withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
-  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? " for" : ", averaged over"} ${lasts}`;
+  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial ? " for at least" : " for") : ", averaged over"} ${lasts}`;
 }
 
 /** "13 % rejected"; calls to a partner may also wait until they time out. An overload control rejects requests before the part is busy all the time. */

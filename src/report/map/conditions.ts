@@ -1,3 +1,4 @@
+import { endMsOf } from "../../result/end-of-fault.ts";
 import { endsOf } from "../../result/findings/moments/moment.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -38,11 +39,9 @@ export class Conditions {
     for (const { kind, part, atMs, untilMs, text } of result.timeline) {
       if (kind === "fault") {
         // The reason, "line cut (fibre broken)", is in the table of faults. A fault may name several parts: "set-01, set-02".
-        const { updatedAfterMs } =
-          result.incidents?.find((one) => one.part === part && one.atMs === atMs && one.updatedAfterMs) ?? {};
         const fault = {
           fromMs: atMs,
-          toMs: updatedAfterMs ? atMs + updatedAfterMs : (untilMs ?? Infinity),
+          toMs: endMsOf(result, { part, atMs, untilMs }) ?? Infinity,
           text: text.replace(/ \([^()]*\)$/, ""),
         };
         for (const name of part.split(", ")) add(this.#faults, name, fault);

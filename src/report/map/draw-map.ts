@@ -190,7 +190,12 @@ function cacheText({ settings }: MapLink): string {
   return `cache ≤ ${typeof cache.hit === "number" ? shareText(cache.hit) : cache.hit}`;
 }
 
-function linkSvg({ link, line, state, look }: DrawnLink, hasLabel: boolean, options: MapOptions): string {
+function linkSvg(
+  { link, line, state, look }: DrawnLink,
+  hasLabel: boolean,
+  height: number,
+  options: MapOptions,
+): string {
   const { d } = line;
   const { x, anchor, rows } = figuresAt(line);
   const [from, to] = [link.from, link.to].map((id) => id.slice(id.indexOf("/") + 1));
@@ -201,6 +206,7 @@ function linkSvg({ link, line, state, look }: DrawnLink, hasLabel: boolean, opti
     ...(link.id === options.chosen ? ["chosen"] : []),
   ];
   const cache = cacheText(link);
+  const cacheY = rows[look.failedText === "" ? 1 : 2];
   const spoken = [`${from} to ${to}`, state?.text, state?.failedText, cache];
   return [
     `<g class="link ${classes.join(" ")}"${button("link", link.id, spoken, options)}>`,
@@ -211,7 +217,7 @@ function linkSvg({ link, line, state, look }: DrawnLink, hasLabel: boolean, opti
       ? [
           textAt("rate", x, rows[0], look.text, anchor),
           textAt("failed lost", x, rows[1], look.failedText, anchor),
-          cache === "" ? "" : textAt("size", x, rows[look.failedText === "" ? 1 : 2], cache, anchor),
+          cache === "" || cacheY > height ? "" : textAt("size", x, cacheY, cache, anchor),
         ]
       : []),
     "</g>",
@@ -243,7 +249,7 @@ export function mapSvg(
   });
   const labels = labelled(drawn);
   return [
-    ...drawn.map((link) => linkSvg(link, labels.has(link.link), options)),
+    ...drawn.map((link) => linkSvg(link, labels.has(link.link), placement.height, options)),
     ...[...parts.values()].map((part) => partSvg(part, looks.get(part.id) as PartLook, placement, options)),
   ].join("\n");
 }

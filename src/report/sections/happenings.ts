@@ -1,3 +1,4 @@
+import { endMsOf } from "../../result/end-of-fault.ts";
 import { type EventWithFacts, withFacts } from "../../result/event-facts.ts";
 import type { TimelineEvent } from "../../result/result.ts";
 import { html, type Markup, swatch } from "../markup.ts";
@@ -141,14 +142,8 @@ function cells(view: View, row: Row): string[] {
   return [at, EVENT_WORDS[kind], listText([...parts]), text === part ? "" : words(row), durationCell(row)];
 }
 
-/** A rolling update has no end of its own: it ends when all servers are replaced. */
-function withEndOfUpdate({ result }: View, event: TimelineEvent): TimelineEvent {
-  const { updatedAfterMs } =
-    result.incidents?.find(({ part, atMs }) => part === event.part && atMs === event.atMs) ?? {};
-  return event.kind === "fault" && updatedAfterMs != null
-    ? { ...event, untilMs: event.atMs + updatedAfterMs }
-    : event;
-}
+const withEndOfUpdate = ({ result }: View, event: TimelineEvent): TimelineEvent =>
+  event.kind === "fault" ? { ...event, untilMs: endMsOf(result, event) } : event;
 
 /** All events in order. Probes are only counted, and equal events at about the same time share a row. */
 export function happenings(view: View): Markup {

@@ -10,14 +10,14 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
   const { axis, system, gap, limit, find } = result;
   const answer = axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result);
   if (gap === undefined || limit === null) return answer;
-  const [[figure, missed], [, met]] = [
+  const [[figure, missed], [met]] = [
     valueTexts(result, gap),
     valueTexts(result, find === "largest" ? limit.low : limit.high),
   ];
-  const opening = system?.withoutFaults === undefined ? "There" : "Without its faults, there";
+  const opening = system?.withoutFaults === undefined ? "No" : "Without its faults, no";
   return {
     ...{ ...answer, figure, more: [], tone: answer.tone === "bad" ? "bad" : "warn" },
-    headline: `${opening} is no clear limit: a goal is missed at ${missed}, but not at ${met}`,
+    headline: `${opening} clear limit: a goal is missed at ${missed}, but not at ${met}`,
     details: [`Plan for ${find === "largest" ? "less" : "more"} than ${missed}.`],
   };
 }

@@ -3,14 +3,14 @@ import { requestNoun } from "../first/words.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { msg, type Sentence } from "../message.ts";
 import type { Result } from "../result.ts";
+import { cutOffText } from "./cut-off.ts";
 import { idleFaultText } from "./idle-fault.ts";
-import { lateFaultText } from "./late-fault.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
 
 /** Why met goals say less than they seem to, as a clause that fits after "but". */
 export const caveatText = (result: Result): Sentence | undefined =>
-  idleFaultText(result) ?? standstillText(result) ?? lateFaultText(result);
+  idleFaultText(result) ?? standstillText(result) ?? cutOffText(result);
 
 /** The caveat of a check, which prints no other findings of a run. */
 export function caveatOfCheck(result: Result): Sentence | undefined {

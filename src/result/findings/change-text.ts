@@ -1,3 +1,4 @@
+import { least } from "d3-array";
 import { amountText } from "../bill.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
@@ -88,11 +89,16 @@ function outcome(result: Result, comparison: Comparison): Sentence {
   }
 }
 
-/** The requests that a change saves, if it is told by another count. A goal that it meets may be about them. */
-function alsoText(result: Result, { fewerLost, limit: _, ...comparison }: Comparison): Sentence[] {
-  return fewerLost === undefined
-    ? []
-    : [msg`Also, ${outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" })}.`];
+/** What the count of a change hides: requests that it saves, which a goal may be about, and messages that it does not save. */
+function alsoText(result: Result, { fewerLost, stillLost, limit: _, ...comparison }: Comparison): Sentence[] {
+  return [
+    ...(stillLost === undefined
+      ? []
+      : [msg`Of these, ${count(stillLost)} would still have been missing at the end.`]),
+    ...(fewerLost === undefined
+      ? []
+      : [msg`Also, ${outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" })}.`]),
+  ];
 }
 
 /** The counts of two runs whose difference may be chance, or else the goals that both miss. */
@@ -184,7 +190,7 @@ export function contextText({ goals = [] }: Result, { partner, missed }: Finding
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined ? [] : [msg`This cause does harm only together with ${partner}.`]),
+    ...(partner === undefined ? [] : [msg`This cause does so much harm only together with ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -253,7 +259,7 @@ function increaseText(
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
-  { worse, moreLate, moreLost, measure, after }: Comparison,
+  { worse, moreLate, moreLost, measure, before, after }: Comparison,
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, before, after, how, ...slow }) => {
@@ -269,7 +275,14 @@ export function worseText(
     ? []
     : moreLate !== undefined && measure === "missing" && after.value === 0
       ? [msg`${count(moreLate.after)} messages would have been late.`]
-      : messages(moreLate, lateWords(result));
+      : moreLate !== undefined && measure === "missing"
+        ? [
+            increaseText(["messages"], ["arrived late"], {
+              before: minus(moreLate.before, before),
+              after: minus(moreLate.after, after),
+            }),
+          ]
+        : messages(moreLate, lateWords(result));
   return [...each, ...late, ...messages(moreLost, "missing at the end")].map(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
   );
@@ -325,9 +338,7 @@ export function conditionsText(
     changed.set.some((set) => set.includes(".servers="))
       ? [["The command raises the limits of the scaling rule, too."]]
       : []),
-    ...(changed.set.some((set) => isSmallerPool(result, set, changed.set))
-      ? [["The command makes their pools smaller, to stay within the connection limit."]]
-      : []),
+    ...smallerPoolsText(result, changed.set),
     ...(isGenerous &&
     !changed.unconfirmedGoals?.length &&
     !goals.some((goal) => changed.closeGoals.includes(goal)) &&
@@ -341,14 +352,22 @@ export function conditionsText(
   ];
 }
 
-/** Whether a change shrinks a pool of a service that gets more servers. */
-function isSmallerPool(result: Result, change: string, all: readonly string[]): boolean {
-  const [, from = "", to = "", size] = /^services\.([^.]+)\.calls\.([^.]+)\.pool=(\d+)$/.exec(change) ?? [];
-  return (
-    all.some((other) => other.startsWith(`services.${from}.servers=`)) &&
-    scenarioValue(result, "services", to, "maxConnections") !== undefined &&
-    Number(size) < Number(scenarioValue(result, "services", from, "calls", to, "pool"))
-  );
+/** The smallest of the pools that shrink because their service gets more servers. No sentence if none does. */
+function smallerPoolsText(result: Result, all: readonly string[]): Sentence[] {
+  const sizes = all.flatMap((change) => {
+    const [, from = "", to = "", size] = /^services\.([^.]+)\.calls\.([^.]+)\.pool=(\d+)$/.exec(change) ?? [];
+    const isSmaller =
+      all.some((other) => other.startsWith(`services.${from}.servers=`)) &&
+      scenarioValue(result, "services", to, "maxConnections") !== undefined &&
+      Number(size) < Number(scenarioValue(result, "services", from, "calls", to, "pool"));
+    return isSmaller ? [{ to, size: Number(size) }] : [];
+  });
+  const pool = least(sizes, ({ size }) => size);
+  return pool === undefined
+    ? []
+    : [
+        msg`Each server gets a pool of only ${withText(constant(pool.size), String)}, to stay within the connection limit of ${{ name: pool.to }}.`,
+      ];
 }
 
 /** The condition of a remedy comes before its effect, so that nobody reads it as one of the verdict. */

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { isLatenessAllowed } from "../late-messages.ts";
+import { REPORTED_MIN } from "../loss-windows.ts";
 import { constant, minus, type SourcedNumber } from "../message.ts";
 import type { OtherSeed } from "../people.ts";
 import type { LatencyLimit } from "../people-of.ts";
@@ -51,6 +52,8 @@ export interface Comparison extends Change {
   readonly fewerLost?: Change;
   /** Messages that never arrive, if the change leaves clearly more of them. */
   readonly moreLost?: Change;
+  /** Messages that still never arrive, if the change is told by late and missing ones, and hardly saves any of these. */
+  readonly stillLost?: SourcedNumber;
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
   /** Whether it saves most of the unanswered requests of some kind. */
@@ -230,6 +233,12 @@ function compare(
   // A late message is better than a lost one.
   const missing = isOf(before.missing, after.missing, "missing");
   const moreLost = missing.find((one) => one.effect === "worse" || runs.isNotablyMore(one));
+  const stillLost = missing.find(
+    (one) =>
+      one !== moreLost &&
+      one.after.value >= REPORTED_MIN * result.scale.k &&
+      savedBy(one) < MINOR * one.before.value,
+  )?.after;
   const isMainlyOfMissing = (one: (typeof missing)[number]) =>
     savedBy(one) > LOST_FIRST * sum(late, savedBy) ||
     (one.after.value < MINOR * one.before.value && sum(late, savedBy) < MINOR * (before.late?.value ?? 0));
@@ -297,6 +306,7 @@ function compare(
     ...{ ...told, set },
     ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     ...(moreLost && { moreLost }),
+    ...(told.measure === "late" && told.effect === "better" && stillLost && { stillLost }),
     ...(told.effect === "better" &&
       !["unanswered", "answered"].includes(told.measure) &&
       requests.measure === "unanswered" &&

@@ -66,7 +66,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;
     }
     case "reduced":
-      return msg`${exactPartOf(finding)} ${requestNoun(result, finding.step)} were answered ${missingFeatureText(result, finding.step)}.`;
+      return msg`${exactPartOf(finding)} ${kinds(result, finding.steps)} were answered ${missingFeatureText(result, finding.step)}.`;
     case "late": {
       // Older results lack the number of all messages.
       const late = finding.of.value === 0 ? [count(finding.count)] : partOf(result, finding);
@@ -274,6 +274,9 @@ export const aftermathText = ({ hasAftermath }: Pick<HarmAtTime, "hasAftermath">
 export const othersText = ({ others }: Pick<HarmAtTime, "others">): Sentence =>
   others === undefined ? [] : msg`, besides ${count(others)} other ${inNumber(others, ["requests"])}`;
 
+const slowText = (result: Result, step = ""): Sentence =>
+  msg`${step === "" ? "requests" : requestNoun(result, step as Step)} took over ${withText(constant(1000), durationText)}`;
+
 /** Harm after its count, with a verb: "payments were late", "requests went unanswered" */
 function harmClause(result: Result, harm: Pick<FaultHarm, "kind" | "of">): Sentence {
   switch (harm.kind) {
@@ -290,8 +293,7 @@ function harmClause(result: Result, harm: Pick<FaultHarm, "kind" | "of">): Sente
     case "stale":
       return ["pages showed old data"];
     case "slow":
-      // The count is estimated from percentiles, so it may be too low.
-      return msg`or more answers took over ${withText(constant(1000), durationText)}`;
+      return slowText(result, harm.of);
   }
 }
 
@@ -316,6 +318,6 @@ export function harmText(
     case "stale":
       return ["pages with old data"];
     case "slow":
-      return msg`or more answers took over ${withText(constant(1000), durationText)}`;
+      return slowText(result, of);
   }
 }

@@ -80,7 +80,9 @@ export type Finding = {
   | {
       /** Answers without something that users expect. */
       readonly kind: "reduced";
+      /** The kind of requests with most degraded answers, and all kinds that are counted. */
       readonly step: Step;
+      readonly steps: readonly Step[];
       readonly count: SourcedNumber;
       readonly of: SourcedNumber;
     }

@@ -1,5 +1,6 @@
 import { min } from "d3-array";
 import type { Result } from "../result.ts";
+import { hasPackets } from "../steps.ts";
 import { causes, goalsLeft } from "./causes.ts";
 import { comparisonOf, type Finding, type Moment, QUESTIONS, type Question } from "./finding.ts";
 import { harms } from "./harms.ts";
@@ -59,8 +60,11 @@ export function firstFindings(
     // What the first cause leaves may still miss a goal.
     const left = first && (goalsLeft(result, some) ? comparisonOf(first)?.after.value : undefined);
     const small = SMALL * Math.min(first?.weight ?? 0, left || Number.POSITIVE_INFINITY);
+    // "All requests were answered" must not stand alone if many answers lack something. The gala leaves out features by design.
+    const isDegradedNews = ({ kind, weight }: Finding) =>
+      kind === "reduced" && (weight > 0 || (first?.kind === "answered" && !hasPackets(result)));
     const isMinor = (finding: Finding) =>
-      (MINOR.includes(finding.kind) && !(finding.kind === "reduced" && finding.weight > 0)) ||
+      (MINOR.includes(finding.kind) && !isDegradedNews(finding)) ||
       (finding.kind === "cause" &&
         finding.goals.length === 0 &&
         (finding.weight < small || finding.without.doubt !== undefined));
@@ -81,7 +85,9 @@ export function firstFindings(
             one.goals.every((goal) => other.goals.includes(goal)),
         );
     const shown = all.filter((one, at) => !isNamed(one, at)).slice(0, FIRST_MAX[question]);
-    return some.filter((finding) => finding.kind === "goals" || shown.includes(finding));
+    return some.filter(
+      (finding) => finding.kind === "goals" || finding.kind === "assumes" || shown.includes(finding),
+    );
   });
 }
 

@@ -22,7 +22,7 @@ export interface HarmAtTime {
 export function endOfFault(result: Result, place: number): SourcedNumber | undefined {
   const { untilMs = null, updatedAfterMs } = result.incidents?.[place] ?? {};
   const at = (name: string) => sumAt(result, "incidents", place, name);
-  if (updatedAfterMs) return plus(at("atMs"), at("updatedAfterMs"));
+  if (updatedAfterMs != null) return plus(at("atMs"), at("updatedAfterMs"));
   return untilMs === null ? undefined : at("untilMs");
 }
 

@@ -4,7 +4,7 @@ import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { budgetNumber } from "../first/goal-scope.ts";
 import { budgetIdOf, budgetOf, isClaim } from "../first/goal-words.ts";
-import { mostReduced } from "../first/left-out.ts";
+import { mostReduced, muchReduced } from "../first/left-out.ts";
 import { peakOf } from "../first/peak.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
 import { isLatenessAllowed } from "../late-messages.ts";
@@ -30,7 +30,7 @@ import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { caveatText } from "./caveat.ts";
-import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
+import { areManyRequests, NAMED_MAX, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
@@ -331,11 +331,14 @@ function reduced(result: Result): Finding[] {
   const most = mostReduced(result);
   if (most === undefined) return [];
   const { step } = most;
-  const count = sumAt(result, "totals", step, "answered", "degraded");
-  const of = sumAt(result, "totals", step, "offered");
+  // A reader would take it that kinds which are not named lacked nothing. The gala's kinds lack different things.
+  const some = hasPackets(result) ? [step] : stepsOf(result).filter((one) => muchReduced(result, one));
+  const steps = some.length > NAMED_MAX ? stepsOf(result) : some;
+  const count = steps.map((one) => sumAt(result, "totals", one, "answered", "degraded")).reduce(plus);
+  const of = steps.map((one) => sumAt(result, "totals", one, "offered")).reduce(plus);
   // Degraded answers are answers, so any other harm comes first. If most answers are degraded, they outweigh the good news.
   const weight = most.share.value > LOSS_SHARES.most ? BEFORE_GOOD_NEWS : 0;
-  return [{ question: "what", kind: "reduced", step, count, of, weight }];
+  return [{ question: "what", kind: "reduced", step, steps, count, of, weight }];
 }
 
 function goals(result: Result): Finding[] {

@@ -26,6 +26,7 @@ import { unansweredRequests } from "../unanswered.ts";
 import { clauseOf, isWithin } from "./causes.ts";
 import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
 import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
+import { unfinishedUpdateText } from "./cut-off.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
@@ -173,8 +174,8 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
     const isNearly = unansweredRequests(result).value > 0;
     return requestsAnswered(sumAt(result, "totals", "*", "offered"), isNearly);
   }
-  const idle = idleFaultText(result);
-  if (idle !== undefined) return [msg`${met}, but ${idle}`, idle];
+  const untested = idleFaultText(result) ?? unfinishedUpdateText(result);
+  if (untested !== undefined) return [msg`${met}, but ${untested}`, untested];
   const clause = clauseOf(result, first);
   if (groups.length === 1)
     return [

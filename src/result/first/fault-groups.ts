@@ -1,3 +1,4 @@
+import { endMsOf } from "../end-of-fault.ts";
 import { judgementOf } from "../judgement.ts";
 import type { Incident, Result } from "../result.ts";
 import { faultSentence, faultWordsIn, ownFaultName } from "./fault-words.ts";
@@ -66,7 +67,7 @@ function groupOf(result: Result, places: readonly number[]): FaultGroup {
   return {
     places,
     atMs: first.atMs,
-    untilMs: first.untilMs,
+    untilMs: endMsOf(result, first),
     text: isSeveral ? called : faultSentence(result, first),
     short: name || what,
     brief: name === "" ? what : saysKind(name, what) ? name : `${name}: ${what}`,

@@ -71,7 +71,11 @@ export const isPoolFull = (
   result: Result,
   { call }: BlockingCallee,
   span: readonly [from: number, to: number],
-): boolean => maxAt(result, "series", "parts", "calls", call, "poolUtilisation", span).value >= FULL;
+): boolean => {
+  const most = (metric: string) => maxAt(result, "series", "parts", "calls", call, metric, span).value;
+  // A pool with a connection for each thread is full without any wait.
+  return most("poolUtilisation") >= FULL && most("poolWaitMeanMs") + most("poolCrowdedShare") > 0;
+};
 
 /**
  * Saturated parts that do not wait for another saturated part. Enlarging the others would only let more requests wait.

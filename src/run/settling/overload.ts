@@ -7,6 +7,7 @@ import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/campus-weights.ts";
+import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import {
   estimateLoad,
   type LoadEstimate,
@@ -77,9 +78,11 @@ interface Overload {
 export function overloadMessage(scenario: Scenario, window: Span, run?: Result): string | undefined {
   const wasFull = (id: string) => (run?.services?.[id]?.refused ?? 0) >= REPORTED_MIN * (run?.scale.k ?? 1);
   const minimumLoad = estimateLoad(scenario, window);
+  const calledForUsers = traverseCalls(callsOfAccess(scenario), callGraphOf(scenario)).met;
   const overloaded = [
     ...accessAsked(scenario, minimumLoad),
-    ...servicesAsked(scenario, minimumLoad),
+    // If only consumers call a service, it is their queue that grows.
+    ...servicesAsked(scenario, minimumLoad).filter(({ id }) => calledForUsers.has(id)),
     ...partnersAsked(scenario, minimumLoad),
     ...refusingQueuesAsked(scenario, minimumLoad),
     ...itemsAsked(scenario, minimumLoad),
@@ -101,15 +104,25 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
 
 /** The message if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
 export function queueOverload(queue: string, scenario: Scenario, window: Span): string | undefined {
-  const { queues, partners } = estimateLoad(scenario, window);
+  const flow = estimateLoad(scenario, window);
+  const { queues, partners } = flow;
   const part = queues.get(queue);
   const [load] = part?.loads ?? [];
   if (part === undefined || load === undefined) return undefined;
   const { rateRps: leastRps, heldMs } = load;
   const capacityRps = (1000 * part.places) / heldMs;
   const { depthMax, calls = "" } = queuesByName(scenario.queues).get(queue) ?? {};
-  if (leastRps <= CERTAINLY_MORE * capacityRps || depthMax !== undefined || isHelped(queue, scenario))
-    return undefined;
+  if (depthMax !== undefined || isHelped(queue, scenario)) return undefined;
+  const behind = traverseCalls([serviceOf(calls)], callGraphOf(scenario)).met;
+  const service = servicesAsked(scenario, flow).find(
+    (one) =>
+      behind.has(one.id) && one.leastRps > CERTAINLY_MORE * one.capacityRps && !isHelped(one.id, scenario),
+  );
+  if (service !== undefined) {
+    const [asked, can] = ratesApart(service.leastRps, service.capacityRps);
+    return `${service.label} receives ${asked} and can serve ${can}, so the queue ${queue} grows without limit`;
+  }
+  if (leastRps <= CERTAINLY_MORE * capacityRps) return undefined;
   const partner = partners.get(calls);
   if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
     return overloadText({ id: queue, leastRps, capacityRps, isTemporary: false });

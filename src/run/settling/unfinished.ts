@@ -26,6 +26,19 @@ export function unfinishedMessages(budget: Budget, figure: Figure, result: Resul
     : undefined;
 }
 
+/** A sentence if a queue caught up only without new messages, although the run cut its traffic off. With them it takes longer. */
+export function caughtUpWithoutTraffic(
+  budget: Budget,
+  { books = {}, clock, series }: Result,
+): string | undefined {
+  if (budget.figure !== "allRight") return undefined;
+  const { publishedRps = [] } = series.parts.queues?.[budget.of] ?? {};
+  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  return (books[budget.of]?.rightAgainAtMs ?? 0) > clock.toMs && (publishedRps[last] ?? 0) > 0
+    ? `${budget.of} caught up only after the traffic had ended, and would take longer with traffic. Set a later \`run.to\``
+    : undefined;
+}
+
 /** The queue whose late messages or age a budget limits; "" for other budgets. */
 export function queueOf(budget: Budget): string {
   switch (budget.figure) {

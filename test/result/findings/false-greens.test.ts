@@ -88,3 +88,95 @@ budgets: [{id: up, figure: availability, min: 90%}]`;
   expect(await sentencesOf(system(""))).toContainEqual(assumed);
   expect(await sentencesOf(system(", start: {takes: 0s}"))).not.toContainEqual(assumed);
 });
+
+test("Met goals say if a rolling update had not finished.", async () => {
+  const system = (takes: string) => `
+traffic: {page: ${steady("20/s")}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 4, threads: 10, start: {takes: ${takes}}, does: [wait: 5ms]}}
+faults: [{kind: restartServers, service: web, maxSurge: 1, maxUnavailable: 0, at: 10s}]
+budgets: [{id: up, figure: availability, min: 90%}]`;
+  const warned = matching(/^The goal was met, .* But the update of web had not finished when the run ended/);
+  expect(await sentencesOf(system("30s"))).toContainEqual(warned);
+  expect(await sentencesOf(system("5s"))).not.toContainEqual(warned);
+});
+
+test("A standby that lives on its burst when the run ends leaves no verdict.", async () => {
+  const system = (lasts: string) => `
+traffic: {login: ${steady("8/s")}}
+requests: {login: {does: [call: auth]}}
+services: {auth: {threads: 30, does: [call: texts], calls: {texts: {whenFailed: {call: spare}}}}}
+partners: {texts: {serviceTime: 100ms}, spare: {serviceTime: 100ms, limit: 1/s, burst: 1000, whenFull: refuse}}
+faults: [{kind: grayPartner, partner: texts, failures: 100%, at: 5s${lasts}}]
+budgets: [{id: up, figure: availability, min: 90%}]`;
+  expect(await sentencesOf(system(""))).toContainEqual(
+    matching(/spare receives more than its limit of 1\/s, so its burst of (1 k|1,000) calls will run out/),
+  );
+  expect((await resultOf(system(", for: 20s"))).goals).toMatchObject([{ isKept: true }]);
+});
+
+test("A service that only consumers overload leaves goals on requests alone.", async () => {
+  const { goals } = await resultOf(`
+traffic: {upload: ${steady("10/s")}}
+requests: {upload: {does: [publish: jobs]}}
+services: {encoder: {servers: 4, threads: 8, cores: 4, does: [logic: 1650ms]}}
+queues: {jobs: {consumers: {all: 32}, calls: encoder}}
+budgets: [{id: up, figure: availability, min: 90%}, {id: soon, figure: queueAge, queue: jobs, max: 2min}]`);
+  expect(goals).toMatchObject([
+    { isKept: true },
+    {
+      isKept: null,
+      unsettled: "encoder receives 10/s and can serve 9.7/s, so the queue jobs grows without limit",
+    },
+  ]);
+});
+
+test("Met goals say if a rush, or the first step of a scaling rule, lies after the end of the run.", async () => {
+  const verdictOn = async (rounds: string, scaling: string) =>
+    (
+      await sentencesOf(`
+traffic: {page: {background: [{from: 0s, to: 60s, rate: 20/s}], rounds: [${rounds}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 4, threads: 10, cores: 1, start: {takes: 5s}, does: [logic: 5ms]${scaling}}}
+budgets: [{id: up, figure: availability, min: 90%}]`)
+    )[0];
+  const rush = (at: string) =>
+    `{name: sale, at: ${at}, frames: [{after: 0s, rate: 9/s}, {after: 5s, rate: 0/s}]}`;
+  const rule = (min: number) => `, scaling: {by: cores, target: 70%, min: ${min}, max: 6}`;
+  expect(await verdictOn(rush("90s"), "")).toMatch(
+    / But the rush “sale” begins only after the end of the run/,
+  );
+  expect(await verdictOn("", rule(2))).toMatch(
+    / But the scaling rule of web will stop idle servers after the end/,
+  );
+  expect(await verdictOn(rush("30s"), rule(4))).toMatch(/^The goal was met, .* a second\.$/);
+});
+
+test("A queue that catches up only after the traffic has ended leaves no verdict on the time that it takes.", async () => {
+  const goalsWith = async (consumers: number) =>
+    (
+      await resultOf(
+        `
+traffic: {order: ${steady("20/s")}}
+requests: {order: {does: [publish: bills]}}
+queues: {bills: {consumers: {all: ${consumers}}, serviceTime: 90ms, allowedLag: 2s}}
+faults: [{kind: stopConsumers, name: deploy, queue: bills, at: 5s, for: 15s}]
+budgets: [{id: soon, figure: allRight, of: bills, fault: deploy, max: 90s}]`,
+        "to: 60s, drain: 60s",
+      )
+    ).goals;
+  expect(await goalsWith(2)).toMatchObject([
+    { isKept: null, unsettled: matching(/^bills caught up only after the traffic/) },
+  ]);
+  expect(await goalsWith(8)).toMatchObject([{ isKept: true }]);
+});
+
+test("Met goals say if nobody called a service while it was lost.", async () => {
+  const [first] = await sentencesOf(`
+traffic: {find: {background: [{from: 0s, to: 10s, rate: 20/s}]}, page: ${steady("20/s")}}
+requests: {find: {does: [call: search]}, page: {does: [read: 1]}}
+services: {search: {threads: 10, does: [wait: 5ms]}}
+faults: [{kind: loseServers, service: search, at: 30s, for: 10s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(first).toMatch(/ But no request needed search during its fault\.$/);
+});

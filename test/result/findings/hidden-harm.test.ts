@@ -148,7 +148,7 @@ services:
 budgets: [{id: up, figure: availability, min: 99.9%}]
 `);
   expect(all).toContainEqual(
-    matching(/^What would help: \d+ servers of web instead of 4\..* The command makes their pools smaller/),
+    matching(/^What would help: \d+ servers of web instead of 4\..* Each server gets a pool of only \d+,/),
   );
 });
 

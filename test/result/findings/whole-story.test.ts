@@ -41,7 +41,7 @@ faults:
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
     matching(
-      /^Cause: second failed\. .* This cause does harm only together with the failing partner first\./,
+      /^Cause: second failed\. .* This cause does so much harm only together with the failing partner first\./,
     ),
   );
 });
@@ -140,4 +140,32 @@ services: {web: {servers: 1, threads: 3, cores: 3, queue: 3, does: [logic: 100ms
 queues: {mails: {consumers: {all: 4}, serviceTime: 100ms}}
 budgets: [{id: up, figure: availability, min: 99%}, {id: soon, figure: queueAge, queue: mails, max: 8s}]`);
   expect(all).toContainEqual(matching(/^What would help: 3 servers of web .*, but newly misses “soon”/));
+});
+
+test("Slow answers at the time of a fault are counted, and their kind is named.", async () => {
+  const all = await sentencesOf(`
+traffic: {page: ${steady(20)}, buy: ${steady(20)}}
+requests: {page: {does: [call: web]}, buy: {does: [call: pay]}}
+services: {web: {threads: none, does: [wait: 5ms]}, pay: {threads: none, does: [wait: 5ms]}}
+faults: [{kind: grayService, service: pay, delay: 1900ms, at: 20s, for: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]
+`);
+  // 20 requests a second for 30 s.
+  expect(all).toContainEqual(matching(/^At the time of .+, (5[5-9]|6[0-5])0 buy requests took over 1 s\.$/));
+});
+
+test("Degraded answers are counted for every kind of requests that has many.", async () => {
+  const all = await sentencesOf(`
+traffic: {page: ${steady(20)}, post: ${steady(10)}, ping: ${steady(10)}}
+requests: {page: {does: [call: web]}, post: {does: [call: web]}, ping: {does: [call: edge]}}
+services:
+  edge: {threads: none, does: [wait: 1ms]}
+  web: {threads: none, does: [call: store], calls: {store: {timeout: 100ms, whenFailed: goOn}}}
+  store: {threads: none, does: [wait: 5ms]}
+faults: [{kind: grayService, service: store, failures: 100%, at: 20s, for: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]
+`);
+  expect(all).toContainEqual(
+    matching(/^\d+ of [\d,]+ page and post requests were answered without store\.$/),
+  );
 });

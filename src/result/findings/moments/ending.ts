@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { range, sum } from "d3-array";
 import { approximateCountText } from "../../first/people-text.ts";
 import { hasLateCredits, type LateQueue, lateQueues } from "../../late-messages.ts";
 import { offeredUntil, REPORTED_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
@@ -9,6 +9,7 @@ import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
 import { areGivenUp, unprocessedMessages } from "../../undelivered.ts";
+import { hasClosedClients } from "../closed-clients.ts";
 import { count } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { isAfterTraffic } from "../finding-text.ts";
@@ -82,7 +83,15 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const detail = isNearlyAll
     ? []
     : msg`${withText(share, (share) => `about ${percentText(share, 2)}`)} of them`;
-  return [moment(result, at, "end", ["Requests are answered again"], detail)];
+  return [moment(result, firstAnswer(result, end), "end", ["Requests are answered again"], detail)];
+}
+
+/** Clients that wait for their answers send nothing that could fail, so their last failure may come long before the first answer. */
+function firstAnswer(result: Result, from: number): SourcedNumber {
+  const areClosed = stepsOf(result).some((step) => hasClosedClients(result, step));
+  const later = areClosed ? range(from, windowAt(result, result.clock.toMs)) : [];
+  const first = later.find((window) => requests(result, [window, window + 1], "full", "degraded").value > 0);
+  return startOf(result, "stepWindowMs", first ?? from);
 }
 
 /** The end of the simulated period, or the last request if that came long before. */

@@ -7,6 +7,7 @@ import { scenarioList, scenarioValue, textMember } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import { isSignificant } from "../../significance.ts";
 import { hasPackets, stepsOf } from "../../steps.ts";
+import { hasClosedClients } from "../closed-clients.ts";
 import type { Moment } from "../finding.ts";
 import type { Trouble } from "./losses.ts";
 import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
@@ -30,7 +31,8 @@ export function surges(result: Result, { troubled: [first], lost }: Trouble): Mo
 
 function surgesBefore(result: Result, lostMs: number): Moment[] {
   const all = stepsOf(result).flatMap((step) => {
-    const windows = windowsOf(result, [step]);
+    // Clients that wait for their answers send more again when a stall ends, which is no rush.
+    const windows = hasClosedClients(result, step) ? [] : windowsOf(result, [step]);
     const w = windows.findIndex(({ offered, atMs }, i) => {
       const before = windows[i - 1]?.offered ?? offered;
       const isNear = atMs <= lostMs && atMs > lostMs - SURGE_MS;

@@ -33,7 +33,7 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been degraded|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
+const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been degraded|been late|arrived late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
@@ -47,6 +47,7 @@ function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) =
 
 function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late") return lateOf;
+  if (verb === "arrived late") return (run) => lateOf(run) - ofBooks(run, "missing");
   if (verb === "been degraded") return (run) => degradedOf(run);
   if (verb === "been handled twice")
     return (run) => ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
@@ -301,6 +302,11 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, now, who, verb) => areCounts(compared, countOf(compared.own, who, verb), now, "0"),
   ],
   [
+    `Of these, ${COUNT} would still have been missing at the end`,
+    ({ changed }, count) =>
+      isNear(count, ofBooks(changed, "missing")) || `${ofBooks(changed, "missing")} are missing`,
+  ],
+  [
     "Leaving out only (.+) is not enough: (.+)",
     (compared, what, outcome) => {
       const isEnough = compared.changed.goals?.every(isMet) === true;
@@ -309,8 +315,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "The command makes their pools smaller, to stay within the connection limit",
-    ({ set }) => set.some((change) => change.includes(".pool=")) || "it changes no pool",
+    "Each server gets a pool of only (\\d+), to stay within the connection limit of (.+)",
+    ({ set }, size, to) =>
+      set.some((change) => change.endsWith(`.${to}.pool=${size}`)) || "it sets no such pool",
   ],
   [
     "The goals? (.+) would still have been missed(?:, and the goals? (.+) too)?",
@@ -367,7 +374,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "This cause does harm only together with .+",
+    "This cause does so much harm only together with .+",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);

@@ -304,9 +304,13 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    "But no request needed .+ during its fault",
-    (own) =>
-      own.incidents?.some(({ blast }) => blast?.inside.requests === 0) === true || "each fault had requests",
+    "But no request needed (.+) during its fault",
+    ({ incidents = [], series }, name) =>
+      incidents.some(({ blast, part, atMs }) => {
+        const rate =
+          series.parts.services?.[name]?.callsRps?.[Math.floor((atMs - series.fromMs) / series.partWindowMs)];
+        return blast?.inside.requests === 0 || (part === name && !rate);
+      }) || "each fault had requests",
   ],
   [
     "More went unanswered after the traffic had ended",
@@ -328,6 +332,22 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, lasted) =>
       own.incidents?.some(({ atMs }) => Math.abs(own.clock.toMs - atMs - msIn(lasted)) < 1000) === true ||
       "no fault began then",
+  ],
+  [
+    "But the update of (.+) had not finished when the run ended, so a longer run may miss goals",
+    (own) =>
+      own.incidents?.some(({ updatedAfterMs }) => updatedAfterMs === null) === true || "it has finished",
+  ],
+  [
+    "But the rush “(.+)” begins only after the end of the run, so a longer run may miss goals",
+    ({ scenario, clock }) =>
+      Object.values(scenario.resolved.traffic).some(({ rounds = [] }) =>
+        rounds.some(({ at }) => at >= clock.toMs),
+      ) || "all rushes have begun",
+  ],
+  [
+    "But the scaling rule of (.+) will stop idle servers after the end of the run, so a longer run may miss goals",
+    ({ scenario }, name) => "scaling" in Object(scenario.resolved.services?.[name]) || "it has no rule",
   ],
   // These sentences repeat members of the result, or tell what was tried.
   [

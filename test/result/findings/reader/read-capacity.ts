@@ -206,7 +206,7 @@ const FORMS: readonly Form<Searched>[] = [
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
   [
     [
-      "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|There is no clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
+      "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the bottleneck, at .+)",
       "The runs were too few .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
       "This assumes .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",

@@ -1,0 +1,79 @@
+/** What the end of a run has cut off, so that its met goals say little. */
+import { max, sum } from "d3-array";
+import { endMsOf } from "../end-of-fault.ts";
+import { partLabel } from "../first/words.ts";
+import { minus, msg, type Sentence, sumAt, withText } from "../message.ts";
+import { durationText } from "../number-text.ts";
+import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../resolved.ts";
+import type { Result } from "../result.ts";
+import { hasPackets, stepsOf } from "../steps.ts";
+
+/** "a fault that loses requests began only 4 s before the end, so a longer run may miss goals" */
+export function cutOffText(result: Result): Sentence | undefined {
+  const update = unfinishedUpdateText(result);
+  const what =
+    (update && msg`${update} when the run ended`) ??
+    lateFault(result) ??
+    laterRush(result) ??
+    pendingScaleDown(result);
+  return what && msg`${what}, so a longer run may miss goals`;
+}
+
+export function unfinishedUpdateText(result: Result): Sentence | undefined {
+  const update = result.incidents?.find(({ updatedAfterMs }) => updatedAfterMs === null);
+  return update && msg`the update of ${{ name: partLabel(result, update.part) }} had not finished`;
+}
+
+/** Within this time, time-outs and retries may not have shown the harm of a fault yet [ms]. */
+const SOON_MS = 30_000;
+
+function lateFault(result: Result): Sentence | undefined {
+  const { incidents = [], clock } = result;
+  const place = incidents.findIndex(
+    (fault) =>
+      fault.atMs > clock.toMs - SOON_MS &&
+      fault.atMs < clock.toMs &&
+      (endMsOf(result, fault) ?? Number.POSITIVE_INFINITY) > clock.toMs &&
+      fault.harm?.kind === "unanswered",
+  );
+  if (place < 0) return undefined;
+  const lasted = minus(sumAt(result, "clock", "toMs"), sumAt(result, "incidents", place, "atMs"));
+  return msg`a fault that loses requests began only ${withText(lasted, (ms) => durationText(ms))} before the end`;
+}
+
+/** A rush after the file's own end. Files of the gala share the rounds of the whole evening. */
+function laterRush(result: Result): Sentence | undefined {
+  const endMs = Number(scenarioValue(result, "run", "to"));
+  const rush = (hasPackets(result) ? [] : stepsOf(result))
+    .flatMap((step) => scenarioList(result, "traffic", step, "rounds"))
+    .find(({ at }) => Number(at) >= endMs);
+  return rush && msg`the rush “${{ name: textMember(rush, "name") }}” begins only after the end of the run`;
+}
+
+/** A rule stops servers for certain if they are less busy than this share of its target. */
+const IDLE = 0.7;
+
+/** A scaling rule that has never acted, although it has more servers than it wants. It waits before it stops any. */
+function pendingScaleDown(result: Result): Sentence | undefined {
+  const { series, clock, timeline } = result;
+  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  const services = scenarioValue(result, "services");
+  const name = Object.keys(isJsonRecord(services) ? services : {}).find((service) => {
+    const setting = (...path: string[]) => scenarioValue(result, "services", service, ...path);
+    const total = (count: unknown) =>
+      isJsonRecord(count) ? sum(Object.values(count), Number) : Number(count);
+    const isOwn = (part: string) => part.split(":")[0] === service;
+    const used = max(
+      Object.entries(series.parts.services ?? {}).filter(([part]) => isOwn(part)),
+      ([, metrics]) => metrics[`${setting("scaling", "by")}Utilisation`]?.[last] ?? undefined,
+    );
+    return (
+      total(setting("servers")) > total(setting("scaling", "min")) &&
+      (used ?? 1) < IDLE * Number(setting("scaling", "target")) &&
+      !timeline.some(({ kind, part }) => kind === "scale" && isOwn(part))
+    );
+  });
+  return name === undefined
+    ? undefined
+    : msg`the scaling rule of ${{ name }} will stop idle servers after the end of the run`;
+}
