@@ -78,12 +78,15 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
           idle.map((candidate) => setsAt(candidate, troubleMs)),
           SEEDS,
         );
+  const onlyLater = new Set<Switch>();
   for (const [i, outcome] of later.entries()) {
     if (effectOf(as, outcome).does !== "helps") continue;
-    const place = available.indexOf(idle[i] as Switch);
+    const one = idle[i] as Switch;
+    const place = available.indexOf(one);
+    // Two runs on either side of a threshold may be alike.
+    if (effectOf(first[place] as TrialOutcome, outcome).does === "helps") onlyLater.add(one);
     [first[place], moments[place]] = [outcome, troubleMs];
   }
-  const onlyLater = available.filter((_, i) => moments[i] !== beginsMs);
   for (const [i, one] of available.entries()) await tryThrownBack(one, i);
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
@@ -108,7 +111,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     const early = first[i] as TrialOutcome;
     const thrownMs = moments[i] as number;
     const lastUsefulMoment = async (isGood: (outcome: TrialOutcome) => boolean, most = SEEDS) =>
-      lastMoment(thrownMs, toMs, async (atMs) => {
+      lastMoment(thrownMs, backs.get(one) ?? toMs, async (atMs) => {
         const isGoodWith = async (seeds: number) =>
           (await coarsely([setsAt(one, atMs)], seeds)).every(isGood);
         return (await isGoodWith(1)) && isGoodWith(most);
@@ -124,7 +127,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
         outcome,
         atMs: thrownMs,
         backMs: backs.get(one),
-        isOnlyLater: onlyLater.includes(one),
+        isOnlyLater: onlyLater.has(one),
         ...effect,
       },
       keepsUntilMs:
@@ -161,19 +164,19 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     harmless,
   };
 
-  /** A switch whose harm outweighs its help while it stays on may help if it is thrown back when the faults end. */
+  /** A switch that does harm while it stays on may help, or help more, if it is thrown back when the faults end. */
   async function tryThrownBack(one: Switch, place: number): Promise<void> {
     const ends = faults
       .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
       .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));
     const backMs = 1000 * Math.ceil(Math.max(...ends) / 1000);
-    const sets = switchOverrides(scenario, { switch: one, atMs: beginsMs, backMs });
+    const sets = switchOverrides(scenario, { switch: one, atMs: moments[place] ?? beginsMs, backMs });
     const leftOn = first[place] as TrialOutcome;
-    const isHarmful = effectOf(as, leftOn).does !== "helps" && !leftOn.isSameAs(as);
-    if (!isHarmful || one.for !== undefined || ends.length === 0 || backMs >= toMs || !trials.isValid(sets))
-      return;
+    const isInTime = ends.length > 0 && backMs < toMs && backMs > (moments[place] ?? beginsMs);
+    if (leftOn.isSameAs(as) || one.for !== undefined || !isInTime || !trials.isValid(sets)) return;
     const [outcome] = (await coarsely([sets], SEEDS)) as [TrialOutcome];
-    if (effectOf(as, outcome).does !== "helps") return;
+    const rivals = effectOf(as, leftOn).does === "helps" ? [as, leftOn] : [as];
+    if (rivals.some((rival) => effectOf(rival, outcome).does !== "helps")) return;
     first[place] = outcome;
     backs.set(one, backMs);
   }

@@ -24,7 +24,7 @@ export function undersizedParameters(
   result: Result,
   saturated: readonly Headroom[] = partsWithLittleHeadroom(result),
 ): SizeParameter[][] {
-  const levers = sizeParametersOf(scenario);
+  const levers = sizeParametersOf(scenario).filter((lever) => !onlyBuffers(scenario, lever));
   const { access, services } = estimateLoad(scenario);
   const ways = new Map<string, SizeParameter[]>();
   for (const { load } of saturated) {
@@ -43,6 +43,14 @@ export function undersizedParameters(
     const isIdle = part !== undefined && busyCores(part) < BUSY * busyPlaces(part);
     return key.endsWith(".servers") && isIdle ? [...all.slice(1), ...all.slice(0, 1)] : all;
   }
+}
+
+/** More threads of a service whose cores cannot do its work only let more requests wait, which looks like a fix until the run ends. */
+export function onlyBuffers(scenario: Scenario, { key, name = "" }: SizeParameter): boolean {
+  const part = key === `services.${name}.threads` ? estimateLoad(scenario).services.get(name) : undefined;
+  return (
+    part !== undefined && scenario.services?.[name]?.scaling === undefined && busyCores(part) >= part.cores
+  );
 }
 
 /** All saturated parts, or else parts with little headroom. */
@@ -106,9 +114,12 @@ export function poolsToMatch(scenario: Scenario, size: SizeParameter, to: number
   return excessDemands(scenario, size, to).flatMap((demand) => {
     const own = demand.pools.filter(({ from }) => from === size.name);
     const ofOthers = demand.open - sum(own, ({ servers, openEach }) => servers * openEach);
-    return ofOthers < demand.limit
-      ? fittingPools({ ...demand, pools: own, limit: demand.limit - ofOthers }, scenario)
-      : [];
+    const pools =
+      ofOthers < demand.limit
+        ? fittingPools({ ...demand, pools: own, limit: demand.limit - ofOthers }, scenario)
+        : [];
+    // With a single connection, one slow call holds up all others of its server.
+    return pools.some((set) => set.endsWith("=1")) ? [] : pools;
   });
 }
 

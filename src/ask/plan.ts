@@ -44,12 +44,23 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   });
   const rowsThat = (...does: SwitchEffect["does"][]) => rows.filter((row) => does.includes(row.does));
   const findingsThat = (does: SwitchEffect["does"]) =>
-    rowsThat(does).flatMap(({ finding, saved, keepsUntil, helpsUntil, isOnlyLater }): AnswerFinding[] => [
-      ...(finding === undefined ? [] : [finding]),
-      ...(does === "helps"
-        ? [{ kind: "inTime", goals: saved, keepsUntil, helpsUntil, isOnlyLater } as const]
-        : []),
-    ]);
+    rowsThat(does).flatMap(
+      ({ finding, saved, keepsUntil, helpsUntil, isOnlyLater, atMs }): AnswerFinding[] => [
+        ...(finding === undefined ? [] : [finding]),
+        ...(does === "helps"
+          ? [
+              {
+                kind: "inTime",
+                goals: saved,
+                thrownAt: clock(atMs),
+                keepsUntil,
+                helpsUntil,
+                isOnlyLater,
+              } as const,
+            ]
+          : []),
+      ],
+    );
   const isScaled = ({ set }: Switch) =>
     Object.entries(scenario.services ?? {}).some(
       ([name, { scaling }]) => scaling !== undefined && set === `services.${name}.servers`,
@@ -63,9 +74,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     best && together && reducedHarms(together, best.outcome, WORTH).includes("unanswered");
   const all =
     together && cureRecord(result, own, together, { what: combinedText(scenario, combined), goals });
-  const ofAll =
-    all === undefined || isWorseTogether ? [] : remedies({ ...result, cures: [all] }).flatMap(ofRun);
   const isBest = rowsThat("helps").every(({ saved }) => saved.length < goals.length);
+  // Nobody throws more switches for nothing.
+  const isBetterTogether =
+    isBest || (best && together && reducedHarms(best.outcome, together, WORTH).length > 0);
+  const ofAll =
+    all === undefined || isWorseTogether || !isBetterTogether
+      ? []
+      : remedies({ ...result, cures: [all] }).flatMap(ofRun);
   return {
     tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
     findings: [

@@ -10,7 +10,7 @@ import { callsOfService } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { SEEDS, type Trial } from "./base-run.ts";
 import { fewest } from "./causes.ts";
-import { poolsToMatch, resizeOverrides } from "./lacking.ts";
+import { onlyBuffers, poolsToMatch, resizeOverrides } from "./lacking.ts";
 import { halve } from "./limit/edge.ts";
 import { lossesOf } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
@@ -37,8 +37,11 @@ const FIXED = /^(services\..+\.cores|sets\.storage\.(commits|reads)|partners\..+
 /** Sizes of which more may be advised: not of a part that is slow or fails as a whole, because more of it would fail, too. */
 export function advisableSizes(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
   const hit = partsBeyondHelp(scenario, result);
-  return ({ key, name = "" }) =>
-    !FIXED.test(key) && !hit.has(name) && !(key.startsWith("sets.") && areAllSetsHit(scenario));
+  return (size) =>
+    !FIXED.test(size.key) &&
+    !hit.has(size.name ?? "") &&
+    !onlyBuffers(scenario, size) &&
+    !(size.key.startsWith("sets.") && areAllSetsHit(scenario));
 }
 
 /**

@@ -288,7 +288,12 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       // A larger size may spare all requests, whatever caused the load.
       const rivals = alone.filter((_, i) => isAlike === isSize || suspects[i]?.isMore !== true);
       const group = suspects.flatMap((suspect, i) => (isAlike(suspect) ? [i] : []));
-      if (group.length < 2 || explainHarm(as, rivals) || found.some(({ helps }) => helps)) continue;
+      // Two faults may each be enough to miss a goal, although one did most of the harm.
+      const isExplained =
+        explainHarm(as, rivals) &&
+        (isAlike !== isFault ||
+          as.goalsThatAre("missed").every((goal) => rivals.some((run) => run.stateOf(goal) !== "missed")));
+      if (group.length < 2 || isExplained || found.some(({ helps }) => helps)) continue;
       const together = await smallestGroup(as, group, (some) => affordableWithout(some, k));
       if (together !== undefined) found.push(together);
     }

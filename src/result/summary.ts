@@ -266,13 +266,14 @@ function ownLines({ items = {}, books = {}, clock }: Result): string[] {
       `${name}: ${countText(of.taken)} taken, ${countText(of.kept)} kept, ${countText(of.lapsed)} lapsed${soldOut}${twice}`,
     ];
   });
-  const ofQueues = Object.entries(books).flatMap(([name, of]) =>
-    of.published === 0
+  const ofQueues = Object.entries(books).flatMap(([name, of]) => {
+    const twice = (of.writtenTwice ?? 0) + (of.publishedTwice ?? 0);
+    return of.published === 0
       ? []
       : [
-          `${name}: ${countText(of.published)} messages, ${countText(of.late)} late, ${countText(of.missing)} missing`,
-        ],
-  );
+          `${name}: ${countText(of.published)} messages, ${countText(of.late)} late, ${countText(of.missing)} missing${twice > 0 ? `, ${countText(twice)} handled twice` : ""}`,
+        ];
+  });
   return [...ofItems, ...ofQueues].map((line) => clip(line));
 }
 

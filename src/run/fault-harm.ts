@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import {
   BLAST_WINDOW_MS,
   END_ANSWERED,
@@ -166,12 +167,14 @@ function oldReads(series: Series, span: Span): Counts {
 
 /** Slow answers of a window count if they are more than this share, and twice their share before the fault. Mobile networks cause fewer. */
 const SLOW_SHARE_MIN = 0.02;
+/** Number of windows before the fault that show how many answers are slow without it. */
+const USUAL_WINDOWS = 6;
 
 /** Slow answers of a step by part window. */
 function slowAnswers(latencies: LatencyWindows, series: Series, span: Span): Counts {
   const [first, end] = windowsIn(series, series.partWindowMs, span);
   const shareIn = (w: number) => latencies.count(w, SLOW_MS) / Math.max(1, latencies.count(w));
-  const usual = shareIn(first - 1);
+  const usual = Math.max(...range(first - USUAL_WINDOWS, first).map(shareIn));
   // A share above a half cannot double.
   const least = Math.max(SLOW_SHARE_MIN, Math.min(2 * usual, (1 + usual) / 2));
   return Array.from({ length: end }, (_, w) =>

@@ -204,3 +204,18 @@ test("Where some seeds collapse, a duration is promised only a fifth below the f
   expect(duration?.longestMs).toBeGreaterThan(3500);
   expect(duration?.longestMs).toBeLessThanOrEqual(4000);
 });
+
+test("A switch that helps while it is left on is thrown back, if that helps more.", async () => {
+  const [first] = await readBack(
+    "plan",
+    `
+client: {timeout: {wifi: 2s, cellular: 2s}, retries: 2}
+traffic: {get: ${steady(40)}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 1, threads: 4, queue: 500, does: [wait: 80ms]}}
+faults: [{kind: grayService, service: web, slower: 2, at: 10s, for: 20s}]
+switches: [{name: shed, set: requests.get.admit, to: 50%}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+  );
+  expect(first).toMatch(/^What would help: the switch "shed", thrown at 12:00:10 and back at 12:00:30\./);
+});

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { TimelineEntry } from "../../src/model/control/timeline.ts";
 import { END_ANSWERED, END_FAILED, FIRST_CALL_FAILED } from "../../src/model/measure/blast-counts.ts";
+import type { Latencies } from "../../src/model/measure/latencies.ts";
 import { World } from "../../src/model/world.ts";
 import type { Result } from "../../src/result/result.ts";
 import { collectIncidents } from "../../src/run/collect-incidents.ts";
@@ -17,7 +18,11 @@ function worldWith(faults: string, { fromMs = 0, warmUpMs = 0, set = [] as strin
 /** What the result says about each fault at 20:01. */
 function incidentsOf(world: World, parts: Result["series"]["parts"] = {}) {
   const { series } = fixtureResult();
-  return collectIncidents({ ...world.snapshot, nowMs: 60_000 }, { ...series, parts });
+  return collectIncidents(
+    { ...world.snapshot, nowMs: 60_000 },
+    { ...series, parts },
+    world.snapshot.edges[0]?.latencies[0] as Latencies,
+  );
 }
 
 test("if a set fails twice, each fault is credited only with the masks that followed it before the next one", () => {

@@ -62,8 +62,9 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       isCounted: lever.key.endsWith(".limit") ? lever.isCounted : Number.isInteger(lever.count),
     }));
   // More databases also mean more queues, and would seem to help for that reason.
-  const isUsed = ({ name, kinds }: SizeParameter) =>
-    name !== undefined || rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
+  const isUsed = ({ key, name, kinds }: SizeParameter) =>
+    (name !== undefined && !key.startsWith("lines.")) ||
+    rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
   const rounds = [
     { levers: lacked, factor: MORE },
     { levers: [...lacked, ...crowded], factor: MOST },

@@ -10,8 +10,8 @@ import type { SettingChange } from "./change.ts";
 import { gentlerRollouts } from "./rollouts.ts";
 import { slowerStarts } from "./waiting-rooms.ts";
 
-/** Of the clients that run a job without a pause, this share is tried. */
-const CLIENTS = 1 / 8;
+/** Of the clients that run a job without a pause, these shares are tried. */
+const CLIENTS = [1 / 4, 1 / 8];
 
 /** What operators did, undone or done more gently: their actions, restarts and jobs. */
 export function operatorChanges(scenario: Scenario, result: Result): SettingChange[] {
@@ -84,14 +84,13 @@ function inThreeDigits(perSecond: number): number {
 /** Fewer clients at a time for jobs that send their next request after the last answer. */
 const fewerClients = ({ traffic, requests = {} }: Scenario, { totals }: Result): SettingChange[] =>
   curvesOf(traffic).flatMap(([name, { closed }]) => {
-    const clients = closed === undefined ? 0 : Math.ceil(CLIENTS * closed.clients);
-    if (closed === undefined || requests[name]?.core !== false || clients === closed.clients) return [];
-    if ((totals[name]?.offered ?? 0) === 0) return [];
-    return [
-      {
-        what: `${wholeText(clients)} “${name}” ${clients === 1 ? "request" : "requests"} at a time instead of ${wholeText(closed.clients)}`,
-        sets: [`traffic.${name}.closed.clients=${clients}`],
-        condition: `this job may take longer`,
-      },
-    ];
+    if (closed === undefined || requests[name]?.core !== false || (totals[name]?.offered ?? 0) === 0)
+      return [];
+    const fewer = new Set(CLIENTS.map((share) => Math.ceil(share * closed.clients)));
+    fewer.delete(closed.clients);
+    return [...fewer].map((clients) => ({
+      what: `${wholeText(clients)} “${name}” ${clients === 1 ? "request" : "requests"} at a time instead of ${wholeText(closed.clients)}`,
+      sets: [`traffic.${name}.closed.clients=${clients}`],
+      condition: "this job may take longer",
+    }));
   });

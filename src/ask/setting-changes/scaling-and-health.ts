@@ -1,3 +1,4 @@
+import { listText } from "../../result/listed.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
@@ -73,13 +74,19 @@ function earlierChecks(scenario: Scenario): SettingChange[] {
   const lost = activeFaults(scenario).flatMap((fault) =>
     fault.kind === "loseServers" ? [fault.service] : [],
   );
-  return [...new Set(lost)].flatMap((name): SettingChange[] => {
-    const every = services[name]?.health.every ?? 0;
-    if (every <= CHECKED_MS) return [];
+  const everyOf = (name: string) => services[name]?.health.every ?? 0;
+  const isSlow = (name: string) => everyOf(name) > CHECKED_MS;
+  // A lost data centre takes servers of all services.
+  const hasLostCampus = activeFaults(scenario).some(({ kind }) => kind === "loseIdc");
+  const groups = [...[...new Set(lost)].map((name) => [name]), hasLostCampus ? Object.keys(services) : []];
+  return groups.flatMap((group): SettingChange[] => {
+    const names = group.filter(isSlow);
+    const [every, ...others] = new Set(names.map(everyOf));
+    if (every === undefined) return [];
     return [
       {
-        what: `a health check of each server of ${name} every ${durationText(CHECKED_MS)} instead of ${durationText(every)}`,
-        sets: [`services.${name}.health.every=${duration.print(CHECKED_MS)}`],
+        what: `a health check of each server of ${listText(names)} every ${durationText(CHECKED_MS)}${others.length === 0 ? ` instead of ${durationText(every)}` : ""}`,
+        sets: names.map((name) => `services.${name}.health.every=${duration.print(CHECKED_MS)}`),
       },
     ];
   });

@@ -136,7 +136,7 @@ function harmMarkup(
   }
   // A run without the fault had about as much harm in all, so the harm at its time has another cause.
   if (finding?.kind === "harmless" && harm !== undefined)
-    return html`<span class="muted">the run fares no better without it</span>`;
+    return html`<span class="muted">${harm.harm.kind === "unanswered" ? "no fewer requests are lost without it" : "no verdict changes without it"}</span>`;
   if (harm === undefined && fault !== undefined && isHiddenByOutage(result, fault))
     return html`<span class="muted">not known: most requests were already being lost</span>`;
   if (harm === undefined)

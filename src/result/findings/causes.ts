@@ -15,6 +15,7 @@ import type { Rerun } from "../reruns.ts";
 import { scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { accountsOf } from "./accounts.ts";
 import {
   type Comparison,
   compareRerun,
@@ -103,7 +104,7 @@ export function causes(result: Result): Finding[] {
   const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
-    ...lossesUnexplained(result, proven),
+    ...lossesUnexplained(result, proven, tried),
     ...latenessUnexplained(result, proven, tried),
     // If a change helps, "no cause was found" would contradict the advice.
     ...(proven.length > 0 || runs.value === 0 || result.cures?.some(({ standby }) => standby === undefined)
@@ -126,7 +127,7 @@ export const goalsLeft = ({ goals = [] }: Result, causes: readonly Finding[]): b
   );
 
 /** Without this finding, a reader takes the cause of a lesser harm for that of the requests in the first sentence. */
-function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[] {
+function lossesUnexplained(result: Result, proven: readonly Finding[], tried: readonly Tried[]): Finding[] {
   const lost = unansweredRequests(result);
   const found = { question: "why", kind: "lossesUnexplained", weight: 0 } as const;
   if (proven.length === 0) return [];
@@ -142,10 +143,14 @@ function lossesUnexplained(result: Result, proven: readonly Finding[]): Finding[
     return isCounted && isMissed && saved < TOGETHER * lost.value ? [{ ...found, harm: "rest" }] : [];
   }
   const [slow] = slowAnswers(result);
+  if (slow === undefined) return [];
+  const isHalvedBy = ({ at }: Tried) =>
+    (accountsOf(result, at)?.after.tooSlow(slow.id)?.value ?? slow.count.value) < TOGETHER * slow.count.value;
   const explainsSlow = (cause: Finding) =>
+    tried.some((run) => run.comparison === comparisonOf(cause) && isHalvedBy(run)) ||
     comparisonOf(cause)?.measure === "slow" ||
-    ("goals" in cause && cause.goals.some((id) => budgetIdOf({ id }) === slow?.id));
-  return slow === undefined || proven.some(explainsSlow) ? [] : [{ ...found, harm: "slow" }];
+    ("goals" in cause && cause.goals.some((id) => budgetIdOf({ id }) === slow.id));
+  return proven.some(explainsSlow) ? [] : [{ ...found, harm: "slow" }];
 }
 
 /** Late and missing messages may be the first harm, while all causes that were found are those of another one. */

@@ -173,7 +173,12 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
   if (finding.isPart === true) return msg`Leaving out only ${what} is not enough: ${then}`;
-  const them = (faults.length > 1 && happened === what) || finding.isList ? "them" : "that";
+  const them =
+    (faults.length > 1 && happened === what) ||
+    finding.isList ||
+    /^the “[^”]+” requests$/.test(plainText(happened))
+      ? "them"
+      : "that";
   return joined(
     [
       msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. Without ${them}, ${then}`,
@@ -325,7 +330,7 @@ export function conditionsText(
     ...(unsettled === undefined
       ? []
       : [
-          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : "However,"} ${{ name: unsettled }}.`,
+          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length > 0 ? "Besides," : "However,"} ${{ name: unsettled }}.`,
         ]),
     ...(cost === undefined
       ? []

@@ -234,7 +234,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const noun = areClaims ? "expectation" : "goal";
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
-    return msg`${metText(of, noun)}${atScaleText(result)}, at up to ${perSecond(peak)} ${requestNoun(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
+    return msg`${metText(of, noun)}${atScaleText(result)}, at up to ${perSecond(peak)} ${kinds(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
   const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const others =

@@ -112,7 +112,7 @@ export type Finding = {
         readonly isOfFull?: boolean;
       };
       /** The kind with most requests, and its highest rate. */
-      readonly busiest: Step;
+      readonly busiest: readonly Step[];
       readonly peak: SourcedNumber;
     }
   | {

@@ -344,12 +344,15 @@ function reduced(result: Result): Finding[] {
 function goals(result: Result): Finding[] {
   const { goals = [] } = result;
   const rateOf = (step: Step) => peakOf(result, step).rate;
-  const [busiest] = stepsOf(result).toSorted((a, b) => rateOf(b).value - rateOf(a).value);
-  if (goals.length === 0 || busiest === undefined) return [];
+  const [most, ...others] = stepsOf(result).toSorted((a, b) => rateOf(b).value - rateOf(a).value);
+  if (goals.length === 0 || most === undefined) return [];
+  // The gala is known by its shakes.
+  const beside = hasPackets(result) ? [] : others.filter((step) => result.totals[step].offered > 0);
+  const busiest = [most, ...beside];
   const idsOf = (state: boolean | null) => goals.flatMap(({ id, isKept }) => (isKept === state ? [id] : []));
   const [missed, undecided] = [idsOf(false), idsOf(null)];
   const of = countAt(result, ["goals", "*", "id"]);
-  const peak = rateOf(busiest);
+  const peak = peakOf(result, most, ...beside).rate;
   const hasClaims = goals.some((goal) => isClaim(result, goal));
   // An ordinary goal stays a goal, whatever else the file expects.
   const named = missed.length > 0 ? missed : undecided;

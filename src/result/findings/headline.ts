@@ -183,7 +183,7 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
       [met],
     ];
   const some = msg`${withText(constant(groups.length), numberWord)} faults`;
-  const load = msg`${count(peak)} ${requestNoun(result, busiest)} a second`;
+  const load = msg`${count(peak)} ${kinds(result, busiest)} a second`;
   return [
     ...(peak.value >= IMPRESSIVE ? [msg`${some} at ${load}, and ${met}`] : []),
     msg`${some}, and ${met}`,

@@ -54,6 +54,9 @@ export function recoveryText(finding: RecoveryFinding): string {
   }
 }
 
+/** A recovery that takes longer is no good news [ms]. */
+const SOON_MS = 120_000;
+
 /** "The system recovers from 8 s of the slow service db, but not from 12 s." */
 function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>): string {
   const { trouble, tried, change, afterMs } = finding;
@@ -68,7 +71,7 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
     change === undefined
       ? "The system recovers"
       : `${/^[a-z]+ing /.test(change) ? "By" : "With"} ${change}, the system recovers`;
-  const even = down + unsure === "" ? "even " : "";
+  const even = down + unsure === "" && (afterMs ?? 0) <= SOON_MS ? "even " : "";
   const sentences = [
     back === ""
       ? ""

@@ -16,6 +16,7 @@ export type SwitchFinding =
   | {
       readonly kind: "inTime";
       readonly goals: readonly string[];
+      readonly thrownAt: string | null;
       readonly keepsUntil: string | null;
       readonly helpsUntil: string | null;
       readonly isOnlyLater: boolean;
@@ -31,6 +32,7 @@ export const messagesText = ({ harm, before, after }: Extract<SwitchFinding, { k
 
 function inTimeText({
   goals: met,
+  thrownAt,
   keepsUntil,
   helpsUntil,
   isOnlyLater,
@@ -39,9 +41,10 @@ function inTimeText({
     ...(isOnlyLater ? ["If the switch is thrown too early, it does not help."] : []),
     ...(keepsUntil !== null
       ? [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]
-      : helpsUntil !== null
-        ? [`If the switch is thrown after ${helpsUntil}, it has less than half of this effect.`]
+      : helpsUntil !== null && helpsUntil !== thrownAt
+        ? [`If the switch is thrown by ${helpsUntil}, it still has half of this effect or more.`]
         : []),
+    ...((keepsUntil ?? helpsUntil) === thrownAt ? ["A few seconds later may be too late."] : []),
   ];
   return sentences.length === 0 ? [] : [sentences.join(" ")];
 }

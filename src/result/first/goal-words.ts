@@ -339,8 +339,9 @@ function unansweredText({ goal }: GoalContext): Sentence {
 /** Messages that were given up have no age. They miss the goal, or another goal limits them. */
 function withLost(context: GoalContext): Sentence | undefined {
   const lost = sumAt(context.result, "books", textMember(context.budget, "queue"), "missing");
+  const late = sumAt(context.result, "books", textMember(context.budget, "queue"), "late");
   if (lost.value > 0 && context.goal.isKept === false && context.goal.text.includes(LOST_COUNTS))
-    return msg`${withText(lost, roundedCountText)} ${lost.value === 1 ? "was" : "were"} lost`;
+    return msg`${withText(lost, roundedCountText)} ${lost.value === 1 ? "was" : "were"} lost${late.value > lost.value ? msg`, and ${withText(late, roundedCountText)} were late` : []}`;
   return lost.value > 0 && context.goal.isKept === true
     ? msg`${figureOf(context)}, apart from ${withText(lost, roundedCountText)} that were lost`
     : undefined;

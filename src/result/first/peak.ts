@@ -1,9 +1,9 @@
 import { median } from "d3-array";
 import { windowsOf } from "../loss-windows.ts";
-import { constant, dividedBy, type SourcedNumber, sumAt } from "../message.ts";
+import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
 
-/** The ten seconds in which most requests of a step were offered. */
+/** The ten seconds in which most requests of some steps were offered. */
 export interface Peak {
   readonly fromMs: number;
   readonly toMs: number;
@@ -16,9 +16,9 @@ export interface Peak {
 /** A peak is at least this many times as high as the usual rate. */
 const PEAK_MIN = 1.3;
 
-export function peakOf(result: Result, step: Step): Peak {
+export function peakOf(result: Result, step: Step, ...more: Step[]): Peak {
   const { stepWindowMs, steps } = result.series;
-  const windows = windowsOf(result, [step]);
+  const windows = windowsOf(result, [step, ...more]);
   const [first, ...others] = windows;
   if (first === undefined) return { fromMs: 0, toMs: 0, rate: constant(0), isFlat: true };
   const most = others.reduce((best, window) => (window.offered > best.offered ? window : best), first);
@@ -26,7 +26,9 @@ export function peakOf(result: Result, step: Step): Peak {
   const usual = median(windows, ({ offered }) => offered || undefined) ?? 0;
   // A run may be shorter than ten seconds.
   const lastsMs = (Math.min(most.span[1], steps[step].offered.length) - most.span[0]) * stepWindowMs;
-  const offered = sumAt(result, "series", "steps", step, "offered", most.span);
+  const offered = [step, ...more]
+    .map((one) => sumAt(result, "series", "steps", one, "offered", most.span))
+    .reduce(plus);
   return {
     fromMs: most.atMs,
     toMs: most.toMs,

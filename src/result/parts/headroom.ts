@@ -1,6 +1,7 @@
 import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
+import { hasPackets } from "../steps.ts";
 import { allowedLagMs, FULL, type PartLoad, partLoads } from "./part-loads.ts";
 
 /** Windows of parts, as a half-open range. */
@@ -170,11 +171,18 @@ function fullestQueue(result: Result, load: PartLoad, stretches: readonly Span[]
   const backlog = highestBacklog(result, load, stretches);
   const { series, clock } = result;
   const end = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs);
-  if (backlog === undefined || !stretches.some(([from, to]) => from === 0 && to >= end) || end === 0)
-    return backlog;
+  // The gala's rushes are short, so a time between faults shows no steady load.
+  const [span] = stretches
+    .map(([from, to]) => [from, Math.min(to, end)] as const)
+    .filter(([from, to]) => from < to && (!hasPackets(result) || (from === 0 && to === end)))
+    .toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]));
+  if (backlog === undefined || span === undefined) return backlog;
   const { kind, part, metric } = load;
-  const span = [0, end] as const;
-  const mean = dividedBy(sumAt(result, "series", "parts", kind.family, part, metric, span), constant(end));
+  const sumOf = (name = "") => sumAt(result, "series", "parts", kind.family, part, name, span);
+  const busy = dividedBy(sumOf(metric), constant(span[1] - span[0]));
+  // After a fault, consumers also work off its backlog.
+  const [came, done] = [sumOf(kind.mayLag?.came), sumOf(kind.mayLag?.done[0])];
+  const mean = span[0] > 0 && done.value > 0 ? times(busy, dividedBy(came, done)) : busy;
   return mean.value > backlog.full.value && mean.value < FULL ? { span, full: mean } : backlog;
 }
 

@@ -48,7 +48,7 @@ export function smallestHeadroom(result: Result): RoomLeft {
   const isOfQueue =
     first?.load.kind.mayLag !== undefined && !result.incidents?.some(({ part }) => part === first.load.part);
   if (first !== undefined && !isOfQueue && headroomFactor(first) > MORE * headroomFactor(least))
-    why.push(msg`${roomTold(first)} without the faults`);
+    why.push(msg`without the faults, ${roomTold(first)} load`);
   return {
     short: hasNoHeadroom(least) ? ["None"] : msg`At most ${roomTold(least)} load`,
     why: joined(why),

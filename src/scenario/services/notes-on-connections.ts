@@ -48,7 +48,8 @@ const updatedServices = ({ faults }: Scenario): string[] =>
 /** "web's 12 servers open up to 120 connections, but db takes 97" */
 export function demandText(demand: ConnectionDemand): string {
   const callers = demand.pools.map(
-    ({ from, servers }) => `${from}'${from.endsWith("s") ? "" : "s"} ${serversText(servers)}`,
+    ({ from, servers, isUpdated }) =>
+      `${from}'${from.endsWith("s") ? "" : "s"} ${serversText(servers)}${isUpdated ? " (old and new)" : ""}`,
   );
   const when = demand.pools.some(({ isUpdated }) => isUpdated) ? "during a rolling update, " : "";
   return `${when}${listText(callers)} open up to ${countText(demand.open)} connections, but ${takesText(demand)}`;

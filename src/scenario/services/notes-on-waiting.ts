@@ -9,7 +9,7 @@ import { callsOf, callsOfOperation, type WorkStep, workParts } from "../flow/ope
 import { silencesIn } from "../flow/silence.ts";
 import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
-import { customTraffic } from "../parts/traffic.ts";
+import { curvesOf, customTraffic } from "../parts/traffic.ts";
 import { triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
 import { PERIOD_MS, timeWithLimit } from "./cpu-limit.ts";
@@ -351,8 +351,10 @@ function queueTooLong(
   const { timeout } = terms ?? {};
   const kinds = loadsOf(flow, to);
   if (timeout === undefined || threads === "none" || kinds.length === 0) return [];
-  const meanMs = sum(kinds, (load) => load.rateRps * load.heldMs) / sum(kinds, (load) => load.rateRps);
-  const waitMs = (queue * meanMs) / Math.min(threads, cores);
+  const meanMs = (time: "heldMs" | "workMs") =>
+    sum(kinds, (load) => load.rateRps * load[time]) / sum(kinds, (load) => load.rateRps);
+  // A thread that waits for another part needs no core.
+  const waitMs = queue * Math.max(meanMs("heldMs") / threads, meanMs("workMs") / cores);
   if (waitMs <= timeout) return [];
   const usefulQueue = Math.floor((queue * timeout) / waitMs);
   const text = `the last of ${countText(queue)} requests in the queue of ${to} waits ${durationText(rounded(waitMs))}, but ${name} gives up after ${durationText(timeout)}: set services.${to}.queue=${usefulQueue}`;
@@ -433,9 +435,14 @@ function fewCores(
   const needed = busyCores({ loads: loads });
   const servers = Math.max(serverCount(service, scenario), scaling?.max ?? 0);
   if (cores === undefined || needed <= servers * cores) return [];
+  const job = curvesOf(scenario.traffic).find(
+    ([kind, { closed }]) => closed !== undefined && scenario.requests?.[kind]?.core === false,
+  );
+  // A job takes what there is, so more cores are not the first thing to try.
+  const orFewer = job === undefined ? "" : `, or lower traffic.${job[0]}.closed.clients`;
   const text =
     `services.${name}.cores: at the peak, requests need ${countText(Math.ceil(needed))} cores, but there are ${countText(servers * cores)}: ` +
-    `set services.${name}.cores=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(servers)}`;
+    `set services.${name}.cores=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(servers)}${orFewer}`;
   return [{ text, weight: needed / (servers * cores) }];
 }
 

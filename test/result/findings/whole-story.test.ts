@@ -169,3 +169,29 @@ budgets: [{id: up, figure: availability, min: 99%}]
     matching(/^\d+ of [\d,]+ page and post requests were answered without store\.$/),
   );
 });
+
+test("More threads are no cure for a service whose cores cannot do its work.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {pay: ${steady(140)}}
+requests: {pay: {does: [call: payments]}}
+services: {payments: {servers: 2, threads: 16, cores: 1, does: [logic: 15ms, wait: 200ms]}}
+budgets: [{id: up, figure: availability, min: 99.5%}]
+`);
+  expect(all).toContainEqual(matching(/^What would help: 3 servers of payments instead of 2\./));
+  expect(all.join()).not.toMatch(/too few threads|\d threads of each/);
+});
+
+test("A goal that either of two faults misses has both as its cause, although one did most of the harm.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {pay: ${steady(10)}}
+requests: {pay: {does: [call: cards, call: fraud]}}
+partners: {cards: {serviceTime: 10ms}, fraud: {serviceTime: 10ms}}
+faults:
+  - {kind: grayPartner, partner: cards, failures: 100%, at: 10s, for: 20s}
+  - {kind: grayPartner, partner: fraud, failures: 100%, at: 45s, for: 3s}
+budgets: [{id: up, figure: availability, min: 99%}]
+`);
+  expect(all).toContainEqual(matching(/^Cause: .*cards.* and .*fraud.*\. Without them, all requests/));
+});

@@ -59,7 +59,9 @@ test("In a rolling update of the scenario, new servers and those that are ending
     notes(
       "services.web.start.takes=20s",
       `faults=[{kind: restartServers, service: web, at: 10s, ${update}}]`,
-    )[0]?.match(/web's (\d+) servers open up to (\d+)/)?.[0];
+    )[0]
+      ?.replace(" (old and new)", "")
+      .match(/web's (\d+) servers open up to (\d+)/)?.[0];
   expect(open("maxSurge: 1")).toBeUndefined();
   expect(open("maxSurge: 25%")).toBe("web's 8 servers open up to 64");
   expect(open("maxSurge: 1, drain: 10s")).toBe("web's 9 servers open up to 72");
@@ -68,7 +70,7 @@ test("In a rolling update of the scenario, new servers and those that are ending
 
 test("If only a rolling update opens too many connections, the note says so, and names a smaller pool instead of fewer servers.", () => {
   expect(notes("faults=[{kind: restartServers, service: web, at: 10s, maxSurge: 100%}]")).toEqual([
-    "during a rolling update, web's 12 servers open up to 96 connections, but db takes 60: set services.web.calls.db.pool=5",
+    "during a rolling update, web's 12 servers (old and new) open up to 96 connections, but db takes 60: set services.web.calls.db.pool=5",
   ]);
 });
 

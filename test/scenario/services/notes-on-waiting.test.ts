@@ -270,3 +270,15 @@ test("A service whose threads are too few on a good day is not said to be blocke
   const warnings = notes(front("threads: 1"), { home: 4000, pay: 40 });
   expect(warnings).toEqual([expect.stringMatching(/^services.front.threads: at the peak/)]);
 });
+
+test("Threads that wait for another service need no cores, so their queue moves as fast as the threads allow.", () => {
+  const ofQueue = (threads: number) =>
+    notes(
+      `front: {threads: none, does: {home: [call: back], pay: [call: back]}, calls: {back: {timeout: 2s}}}
+back: {threads: ${threads}, cores: 1, queue: 100, does: [logic: 10ms, wait: 190ms]}`,
+      { home: 5, pay: 5 },
+    ).filter((note) => note.startsWith("the last of"));
+  // 100 requests of 200 ms take 20 threads 1 s, and 4 threads 5 s.
+  expect(ofQueue(20)).toEqual([]);
+  expect(ofQueue(4)).toEqual([expect.stringMatching(/ waits 5 s, /)]);
+});

@@ -144,7 +144,7 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
         ? [msg`calls of ${withText(requests, countText)} ${inNumber(requests, ["requests"])} failed`]
         : []),
     ...effectText("membersUnseen", 0, "members were not shown a packet"),
-    ...effectText("attemptsWithoutAccess", 0, "attempts found no access server"),
+    ...effectText("attemptsWithoutAccess", 0, "attempts were sent to its lost access servers"),
     ...effectText("messagesLost", 0, "messages were lost on its links"),
     ...effectText("creditsLate", k * REPORTED_MIN - 1, "credits came late"),
     ...(places.length === 1 ? reactionTo(result, places[0] as number) : []),

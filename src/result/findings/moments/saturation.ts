@@ -285,8 +285,10 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
 function whyLate(result: Result, load: PartLoad, window: number): Sentence {
   const { kind, part, full } = load;
   if (isShrinking(result, load, window)) return [];
-  if (Number(scenarioValue(result, "queues", part, "poison") ?? 0) > 0 && !isDuringFault(result, window))
-    return ["messages that always fail hold up the others"];
+  const has = (key: string) => Number(scenarioValue(result, "queues", part, key) ?? 0) > 0;
+  // Beside a hot partition, only a run without one of them tells which it is.
+  if (has("poison") && !isDuringFault(result, window))
+    return has("largest") ? [] : ["messages that always fail hold up the others"];
   if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)
     return msg`its ${kind.what ?? "work"} cannot keep up`;
   const { byRetry = 0, dead = 0 } = result.books?.[part] ?? {};

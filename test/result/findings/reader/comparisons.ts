@@ -425,7 +425,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,
   ],
   [
-    "(?:However,|Undecided, because) (.+)",
+    "(?:However,|Besides,|Undecided, because) (.+)",
     async ({ changed, set, simulate }, why) => {
       const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
       // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.
