@@ -45,9 +45,17 @@ export function undersizedParameters(
   }
 }
 
-/** More threads of a service whose cores cannot do its work only let more requests wait, which looks like a fix until the run ends. */
-export function onlyBuffers(scenario: Scenario, { key, name = "" }: SizeParameter): boolean {
-  const part = key === `services.${name}.threads` ? estimateLoad(scenario).services.get(name) : undefined;
+/**
+ * Whether one of these sizes of a service only lets more requests wait, because its cores cannot do the work. That looks like a fix until the run
+ * ends.
+ */
+export function onlyBuffers(
+  scenario: Scenario,
+  { key, name = "" }: SizeParameter,
+  sizes = ["threads"],
+): boolean {
+  const isAmong = sizes.some((size) => key === `services.${name}.${size}`);
+  const part = isAmong ? estimateLoad(scenario).services.get(name) : undefined;
   return (
     part !== undefined && scenario.services?.[name]?.scaling === undefined && busyCores(part) >= part.cores
   );
@@ -99,6 +107,8 @@ function excessDemands(scenario: Scenario, size: SizeParameter, to: number): Con
   const [before = [], after = []] = [scenario, resized(scenario, size, to)].map((one) =>
     connectionDemands(one, estimateLoad(one)).filter(exceedsLimit),
   );
+  // A scaling rule that starts with more servers gets nearer to a maximum that was too high all along.
+  if (size.keepsMax) return after.filter(({ pools }) => pools.some(({ from }) => from === size.name));
   return after.filter(
     (demand) => !before.some((other) => other.to === demand.to && other.open >= demand.open),
   );

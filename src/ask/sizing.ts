@@ -40,7 +40,7 @@ export function advisableSizes(scenario: Scenario, result: Result): (size: SizeP
   return (size) =>
     !FIXED.test(size.key) &&
     !hit.has(size.name ?? "") &&
-    !onlyBuffers(scenario, size) &&
+    !onlyBuffers(scenario, size, ["threads", "overload.rate", "overload.limit"]) &&
     !(size.key.startsWith("sets.") && areAllSetsHit(scenario));
 }
 

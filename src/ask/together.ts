@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { EXPLAINED } from "../result/losses.ts";
+import { isClearlyMore } from "../result/significance.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./spared.ts";
 
@@ -23,6 +24,30 @@ export function explainHarm(as: TrialOutcome, alone: readonly TrialOutcome[]): b
   if (harm === undefined) return alone.some((outcome) => goalsMetIn(as, outcome).length > 0);
   const spared = sum(alone, (outcome) => Math.max(0, as.people(harm) - outcome.people(harm)));
   return spared >= EXPLAINED * as.people(harm);
+}
+
+/**
+ * Whether a goal has no cause yet, while a fault seems to do no harm. Beside one that did most of the harm, it may be enough to miss that goal.
+ *
+ * @param faults the runs without each fault
+ * @param all the runs without each suspect
+ */
+export function hidesSecondFault(
+  as: TrialOutcome,
+  faults: readonly TrialOutcome[],
+  all: readonly TrialOutcome[],
+): boolean {
+  const harmsOf = (run: TrialOutcome) => [
+    run.people("unanswered"),
+    run.people("late"),
+    run.totalOf("missing"),
+  ];
+  const isCause = (run: TrialOutcome) =>
+    harmsOf(as).some((harm, at) => isClearlyMore(harm, harmsOf(run)[at] ?? harm, as.trial.k));
+  return (
+    !faults.every(isCause) &&
+    as.goalsThatAre("missed").some((goal) => all.every((run) => run.stateOf(goal) === "missed"))
+  );
 }
 
 /**

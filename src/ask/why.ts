@@ -30,7 +30,7 @@ import {
   shortTimesUnderSuspicion,
   timeoutsUnderSuspicion,
 } from "./suspects.ts";
-import { explainHarm, smallestGroup, type Together } from "./together.ts";
+import { explainHarm, hidesSecondFault, smallestGroup, type Together } from "./together.ts";
 import { trafficUnderSuspicion } from "./traffic-suspects.ts";
 import type { Trials } from "./trials.ts";
 
@@ -288,11 +288,9 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       // A larger size may spare all requests, whatever caused the load.
       const rivals = alone.filter((_, i) => isAlike === isSize || suspects[i]?.isMore !== true);
       const group = suspects.flatMap((suspect, i) => (isAlike(suspect) ? [i] : []));
-      // Two faults may each be enough to miss a goal, although one did most of the harm.
+      const members = group.flatMap((i) => alone[i] ?? []);
       const isExplained =
-        explainHarm(as, rivals) &&
-        (isAlike !== isFault ||
-          as.goalsThatAre("missed").every((goal) => rivals.some((run) => run.stateOf(goal) !== "missed")));
+        explainHarm(as, rivals) && !(isAlike === isFault && hidesSecondFault(as, members, rivals));
       if (group.length < 2 || isExplained || found.some(({ helps }) => helps)) continue;
       const together = await smallestGroup(as, group, (some) => affordableWithout(some, k));
       if (together !== undefined) found.push(together);

@@ -10,7 +10,7 @@ import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import { begunTogether } from "../scenario/flow/rates.ts";
-import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
+import { extraCost, resized, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
@@ -53,6 +53,11 @@ export function findingsOf(
     resized: (key, count) => {
       const lever = levers.find((lever) => lever.key === key);
       return lever === undefined ? [] : resizeOverrides(scenario, lever, count);
+    },
+    roundedCount: (key, count) => {
+      const lever = levers.find((lever) => lever.key === key);
+      const after = lever && sizeParametersOf(resized(scenario, lever, count)).find((one) => one.key === key);
+      return after?.isCounted ? after.count : count;
     },
   };
 }

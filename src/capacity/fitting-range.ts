@@ -36,7 +36,9 @@ export function lastFitting(
   const valueAt = (place: number) => range.low + place * step;
   let [fits, lacks] = [-1, steps];
   let beyond = demandAt(valueAt(steps));
-  if (beyond === undefined) return { fits: valueAt(steps) };
+  // A value that does not change the number of connections, such as the minimum of a scaling rule, has no such end.
+  if (beyond === undefined || (steps > 0 && beyond.open === demandAt(range.low)?.open))
+    return { fits: valueAt(steps) };
   while (lacks - fits > 1) {
     const middle = Math.floor((fits + lacks) / 2);
     const demand = demandAt(valueAt(middle));

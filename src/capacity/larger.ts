@@ -51,10 +51,11 @@ function layoutFor(
   margin: number,
   before = load * margin,
 ): Larger | undefined {
+  const rounded = (key: string, count: number) => seen.roundedCount?.(key, count) ?? count;
   const to = parts.flatMap(({ full, size }, part) =>
     full === null || size === null || full.load >= before
       ? []
-      : [{ part, size, count: amountOf(size, (margin * load) / full.load) }],
+      : [{ part, size, count: rounded(size.key, amountOf(size, (margin * load) / full.load)) }],
   );
   if (to.length === 0 || to.some(({ size, count }) => count > largestUseful(size))) return undefined;
   const cost = to.reduce((sum, { size, count }) => sum + (count - size.count) * (size.each ?? Number.NaN), 0);

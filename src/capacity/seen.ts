@@ -11,4 +11,6 @@ export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" |
   sizeOf(name: string): SystemPart["size"];
   /** The overrides that set a size parameter to `count`. */
   resized(key: string, count: number): Overrides;
+  /** The count that these overrides give, because each region gets whole servers. */
+  roundedCount?(key: string, count: number): number;
 }

@@ -406,7 +406,7 @@ services:
   db: {threads: 10, queue: 1k, cores: 4, does: {small: [logic: 10ms], large: [logic: 2s]}}
 budgets: [{id: pages, figure: latency, step: page, clock: service, max: 1s}]
 `);
-  expect(cures[0]?.set).toEqual(["traffic.export.closed.clients=3"]);
+  expect(cures[0]?.set).toEqual(["traffic.export.closed.clients=5"]);
   expect(cures.flatMap(({ set }) => set).filter((set) => set.includes(".servers="))).toEqual([]);
 });
 

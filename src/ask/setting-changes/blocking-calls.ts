@@ -50,6 +50,31 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
   );
 }
 
+/** A slowed part gets this multiple of its mean time, if that is at most `OUTWAITED_MAX` times the time-out. */
+const [OUTWAITED, OUTWAITED_MAX] = [1.3, 3];
+
+/** Calls whose time-out is a little shorter than the time that a fault makes their callee take, with a time-out that outlasts it [ms]. */
+export const outwaitingTimeouts = (scenario: Scenario) =>
+  scenario.faults.filter(isActiveFault).flatMap((fault) => {
+    if (fault.kind !== "grayPartner" && fault.kind !== "grayService") return [];
+    const [to = ""] = faultTarget(fault).names;
+    const slowMs = usualMs(scenario, to) * (fault.slower ?? 1) + (fault.delay ?? 0);
+    const enoughMs = twoDigits(OUTWAITED * slowMs);
+    return callsTo(scenario, to).flatMap(({ from, terms: { timeout = enoughMs } = {} }) =>
+      timeout < slowMs && enoughMs <= OUTWAITED_MAX * timeout
+        ? [
+            {
+              from,
+              to,
+              timeout,
+              enoughMs,
+              set: `services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`,
+            },
+          ]
+        : [],
+    );
+  });
+
 /** Calls of one service to a part that holds it up. */
 export interface BlockingCalls {
   readonly from: string;

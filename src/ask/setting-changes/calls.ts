@@ -11,6 +11,7 @@ import type { Overrides } from "../overrides.ts";
 import {
   type BlockingCalls,
   blockingCalls,
+  outwaitingTimeouts,
   partsLosingCalls,
   shortTimeouts,
   timeoutFor,
@@ -68,16 +69,22 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
       (of?.retries ?? 0) > 0 ? [`services.${name}.calls.${to}.retries=0`] : [],
     ),
   );
-  const longer = shortTimeouts(scenario, result).map(({ from, to, timeout, enoughMs, set }) => ({
-    what: `a time-out of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
-    sets: [set],
-  }));
+  const longer = (calls: ReturnType<typeof shortTimeouts>) =>
+    calls.map(({ from, to, timeout, enoughMs, set }) => ({
+      what: `a time-out of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
+      sets: [set],
+    }));
   return [
     ...terms,
     ...breakers,
     ...pauses,
-    ...longer,
+    ...longer(shortTimeouts(scenario, result)),
     ...(again.length === 0 ? [] : [{ what: "no retries between services", sets: again }]),
+    // Waiting longer holds more threads in a worse fault.
+    ...longer(outwaitingTimeouts(scenario)).map((change) => ({
+      ...change,
+      condition: "the fault gets no worse",
+    })),
   ];
 }
 

@@ -61,8 +61,9 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     const isChecked = some.some(
       ({ from }) => serviceOf(scenario.services?.[from]?.health.needs ?? "") === to,
     );
+    const isRetried = some.some(({ terms }) => (terms?.retries ?? 0) > 0);
     return {
-      what: `answering${isChecked ? " requests and health checks" : ""} without ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}`,
+      what: `answering${isChecked ? " requests and health checks" : ""} without ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         `services.${from}.calls.${to}.whenFailed=goOn`,
@@ -72,7 +73,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
           failing !== to
             ? `${callers} may answer without this shard's part, or with an older answer`
             : isOlder
-              ? `these calls only read, and ${callers} always has an older answer that it may use`
+              ? `these calls only read, and an older answer of ${to} is always at hand`
               : `${callers} may answer without ${to}, or with an older answer`,
       }),
     };

@@ -1,4 +1,5 @@
 import { least } from "d3-array";
+import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
 import { lateWords } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
@@ -142,7 +143,7 @@ function harmMarkup(
   if (harm === undefined)
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null
-      : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly anybody" : "nobody"}</span>`;
+      : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly anybody" : blockedThreadsText(result) ? "no request lost so far" : "nobody"}</span>`;
   const what = msg`${harmText(result, harm.harm, harm.count)} at this time${aftermathText(harm)}${othersText(harm)}`;
   return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}`;
 }

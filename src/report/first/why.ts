@@ -93,6 +93,7 @@ export function why(
     .find(({ text }) => text !== roundedCountText(before.value));
   const missed = countAt(result, ["goals", "*", "isKept"], ["<", 0.5]);
   const missedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === false ? [id] : []));
+  const undecidedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === null ? [id] : []));
   const goalsText = (count: number) => (count === 0 ? "none" : countText(count));
   const isCoarse = (result.reruns ?? []).some(({ k }) => k > result.scale.k);
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
@@ -112,7 +113,7 @@ export function why(
     (question) => !answers.some((of) => of.question === question),
   );
   return html`<section id="why" aria-labelledby="why-title"><h2 id="why-title">${sentence(capitaliseSentence([title.join(", and ") || "what changed nothing"]))}</h2>
-<p>Each row is another run with this one change.${isCoarse ? " Some simulate fewer requests, so their counts are estimates." : ""}</p>
+<p>Each row is another run with this one change.${isCoarse ? " Some simulate fewer requests, so their counts are estimates." : ""}${missed.value > 0 && undecidedIds.length > 0 ? html` ${sentence(msg`No row counts ${{ name: namedGoals(undecidedIds) }}, which the run leaves undecided.`, TEXT_MAX)}` : null}</p>
 ${tableMarkup({
   caption: "",
   columns: [
@@ -197,9 +198,9 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
         : isKept === false && ![...rerun.missed, ...(rerun.onEdge ?? [])].includes(id),
     );
     const spoiled = (result.goals ?? []).filter(
-      ({ id, isKept }) => isKept !== false && rerun?.missed.includes(id),
+      ({ id, isKept }) => isKept === true && (rerun?.missed ?? broken).includes(id),
     );
-    const left = minus(missed, constant(met.length - broken.length - spoiled.length));
+    const left = minus(missed, constant(met.length - spoiled.length));
     const open = missedIds.filter(
       (id) =>
         !met.some((goal) => goal.id === id) &&

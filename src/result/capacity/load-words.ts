@@ -187,8 +187,14 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   if (larger.holds === false)
     return [`${full}. Even ${added} did not carry ${load} requests/s in a simulation.`];
   const cost = larger.cost === null || bill === null ? "" : `: ${costText(larger.cost, bill.unit)} more`;
-  const how = larger.holds === null ? "by estimate" : "as one simulation shows";
-  return [`${full}. Carrying ${load} requests/s takes ${added}${cost}, ${how}.`];
+  const isScaled = larger.sets.some((set) => set.includes(".scaling.min="));
+  const what = `${added}${isScaled ? ", with higher limits in the scaling rule" : ""}`;
+  // At that load the next part is full, so goals may be missed before it.
+  return larger.holds === null
+    ? [
+        `${full}. Adding ${what} may raise the limit, at best to about ${load} requests/s${cost} (not simulated).`,
+      ]
+    : [`${full}. Carrying ${load} requests/s takes ${what}${cost}, as one simulation shows.`];
 }
 
 const theName = (name: string): string => (isMany(name) ? name : `the ${name}`);
@@ -219,10 +225,10 @@ function faultsText({ withoutFaults }: System): string[] {
   return [`With its faults, ${subject} missed at every tested load.`];
 }
 
-/** The effect of losing a data centre: "Without the data centre fra-1, only 2 of 3 requests are answered." */
+/** The effect of losing a data centre: "If the data centre fra-1 is lost, only 2 of 3 requests are answered." */
 function lostText({ lost }: System): string | undefined {
   if (lost === null || lost.holds) return undefined;
-  return `Without the data centre ${lost.campus}, ${answeredText(lost.answered)}.`;
+  return `If the data centre ${lost.campus} is lost, ${answeredText(lost.answered)}.`;
 }
 
 /** "all requests are answered", "only 2 of 3 requests are answered" */

@@ -101,7 +101,7 @@ export function sureText(result: CapacityResult): string[] {
       ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
       : `The limit lies between ${low} and ${most}.`,
     proven === null
-      ? "That is an estimate. The runs were too few (--runs) or too short to promise that a check passes."
+      ? "That is an estimate. These runs cannot promise that a check passes. Longer runs, or more of them (--runs), may."
       : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.${[low, valueTexts(result, limit.at)[0]].includes(valueTexts(result, proven.at)[0]) ? "" : " Nearer the limit, it may be undecided."}`,
   ];
 }

@@ -123,7 +123,7 @@ const SAME = 0.05;
 
 /** Whether a goal that all values miss has about the same figure at each of them. */
 const isUnmoved = (result: CapacityResult): boolean =>
-  brokenThroughout(result).some((budget) => {
+  brokenThroughout(result).every((budget) => {
     const shares = sharesOfLimit(result.tested, budget).map(({ value }) => value);
     return shares.length > 1 && Math.max(...shares) < (1 + SAME) * Math.min(...shares);
   });

@@ -32,9 +32,12 @@ export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFindin
   const byScrapes = edge.filter(dependsOnScrapes);
   const rows = alertRows({ ...answer, rules });
   const total = Math.round(answer.lost.reduce((sum, lost) => sum + lost, 0));
-  const what = fault === undefined ? "requests are lost" : `${fault.part}: ${fault.text}`;
   const trouble =
-    beganAtMs === null ? "No fault, and hardly any lost requests" : `${timeOfDay(start, beganAtMs)} ${what}`;
+    beganAtMs === null
+      ? "No fault, and hardly any lost requests"
+      : fault === undefined
+        ? `From ${timeOfDay(start, beganAtMs)} on, requests are lost`
+        : `${timeOfDay(start, beganAtMs)} ${fault.part}: ${fault.text}`;
   const wouldFire = ({ why, wouldFireAfterMs: afterMs }: AlertAnswer) =>
     why ??
     (afterMs === null
@@ -57,7 +60,7 @@ export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFindin
       byScrapes.filter((rule) => !rows.includes(rule)),
     ),
     ...listed(
-      "These alerts fire in some runs only",
+      "Firing in some runs only",
       edge.filter((rule) => !dependsOnScrapes(rule)),
     ),
     ...listed("Never", having("never"), wouldFire),
@@ -65,7 +68,9 @@ export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFindin
     ...(quietLoad === undefined
       ? ["False alarms are not judged: requests are lost even at a low load."]
       : quietLoad < 1
-        ? [`The load itself overloads the system, so a quiet day has ${percentText(quietLoad, 2)} of it.`]
+        ? [
+            `False alarms were tested at ${percentText(quietLoad, 2)} of the load, because the full load overloads the system.`,
+          ]
         : []),
     ...unjudgedTexts(unjudged, rules.length),
   ];
@@ -85,7 +90,7 @@ function countText(
   if (first !== undefined)
     return `${countOf(fires)}, the first after ${durationText(first.firesAfterMs?.[0] ?? 0)}.`;
   if (byScrapes.length > 0) return `${countOf(byScrapes)}, but only with some scrape intervals.`;
-  return `No alert ${rules.some(({ verdict }) => verdict === "edge") ? "surely " : ""}fires.`;
+  return `No alert fires${rules.some(({ verdict }) => verdict === "edge") ? " in every run" : ""}.`;
 }
 
 /** "ErrorBudgetBurn: after 1 min 5 s to 2 min 30 s, after 96 % of the losses" */

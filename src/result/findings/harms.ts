@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { NO_ANSWER_COUNTS } from "../figure-text.ts";
+import { LOST_COUNTS, NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { budgetNumber } from "../first/goal-scope.ts";
@@ -401,7 +401,9 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
     (goal) =>
       goal.isKept === false &&
       goal.value !== null &&
-      (UNCOUNTED.includes(goal.figure ?? "") || (goal.figure === "recovery" && seemsRecovered(goal))) &&
+      (UNCOUNTED.includes(goal.figure ?? "") ||
+        (goal.figure === "recovery" && seemsRecovered(goal)) ||
+        (goal.figure === "queueAge" && late(result).length === 0 && !goal.text.includes(LOST_COUNTS))) &&
       !isClaim(result, goal),
   );
   const goal = goals[place];

@@ -1,10 +1,10 @@
 import { msg, type Sentence } from "../message.ts";
 import { FULL, partLoads } from "../parts/part-loads.ts";
 import type { Result } from "../result.ts";
-import { stepsOf } from "../steps.ts";
+import { hasPackets, stepsOf } from "../steps.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
-/** A service or an item that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
+/** A service, item or queue that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
 export function saturatedAtEndText(result: Result): Sentence | undefined {
   const { series, clock } = result;
   // Clients that wait for their answers keep a service busy, but cannot overload it.
@@ -13,5 +13,23 @@ export function saturatedAtEndText(result: Result): Sentence | undefined {
   const found = partLoads(result).find(
     ({ kind, full }) => ["services", "items"].includes(kind.family) && (full[last] ?? 0) > FULL,
   );
-  return found && msg`${{ name: found.name }} was saturated, so a longer run may miss goals`;
+  const queue = stuckQueue(result, last);
+  const what = found
+    ? msg`${{ name: found.name }} was`
+    : queue && msg`the consumers of ${{ name: queue }} were`;
+  return what ? msg`${what} saturated, so a longer run may miss goals` : undefined;
+}
+
+/** Number of windows before the end in which a queue must not have caught up. */
+const WINDOWS = 6;
+
+/** A queue whose consumers were busy all the time, and whose backlog did not shrink. */
+function stuckQueue(result: Result, last: number): string | undefined {
+  return Object.keys(hasPackets(result) || last < WINDOWS ? {} : (result.books ?? {})).find((queue) => {
+    const { utilisation = [], oldestAgeMs = [] } = result.series.parts.queues?.[queue] ?? {};
+    const [busy = [], ages = []] = [utilisation, oldestAgeMs].map((all) =>
+      all.slice(last + 1 - WINDOWS, last + 1).map(Number),
+    );
+    return busy.length > 0 && busy.every((share) => share > FULL) && (ages.at(-1) ?? 0) >= (ages[0] ?? 0);
+  });
 }

@@ -3,12 +3,15 @@ import { budgetFigure } from "../figures/budget-figures.ts";
 import { blockedThreadsText } from "../findings/blocked-threads.ts";
 import { saturatedAtEndText } from "../findings/saturated-at-end.ts";
 import { judgementOf } from "../judgement.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Goal, Result } from "../result.ts";
 import { figureOfGoal, isClaim } from "./goal-words.ts";
 
 /** The `hongbao ask` command for a result's scenario, with the run's overrides. */
-export function askCommand({ command = "" }: Result, question: string): string {
-  const changes = command.match(/ --(?:set|from|to)[ =](?:'[^']*'|\S+)/g) ?? [];
+export function askCommand(result: Result, question: string): string {
+  const { command = "", seed } = result;
+  const options = seed === scenarioValue(result, "run", "seed") ? "set|from|to" : "set|from|to|seed";
+  const changes = command.match(new RegExp(String.raw` --(?:${options})[ =](?:'[^']*'|\S+)`, "g")) ?? [];
   return aboutFile(command, "ask", `${question}${changes.join("")}`);
 }
 

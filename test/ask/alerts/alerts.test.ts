@@ -94,5 +94,5 @@ test("A team's own metrics, a service's threads and its own count of requests ar
 test("Near a threshold, the answer says that only some runs fire", () => {
   const near = Object.values(answer.by).filter(({ name }) => name.startsWith("Over"));
   expect(near.map(({ verdict }) => verdict)).toContain("edge");
-  expect(answer.told.join(" ")).toContain("These alerts fire in some runs only");
+  expect(answer.told.join(" ")).toContain("Firing in some runs only");
 });

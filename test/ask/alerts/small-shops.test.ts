@@ -19,7 +19,7 @@ test("An alert in an overload is no false alarm, because the quiet day has a loa
     rulesFor({ Errors: { expr: `${errorShare("1m")} > 0.2` } }),
   );
   expect(by.Errors?.verdict).toBe("fires");
-  expect(told.join(" ")).toContain("a quiet day has 25 % of it");
+  expect(told.join(" ")).toContain("False alarms were tested at 25 % of the load");
 });
 
 test("A label of Istio selects the figures of the service that it names", async () => {

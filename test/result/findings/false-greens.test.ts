@@ -180,3 +180,16 @@ faults: [{kind: loseServers, service: search, at: 30s, for: 10s}]
 budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(first).toMatch(/ But no request needed search during its fault\.$/);
 });
+
+test("Met goals say if the consumers of a queue have not caught up when the traffic ends.", async () => {
+  const all = await sentencesOf(
+    `
+traffic: {upload: {background: [{from: 0s, to: 20s, rate: 5/s}, {from: 20s, to: 120s, rate: 11/s}]}}
+requests: {upload: {does: [publish: jobs]}}
+queues: {jobs: {consumers: {all: 1}, serviceTime: 100ms}}
+budgets: [{id: up, figure: availability, min: 99%}]
+`,
+    "to: 120s, drain: 60s",
+  );
+  expect(all).toContain("At the end, the consumers of jobs were saturated, so a longer run may miss goals.");
+});

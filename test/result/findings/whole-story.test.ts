@@ -195,3 +195,20 @@ budgets: [{id: up, figure: availability, min: 99%}]
 `);
   expect(all).toContainEqual(matching(/^Cause: .*cards.* and .*fraud.*\. Without them, all requests/));
 });
+
+test("A time-out that a slow partner just exceeds is raised, provided that the fault gets no worse.", async () => {
+  const all = await sentencesOf(`
+client: {retries: 0}
+traffic: {buy: ${steady(5)}}
+requests: {buy: {does: [call: shop]}}
+services: {shop: {threads: 100, does: [call: tax], calls: {tax: {timeout: 2s, optional: false}}}}
+partners: {tax: {serviceTime: 100ms}}
+faults: [{kind: grayPartner, partner: tax, slower: 30, at: 10s, for: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]
+`);
+  expect(all).toContainEqual(
+    matching(
+      /^What would help: a time-out of 3\.9 s instead of 2 s for calls from shop to tax, provided that/,
+    ),
+  );
+});

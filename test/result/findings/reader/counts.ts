@@ -304,6 +304,11 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    String.raw`At the end, the consumers of (\S+) were saturated, so a longer run may miss goals`,
+    (own, queue) =>
+      lastValues(own, "queues", queue, /^utilisation$/).some((share) => share > 0.95) || "they had time",
+  ],
+  [
     "But no request needed (.+) during its fault",
     ({ incidents = [], series }, name) =>
       incidents.some(({ blast, part, atMs }) => {

@@ -168,10 +168,15 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
   [
-    `Carrying ${RATE} takes .+, (by estimate|as one simulation shows)`,
-    (searched, rate, how) =>
+    `Carrying ${RATE} takes .+, as one simulation shows`,
+    (searched, rate) =>
+      isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
+  ],
+  [
+    String.raw`Adding .+ may raise the limit, at best to about ${RATE}.* \(not simulated\)`,
+    (searched, rate) =>
       isCarried(searched, [
-        ...atRate(searched, rate, how === "by estimate" ? 1 / ABOUT : 1),
+        ...atRate(searched, rate, 1 / ABOUT),
         ...(searched.search.system?.larger?.sets ?? []),
       ]),
   ],
@@ -190,7 +195,7 @@ const FORMS: readonly Form<Searched>[] = [
         false,
       ),
   ],
-  ["Without the data centre (\\S+), (?:only )?(.+) requests are answered", losesCampus],
+  ["If the data centre (\\S+) is lost, (?:only )?(.+) requests are answered", losesCampus],
   [
     `Not even ${SIZE} (?:is|are) enough.*`,
     (searched, count) => isTooMuch(searched, withSize(searched, Number(count))),
