@@ -287,7 +287,7 @@ async function addTogether(
 async function addUnconditional(search: CureSearch): Promise<void> {
   const { trials, list, coarse } = search;
   const { found, sparing, own } = list;
-  for (const { changes, sets } of sparing) {
+  for (const { changes, sets } of list.isAboutLosses ? sparing : []) {
     if (found.some(({ cure }) => cure.condition === undefined)) return;
     const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
     if (outcome === undefined || degradesForGood(outcome, await trials.result())) continue;

@@ -2,7 +2,8 @@ import { listText } from "../result/listed.ts";
 import { countText } from "../result/number-text.ts";
 import { estimateLoad } from "../scenario/flow/flow.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { connectionDemands } from "../scenario/services/connections.ts";
+import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
+import { demandText } from "../scenario/services/notes-on-connections.ts";
 import { callsOfService } from "../scenario/services/work.ts";
 
 /** PostgreSQL accepts this number of connections by default: 100, less 3 for administrators. */
@@ -16,8 +17,17 @@ export function connectionsAssumed(scenario: Scenario): string | undefined {
   const demands = connectionDemands(scenario, estimateLoad(scenario), (service) =>
     service.maxConnections === undefined && callsOfService(service).length === 0 ? USUAL : undefined,
   ).filter(({ open }) => open > USUAL);
-  if (demands.length === 0) return undefined;
+  if (demands.length === 0) return scalingAssumed(scenario);
   const accepted = demands.map(({ to, open }) => `${to} accepts ${countText(open)} connections`);
   const keys = demands.map(({ to }) => `services.${to}.maxConnections`);
   return `${listText(accepted)}, which the file does not say (${keys.join(", ")})`;
+}
+
+/** Larger servers may hide that a scaling rule can start more of them than a database takes. */
+function scalingAssumed(scenario: Scenario): string | undefined {
+  const demand = connectionDemands(scenario, estimateLoad(scenario)).find(
+    (one) =>
+      exceedsLimit(one) && one.pools.some(({ from }) => scenario.services?.[from]?.scaling !== undefined),
+  );
+  return demand && `scaling stays below its maximum: ${demandText(demand)}`;
 }

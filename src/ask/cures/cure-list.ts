@@ -72,6 +72,17 @@ export class CureList {
     this.compareWith(own);
   }
 
+  /** Whether fewer unanswered requests are worth telling without a met goal. They are not if only goals of other kinds are missed. */
+  get isAboutLosses(): boolean {
+    const { own, missed } = this;
+    const isOutage = own.people("unanswered") > LOSS_SHARES.many * own.people("asked");
+    return (
+      isOutage ||
+      missed.length === 0 ||
+      missed.some((goal) => !own.isOf("latency", goal) && !own.isOf("utilisation", goal))
+    );
+  }
+
   /** Lets changes be judged at the scale of this run without changes. */
   compareWith(unchanged: TrialOutcome): void {
     if (!this.unchanged.has(unchanged.trial.k)) this.unchanged.set(unchanged.trial.k, unchanged);

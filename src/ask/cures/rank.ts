@@ -32,6 +32,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
   const isNearlyEnough = ({ cure, outcome }: Found) =>
     cure.condition === undefined &&
     !(cure.cost !== undefined && hasFreeCure) &&
+    search.list.isAboutLosses &&
     lost(own) > 0 &&
     lost(outcome) <= (cure.more.length === 0 ? NEARLY : NEARLY_PAID) * lost(own);
   const worthOf = (cure: Found) =>

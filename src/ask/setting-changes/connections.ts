@@ -22,7 +22,8 @@ export function connectionChanges(scenario: Scenario, result: Result): SettingCh
     if (!refusers.includes(demand.to) || sets.length === 0) return [];
     const sizes = demand.pools.map(({ from }, i) => {
       const before = scenario.services?.[from]?.calls[demand.to]?.pool;
-      return `a pool of ${sets[i]?.split("=")[1]} connections from each server of ${from} to ${demand.to} instead of ${before}`;
+      const size = sets[i]?.split("=")[1];
+      return `a pool of ${size} connection${size === "1" ? "" : "s"} from each server of ${from} to ${demand.to} instead of ${before}`;
     });
     return [{ what: listText(sizes), sets }];
   });

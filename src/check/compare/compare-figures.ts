@@ -1,4 +1,5 @@
 import type { ComparedFigure, Comparison } from "../../result/compare/comparison.ts";
+import { LOST_COUNTS, NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { tBeyond, tQuantile } from "../../stats/student.ts";
 import { jackknifeError } from "../bounds.ts";
@@ -59,6 +60,13 @@ function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[
   }));
 }
 
+/** Only a side with losses says how its figure counts them. */
+const isSameText = (a: string, b: string): boolean =>
+  a === b ||
+  [NO_ANSWER_COUNTS, LOST_COUNTS].some(
+    (counts) => a.startsWith(`${b}, ${counts}`) || b.startsWith(`${a}, ${counts}`),
+  );
+
 function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][number] {
   const [ofA] = a;
   const [ofB] = b;
@@ -67,7 +75,7 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
   const notCompared = (why: string) => ({ id: either.id, text: either.text, why });
   if (ofA === undefined) return notCompared("only B has it");
   if (ofB === undefined) return notCompared("only A has it");
-  if (ofA.unit !== ofB.unit || ofA.text !== ofB.text || ofA.take !== ofB.take)
+  if (ofA.unit !== ofB.unit || !isSameText(ofA.text, ofB.text) || ofA.take !== ofB.take)
     return notCompared(`A measures “${ofA.text}”, but B “${ofB.text}”`);
   if (a.length !== b.length) return notCompared("not all runs have it");
   const [inA, inB] = [jackknifed(a), jackknifed(b)];
@@ -75,7 +83,13 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
     return notCompared(
       `too few samples in ${inA === undefined ? (inB === undefined ? "both" : "A") : "B"}, ${ofB.samplesMin} needed`,
     );
-  return { figure: ofB, isBudget, a: inA, b: inB, paired: pairedDifference(inA, inB, CONFIDENCE) };
+  return {
+    figure: ofA.text.length > ofB.text.length ? { ...ofB, text: ofA.text } : ofB,
+    isBudget,
+    a: inA,
+    b: inB,
+    paired: pairedDifference(inA, inB, CONFIDENCE),
+  };
 }
 
 function compared({ figure, a, b, paired }: Measured, pOfAll: number, whole: boolean): ComparedFigure {

@@ -1,5 +1,6 @@
 import { least } from "d3-array";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
+import { isWithin } from "../../result/findings/causes.ts";
 import { lateWords } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
@@ -51,11 +52,12 @@ export function faultRows(
       "faults" in one && one.faults.some((place) => fault.places.includes(place)) ? [one] : [],
     );
     // A cause may be named alone, and again with others for a goal that needs all of them.
-    const finding =
+    const found =
       least(
         own.filter(({ kind }) => kind === "cause"),
         ({ faults }) => faults.length,
       ) ?? own[0];
+    const finding = found?.kind === "cause" ? ownPartOf(found, findings) : found;
     const harm = harmAtTimeOf(result, fault);
     // Where another fault did most of the harm at this time, an area would blame this one for it.
     const isMinor =
@@ -84,6 +86,20 @@ export function faultRows(
         html`${harmMarkup(result, finding, harm, fault)}${did.map(({ text }) => html`<small class="did">${sentence(text, TEXT_MAX)}</small>`)}`,
       );
     })}${others.length === 0 ? null : othersRow(result, columns, others)}`;
+}
+
+/** If some of several faults do all harm without the others, these are charged only with the further goals that they miss. */
+function ownPartOf(whole: FindingOf<"cause">, findings: readonly Finding[]): FindingOf<"cause"> {
+  const { without } = whole;
+  const part = findings.find(
+    (one) =>
+      one.kind === "cause" &&
+      isWithin(one.without, without) &&
+      one.without.measure === without.measure &&
+      one.without.after.value === without.after.value,
+  );
+  const goals = part?.kind === "cause" ? whole.goals.filter((id) => !part.goals.includes(id)) : [];
+  return goals.length === 0 ? whole : { ...whole, goals, without: { ...without, effect: "none" } };
 }
 
 const spanOf = ({ toMs }: Columns, { atMs, untilMs }: FaultGroup): Span => ({

@@ -4,7 +4,7 @@ import type { TimelineEvent } from "../../result/result.ts";
 import { html, type Markup, swatch } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { foldedTable } from "../table-markup.ts";
-import { highest, type View } from "../view.ts";
+import { highest, lastActivityMs, type View } from "../view.ts";
 import { counted, duration, listText } from "../words.ts";
 
 /** The first word of an event's line. */
@@ -68,7 +68,7 @@ export function shadingKey(view: View): Markup {
   const { endedMs } = view.result.clock;
   const cut =
     view.toMs < endedMs - view.result.series.partWindowMs
-      ? html`<p class="note">Charts end at ${view.clock.second(view.toMs)}: hardly anything happened after that.</p>`
+      ? html`<p class="note">Charts end at ${view.clock.second(view.toMs)}${lastActivityMs(view.result) > view.toMs + view.result.series.partWindowMs ? ", with the last requests. The run went on after that" : ": hardly anything happened after that"}.</p>`
       : null;
   if (rounds.length === 0 && faults === null && actions === null && taken === null) return html`${cut}`;
   return html`<p class="note">In every chart over time:</p><ul class="legend">${faults}${actions}${taken}${rounds}</ul>${cut}`;

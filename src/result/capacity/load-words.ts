@@ -48,7 +48,11 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   const isShort = status === "none holds" || load > most;
   const conditions = conditionText(needs);
   const steps = [
-    ...(limit === null && status === "all hold" ? [] : stepText(system, most)),
+    // Goals that every load misses may have nothing to do with a full part.
+    ...((limit === null && status === "all hold") ||
+    (status === "none holds" && system.larger?.holds !== true)
+      ? []
+      : stepText(system, most)),
     ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
   ];
   const answer = (tone: Answer["tone"], headline: string, ...details: readonly string[]): SearchAnswer => ({
@@ -188,12 +192,10 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     return [`${full}. Even ${added} did not carry ${load} requests/s in a simulation.`];
   const cost = larger.cost === null || bill === null ? "" : `: ${costText(larger.cost, bill.unit)} more`;
   const isScaled = larger.sets.some((set) => set.includes(".scaling.min="));
-  const what = `${added}${isScaled ? ", with higher limits in the scaling rule" : ""}`;
+  const what = `${added}${isScaled ? " and higher limits in the scaling rule" : ""}`;
   // At that load the next part is full, so goals may be missed before it.
   return larger.holds === null
-    ? [
-        `${full}. Adding ${what} may raise the limit, at best to about ${load} requests/s${cost} (not simulated).`,
-      ]
+    ? [`${full}. With ${what}, the limit may rise to about ${load} requests/s${cost} (not simulated).`]
     : [`${full}. Carrying ${load} requests/s takes ${what}${cost}, as one simulation shows.`];
 }
 

@@ -89,17 +89,30 @@ export function fullestText(
   return `; ${most.name} ${most.busy >= 1 ? "full" : `${busyText(most.busy)} busy`}`;
 }
 
+/** A figure that is larger by this factor was rounded up. */
+const ROUNDED = 1.005;
+
 /** How well the limit is known, in sentences. */
 export function sureText(result: CapacityResult): string[] {
   const { limit, proven, axis, budgets } = result;
   if (limit === null || result.gap !== undefined) return [];
   const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
+  const { system } = result;
+  const rate =
+    system && axis === LOAD ? (system.own.perSecond * limit.at.number) / system.own.load : undefined;
+  // The headline rounds the limit down. A range that is rounded up would not contain that figure.
+  const exact =
+    rate !== undefined && rate >= 10 && rate * ROUNDED < Number(low)
+      ? requestsText(countText(rate, 3))
+      : undefined;
   const count = budgets.filter(({ severity }) => severity === "error").length;
   const near = nounAt(axis) === undefined ? "At" : "With";
   return [
-    low === high
-      ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
-      : `The limit lies between ${low} and ${most}.`,
+    exact !== undefined
+      ? `The limit is about ${exact}.`
+      : low === high
+        ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
+        : `The limit lies between ${low} and ${most}.`,
     proven === null
       ? "That is an estimate. These runs cannot promise that a check passes. Longer runs, or more of them (--runs), may."
       : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.${[low, valueTexts(result, limit.at)[0]].includes(valueTexts(result, proven.at)[0]) ? "" : " Nearer the limit, it may be undecided."}`,

@@ -22,6 +22,8 @@ const NOTICED = [
 /** Smaller changes are not noticeable: 1 request in 10,000 for shares, 1 % for other figures. */
 const SHARE_MIN = 1e-4;
 const PART_MIN = 0.01;
+/** A share that moves this far belongs in the headline, even if more seeds have to confirm it. */
+const LARGE = 0.1;
 
 type FigureSides = Pick<ComparedFigure, "id" | "text" | "unit" | "a" | "b">;
 type MovedFigure = FigureSides & Pick<ComparedFigure, "move" | "better">;
@@ -50,8 +52,8 @@ export function byNotice(figure: FigureSides, other: FigureSides): number {
   return rank(figure) - rank(other);
 }
 
-/** Figures of a kind of requests that follow from its answers: the network cost of a request, and how the other requests ended. */
-const BY_ANSWERS = /^(.+)\.(?:(trips|hops|bytes)|failed|refused)$/;
+/** Figures of a kind of requests that follow from its answers: the network cost and median latency of those that are answered, and how the other requests ended. */
+const BY_ANSWERS = /^(.+?)\.(?:(trips|hops|bytes|client\.p50|service\.p50)|failed|refused)$/;
 
 /** Whether a figure moved only because more or fewer requests are answered, or because refusals and failures replaced each other. */
 function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean {
@@ -110,6 +112,12 @@ export function betterSide(
       tone: "warn",
       headline: `${side} better in one way and worse in another.`,
       details: [...[first, against].map((figure) => capitalised(movedText(figure))), ...doubts],
+    };
+  if (unsure?.unit === "share" && Math.abs(unsure.b - unsure.a) >= LARGE)
+    return {
+      tone: "warn",
+      headline: `${side} ${directionOf(first)} in one way and perhaps ${directionOf(unsure)} in another.`,
+      details: [capitalised(movedText(first)), `Perhaps ${movedText(unsure)} ${MORE_SEEDS}`],
     };
   return {
     tone: !isSure ? "warn" : directionOf(first) === "better" ? "good" : "bad",

@@ -212,7 +212,8 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   const decisive = causes
     .filter(({ without }) => without.effect === "better" && leavesLittle(without))
     .sort((a, b) => b.weight - a.weight);
-  const whole = decisive.filter(explainsAll);
+  const enough = decisive.filter(explainsAll);
+  const whole = enough.filter((cause) => !enough.some((part) => isWithin(part.without, cause.without)));
   const places = whole.flatMap(({ faults }) => faults);
   const last = greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY);
   const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;
@@ -460,7 +461,7 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
       what:
         what === undefined
           ? proof.groups.map((group) => faultName(result, group))
-          : [[{ name: what.replace(/^without /, "") }]],
+          : [[{ name: what.replace(/^without /, "").replace(", and ", " and without ") }]],
       faults: unblamed.flatMap(({ places }) => places),
     },
   ];

@@ -100,3 +100,12 @@ test("the worst parts of both sides are compared, even if they are different par
   );
   expect(figures[0]).toMatchObject({ a: 9, b: 4, change: -5 });
 });
+
+test("A latency is compared although only one side has requests without an answer.", () => {
+  const sideWith = (text: string, value: number) =>
+    side(...NOISE.map((noise) => [figureOf(level(value + (noise * value) / 100), { id: "fast", text })]));
+  const losing = sideWith("p99 of page, no answer counting as 15 s", 15_000);
+  const { figures, leftOut } = compareFigures(losing, sideWith("p99 of page", 300), true);
+  expect(leftOut).toEqual([]);
+  expect(figures).toMatchObject([{ id: "fast", move: "better" }]);
+});

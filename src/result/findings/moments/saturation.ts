@@ -142,8 +142,16 @@ function overloadsOf(
 const PAST_PEAK = 0.75;
 
 /** Messages may become late only when the backlog of a past rush has been shrinking for a while. */
-function isShrinking({ series }: Result, { kind, part }: PartLoad, window: number): boolean {
+function isShrinking(
+  { series, clock, incidents = [] }: Result,
+  { kind, part }: PartLoad,
+  window: number,
+): boolean {
   const { depth = [] } = series.parts[kind.family]?.[part] ?? {};
+  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  const hasLaterFault = incidents.some(({ atMs }) => atMs > series.fromMs + window * series.partWindowMs);
+  // Other partitions may catch up while a hot one falls behind for good.
+  if (window < last && !hasLaterFault && (depth[last] ?? 0) > (depth[window] ?? 0)) return false;
   const isFalling = [0, 1].every((back) => (depth[window - back] ?? 0) < (depth[window - back - 1] ?? 0));
   return isFalling || (depth[window] ?? 0) < PAST_PEAK * (max(depth.slice(0, window), Number) ?? 0);
 }

@@ -173,7 +173,7 @@ const FORMS: readonly Form<Searched>[] = [
       isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
   ],
   [
-    String.raw`Adding .+ may raise the limit, at best to about ${RATE}.* \(not simulated\)`,
+    String.raw`With .+, the limit may rise to about ${RATE}.* \(not simulated\)`,
     (searched, rate) =>
       isCarried(searched, [
         ...atRate(searched, rate, 1 / ABOUT),
@@ -213,7 +213,7 @@ const FORMS: readonly Form<Searched>[] = [
     [
       "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the bottleneck, at .+)",
-      "The runs were too few .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
+      "These runs cannot promise .+|Longer runs, .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
       "This assumes .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",
       "No tested value .+|They miss different goals.+|To find it, .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
