@@ -41,6 +41,15 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
     (amount, name, to) => `a circuit breaker from ${name} to ${to} that counts failures over ${amount}`,
   ],
   [
+    /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.minCalls$/,
+    (amount, name, to) =>
+      `a circuit breaker from ${name} to ${to} that stays closed unless its window has ${amount} calls`,
+  ],
+  [
+    /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.failures$/,
+    (amount, name, to) => `a circuit breaker from ${name} to ${to} that opens at a failure rate of ${amount}`,
+  ],
+  [
     /^services\.([^.]+)\.calls\.([^.]+)\.retryPause$/,
     (amount, name, to) => `a pause of ${amount} before retries from ${name} to ${to}`,
   ],
