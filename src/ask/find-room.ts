@@ -219,8 +219,13 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
         Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.many * outcome.people("asked", step)) &&
       !budgets.some((budget) => "steps" in budget && String(budget.steps) === step),
   );
+  const areMost = failing.every(
+    (step) => outcome.people("unanswered", step) > LOSS_SHARES.most * outcome.people("asked", step),
+  );
   return [
-    ...(failing.length > 0 ? [`over a tenth of the ${listText(failing)} requests go unanswered`] : []),
+    ...(failing.length > 0
+      ? [`${areMost ? "most" : "over a tenth"} of the ${listText(failing)} requests go unanswered`]
+      : []),
     ...(queues.length > 0 ? [`messages of ${listText(queues)} are late or lost`] : []),
     ...(isDegraded ? ["most answers are degraded"] : []),
   ];

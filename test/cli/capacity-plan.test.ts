@@ -79,7 +79,7 @@ test("Without a plan and prices, the answer names the maximum request rate and t
     /^All goals are met up to (about )?\d+ requests\/s, \d+ % more than today’s traffic\./,
   );
   expect(stdout.replaceAll("\n  ", " ")).toMatch(
-    /\nWeb servers are full first\. With \d more web servers, the limit may rise to about \d+ requests\/s \(not simulated\)\./,
+    /\nWeb servers are full first\. To carry about \d+ requests\/s, try \d more web servers \(not simulated\)\./,
   );
   expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: null } });
   // Half of the servers are in each data centre.

@@ -195,7 +195,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const what = `${added}${isScaled ? " and higher limits in the scaling rule" : ""}`;
   // At that load the next part is full, so goals may be missed before it.
   return larger.holds === null
-    ? [`${full}. With ${what}, the limit may rise to about ${load} requests/s${cost} (not simulated).`]
+    ? [`${full}. To carry about ${load} requests/s, try ${what}${cost} (not simulated).`]
     : [`${full}. Carrying ${load} requests/s takes ${what}${cost}, as one simulation shows.`];
 }
 

@@ -46,8 +46,8 @@ test("A limit that is too high, and a size that is too small, are found.", async
   expect(await refuted(doubled(/(?<=The limit (?:lies between|is about) )\d+/))).toEqual([
     expect.stringMatching(/^The limit .*\(\w+ is missed with traffic\.load=/),
   ]);
-  expect(await refuted(doubled(/(?<=may rise to about )\d+/))).toEqual([
-    expect.stringMatching(/^With .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
+  expect(await refuted(doubled(/(?<=To carry about )\d+/))).toEqual([
+    expect.stringMatching(/^To carry .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
   ]);
 });
 

@@ -143,7 +143,7 @@ const FORMS: readonly Form<Asked>[] = [
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["Less load did not meet (.+) in every run, so no limit was found", areMissed],
   [
-    "But (?:near that|even at the current) load, (?:over a tenth of the (.+?) requests go unanswered)?(?:, and )?(?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
+    "But (?:near that|even at the current) load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
     ({ own }, steps, queues) =>
       [steps, queues].every(
         (list, i) => list === "" || idsIn(list).ids.every((id) => id in ([own.totals, own.books][i] ?? {})),

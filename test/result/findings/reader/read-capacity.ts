@@ -173,7 +173,7 @@ const FORMS: readonly Form<Searched>[] = [
       isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
   ],
   [
-    String.raw`With .+, the limit may rise to about ${RATE}.* \(not simulated\)`,
+    String.raw`To carry about ${RATE}, try .+ \(not simulated\)`,
     (searched, rate) =>
       isCarried(searched, [
         ...atRate(searched, rate, 1 / ABOUT),
