@@ -1,5 +1,6 @@
 import { resizeOverrides } from "../ask/lacking.ts";
 import type { SystemPart } from "../result/capacity/system.ts";
+import { aloneText, partlyMet } from "../result/first/alone-text.ts";
 import { goalWords } from "../result/first/goal-words.ts";
 import { familyWord, partLabel } from "../result/first/words.ts";
 import { plainText } from "../result/message.ts";
@@ -36,7 +37,10 @@ export function findingsOf(
   // If a size was varied, windows with faults count, too, because the size must suffice during faults.
   const parts = isOfLoad ? busyByLoad(results, last) : results.map((result) => busyParts(result, () => true));
   const levers = sizeParametersOf(scenario);
+  const atLimit = results[last];
+  const alone = atLimit && partlyMet(atLimit);
   return {
+    ...(alone && { caveat: plainText(aloneText(atLimit, alone)) }),
     own: {
       load: scenario.traffic.load ?? 1,
       perSecond: roundFigure(begunTogether(scenario), "figure"),

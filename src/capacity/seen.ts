@@ -3,7 +3,7 @@ import type { System, SystemPart } from "../result/capacity/system.ts";
 import type { TestedLoad } from "./parts-full.ts";
 
 /** Findings of a search about the parts of a system, for either kind of scenario. */
-export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" | "unlimited"> {
+export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" | "unlimited" | "caveat"> {
   /** The tested values in order, and the share of answered requests at each. */
   readonly tried: readonly TestedLoad[];
   readonly answered: readonly number[];

@@ -61,7 +61,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     lab: async (lab) => labFindings(lab, values, table),
   });
   if (seen === undefined) return undefined;
-  const { own, goals, needs, unlimited = [], tried, answered } = seen;
+  const { own, goals, needs, unlimited = [], caveat, tried, answered } = seen;
   const planned = plan === undefined ? null : rushAt(own, plan(own));
   const parts = isOfLoad
     ? partsByLoad(seen, limit).map((part) => withMost(searching, seen, part))
@@ -74,6 +74,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     ...{ own, plan: planned, goals, needs, parts, command },
     bill: billOf(scenario) ?? null,
     ...(unlimited.length > 0 && { unlimited }),
+    ...(caveat !== undefined && { caveat }),
     ...(isOfLoad ? {} : variedIn(searching, scenario, axis, span)),
     loads: tried.map((testedLoad, place) => ({
       answered: figure(answered[place] ?? 0),

@@ -8,7 +8,15 @@ import { valueAnswer } from "./value-words.ts";
 /** The largest load or the smallest size at which all goals are met, the part that is full first, and the cost of more capacity. */
 export function capacityAnswer(result: CapacityResult): SearchAnswer {
   const { axis, system, gap, limit, find } = result;
-  const answer = axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result);
+  const found = axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result);
+  const answer: SearchAnswer =
+    system?.caveat === undefined
+      ? found
+      : {
+          ...found,
+          tone: found.tone === "good" ? "warn" : found.tone,
+          details: [`But even where all goals are met, ${system.caveat}.`, ...found.details],
+        };
   if (gap === undefined || limit === null) return answer;
   const [[figure, missed], [met]] = [
     valueTexts(result, gap),

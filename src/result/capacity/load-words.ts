@@ -60,7 +60,7 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     figure,
     headline,
     details: [...details, ...faultsText(system), ...(isShort ? steps : []), ...conditions],
-    more: [...(isShort ? [] : steps), ...keysText(needs)],
+    more: [...keysText(needs), ...(isShort ? [] : steps)],
     but: lostText(system),
   });
   const { unlimited = [] } = system;

@@ -35,7 +35,7 @@ export function caughtUpWithoutTraffic(
   const { publishedRps = [] } = series.parts.queues?.[budget.of] ?? {};
   const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
   return (books[budget.of]?.rightAgainAtMs ?? 0) > clock.toMs && (publishedRps[last] ?? 0) > 0
-    ? `${budget.of} caught up only after the traffic had ended, and would take longer with traffic. Set a later \`run.to\``
+    ? `${budget.of} caught up only after the traffic had ended, so a later \`run.to\` may show a longer time`
     : undefined;
 }
 

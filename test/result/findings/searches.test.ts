@@ -81,3 +81,24 @@ test("Requests that follow a rush a minute later do not add to its busiest secon
       );
   expect(["60s", "2s"].map((after) => begunTogether(scenarioOf(exam(after), [])))).toEqual([40, 80]);
 });
+
+test("A limit is no good news if a rare kind of requests fails at every load.", async () => {
+  const { lines } = await (
+    await searched(`
+version: 1
+name: a shop whose checkout is dead
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic:
+  browse: {background: [{from: 0s, to: 60s, rate: 40/s}]}
+  pay: {background: [{from: 0s, to: 60s, rate: 0.5/s}]}
+requests: {browse: {does: [call: web]}, pay: {does: [call: cards]}}
+services: {web: {threads: 2, queue: 20, does: [wait: 20ms]}}
+partners: {cards: {serviceTime: 100ms}}
+faults: [{kind: grayPartner, partner: cards, failures: 100%, at: 1s}]
+budgets: [{id: up, figure: availability, min: 97%}]
+`)
+  ).capacity();
+  expect(lines.join(" ")).toMatch(/But even where all goals are met, (no|only .+ of the) pay request/);
+});
