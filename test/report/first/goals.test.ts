@@ -14,7 +14,7 @@ test("goals that are missed even without a fault do not stand below the heading 
   const base = fixtureResult();
   const result: Result = { ...base, goals: [missed("cured"), missed("hopeless")] };
   const textWith = (unconfirmedGoals: string[]) => {
-    const without = { closeGoals: [], unconfirmedGoals };
+    const without = { set: ["faults.0.off=true"], closeGoals: [], unconfirmedGoals };
     const cause = { kind: "cause", what: ["the cut line"], faults: [], goals: ["cured"], without };
     return goals(viewOf(result), [], [cause as unknown as Finding])?.text.replace(/<[^>]*>/g, " ") ?? "";
   };
