@@ -90,7 +90,9 @@ const isMetUpTo = (searched: Searched, about: string, rate: string): Promise<Ver
 
 /** Beyond the limit, no other goal is always missed while these are always met. */
 async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
-  const ids = [...named.matchAll(/“(.+?)”/g)].map(([, id = ""]) => id);
+  const quoted = [...named.matchAll(/“(.+?)”/g)].map(([, id = ""]) => id);
+  // Without a system's words for its goals, only their ids are listed.
+  const ids = quoted.length > 0 ? quoted : named.split(/,? and |, /);
   const high = searched.search.limit?.high.number;
   if (searched.search.axis !== "traffic.load" || high === undefined) return true;
   const set = atLoad(searched, ABOUT * high);
@@ -214,7 +216,7 @@ const FORMS: readonly Form<Searched>[] = [
       "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the bottleneck, at .+)",
       "But even where all goals are met, .+|These runs cannot promise .+|Longer runs, .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
-      "This assumes .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",
+      "This assumes .+|Not set in the file: .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",
       "No tested value .+|They miss different goals.+|To find it, .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
     () => true,
