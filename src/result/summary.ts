@@ -12,6 +12,7 @@ import { judgementOf } from "./judgement.ts";
 import { plainText } from "./message.ts";
 import { countText, durationText, factorText, moneyText, percentText, rateText } from "./number-text.ts";
 import { defaultLimits } from "./parts/needs.ts";
+import { repeatedMessages } from "./people-of.ts";
 import { hasScaling } from "./resolved.ts";
 import type { Result, Step } from "./result.ts";
 import { coreStepsOf, groupTotals, hasPackets, isAllCore, stepsOf } from "./steps.ts";
@@ -257,7 +258,8 @@ function moneyLines({ money, books, headline: of, clock }: Result): string[] {
 }
 
 /** The results of the scenario's own items, and of the messages in its queues. */
-function ownLines({ items = {}, books = {}, clock }: Result): string[] {
+function ownLines(result: Result): string[] {
+  const { items = {}, books = {}, clock } = result;
   const ofItems = Object.entries(items).flatMap(([name, of]) => {
     if (of.taken === 0) return [];
     const soldOut = of.soldOutAtMs === null ? "" : `; sold out at ${timeOfDay(clock.start, of.soldOutAtMs)}`;
@@ -267,7 +269,7 @@ function ownLines({ items = {}, books = {}, clock }: Result): string[] {
     ];
   });
   const ofQueues = Object.entries(books).flatMap(([name, of]) => {
-    const twice = (of.writtenTwice ?? 0) + (of.publishedTwice ?? 0);
+    const twice = repeatedMessages(result, name).value;
     return of.published === 0
       ? []
       : [

@@ -90,7 +90,7 @@ test.each(SYSTEMS)(
     expect(Math.abs(printedRate / found - 1)).toBeLessThan(0.03);
     expect(said).toMatch(
       new RegExp(
-        ` The ${first} is (?:full first|the bottleneck, at \\d+ % busy)\\. (?:To carry about \\d+ requests/s, try|Carrying \\d+ requests/s takes) [^:]*${next}`,
+        ` The ${first} is (?:full first|the bottleneck, at \\d+ % busy)\\. To carry about \\d+ requests/s, try [^:]*${next}`,
       ),
     );
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");

@@ -127,9 +127,9 @@ function withinLimits(scenario: Scenario, lever: SizeParameter): Lever {
 function withMaxKept(scenario: Scenario, lever: SizeParameter): SizeParameter {
   const { name = "", key, count } = lever;
   const service = scenario.services?.[name];
+  if (key !== `services.${name}.servers` || service?.scaling === undefined) return lever;
   const load = estimateLoad(scenario).services.get(name);
-  if (key !== `services.${name}.servers` || service?.scaling === undefined || load === undefined)
-    return lever;
+  if (load === undefined) return lever;
   const most = serverCount({ ...service, servers: service.scaling.max }, scenario);
   return { ...lever, keepsMax: (utilisationOf(load) * count) / most < service.scaling.target };
 }

@@ -1,5 +1,5 @@
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { isWithin } from "../../result/findings/causes.ts";
+import { smallestOf } from "../../result/findings/causes.ts";
 import { withoutText } from "../../result/findings/change-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { atScaleText } from "../../result/findings/finding-text.ts";
@@ -96,8 +96,7 @@ function byCause(faults: readonly FaultGroup[], findings: readonly Finding[], mi
   const causes = findings.flatMap((finding) => (finding.kind === "cause" ? [finding] : []));
   const groups = new Map<string, { causes: Markup | null; of: JudgedGoal[] }>();
   for (const one of missed) {
-    const all = causes.filter(({ goals }) => goals.includes(one.goal.id));
-    const ways = all.filter((whole) => !all.some((part) => isWithin(part.without, whole.without)));
+    const ways = smallestOf(causes.filter(({ goals }) => goals.includes(one.goal.id)));
     const sure = ways.filter((way) => byCertainty([one.goal.id], way.without).clear.length > 0);
     const named = sure.length > 0 ? sure : ways;
     const key = JSON.stringify([sure.length > 0, named.map((way) => causes.indexOf(way))]);

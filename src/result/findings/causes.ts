@@ -212,8 +212,7 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   const decisive = causes
     .filter(({ without }) => without.effect === "better" && leavesLittle(without))
     .sort((a, b) => b.weight - a.weight);
-  const enough = decisive.filter(explainsAll);
-  const whole = enough.filter((cause) => !enough.some((part) => isWithin(part.without, cause.without)));
+  const whole = smallestOf(decisive.filter(explainsAll));
   const places = whole.flatMap(({ faults }) => faults);
   const last = greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY);
   const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;
@@ -266,6 +265,10 @@ function isHelping({ comparison: { effect, measure, worse }, goals }: Tried): bo
 /** Whether a run has some, but not all, of the changes of another one. */
 export const isWithin = (a: Pick<Comparison, "set">, b: Pick<Comparison, "set">): boolean =>
   a.set.length < b.set.length && a.set.every((set) => b.set.includes(set));
+
+/** The causes that contain no other one of these causes. */
+export const smallestOf = (all: readonly FindingOf<"cause">[]): FindingOf<"cause">[] =>
+  all.filter((whole) => !all.some((part) => isWithin(part.without, whole.without)));
 
 /** The changes that explain the harm, and the smallest ones that meet goals which these do not meet. */
 function withAllGoals(all: readonly Tried[]): Tried[] {

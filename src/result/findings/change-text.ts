@@ -94,7 +94,7 @@ function alsoText(result: Result, { fewerLost, stillLost, limit: _, ...compariso
   return [
     ...(stillLost === undefined
       ? []
-      : [msg`Of these, ${count(stillLost)} would still have been missing at the end.`]),
+      : [msg`Of these messages, ${count(stillLost)} would still have been missing at the end.`]),
     ...(fewerLost === undefined
       ? []
       : [msg`Also, ${outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" })}.`]),

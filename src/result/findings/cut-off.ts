@@ -1,7 +1,9 @@
 /** What the end of a run has cut off, so that its met goals say little. */
+
 import { max, sum } from "d3-array";
 import { endMsOf } from "../end-of-fault.ts";
 import { partLabel } from "../first/words.ts";
+import { lastPartWindow } from "../last-window.ts";
 import { minus, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../resolved.ts";
@@ -55,8 +57,8 @@ const IDLE = 0.7;
 
 /** A scaling rule that has never acted, although it has more servers than it wants. It waits before it stops any. */
 function pendingScaleDown(result: Result): Sentence | undefined {
-  const { series, clock, timeline } = result;
-  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  const { series, timeline } = result;
+  const last = lastPartWindow(result);
   const services = scenarioValue(result, "services");
   const name = Object.keys(isJsonRecord(services) ? services : {}).find((service) => {
     const setting = (...path: string[]) => scenarioValue(result, "services", service, ...path);

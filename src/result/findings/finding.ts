@@ -111,7 +111,7 @@ export type Finding = {
         readonly good?: SourcedNumber;
         readonly isOfFull?: boolean;
       };
-      /** The kind with most requests, and its highest rate. */
+      /** The kinds of requests that make up the load, and their highest rate together. */
       readonly busiest: readonly Step[];
       readonly peak: SourcedNumber;
     }

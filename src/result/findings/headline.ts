@@ -23,7 +23,7 @@ import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { clauseOf, isWithin } from "./causes.ts";
+import { clauseOf, smallestOf } from "./causes.ts";
 import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
 import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
 import { unfinishedUpdateText } from "./cut-off.ts";
@@ -222,7 +222,7 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
       !cause.isAmbiguous && cause.shortage === undefined && savedBy(cause.without) >= MINOR * harm(cause),
   );
   // A goal may need a run without two causes that are named already.
-  const main = major.filter((whole) => !major.some((part) => isWithin(part.without, whole.without)));
+  const main = smallestOf(major);
   const [first, second, ...others] = main;
   const saved = main.reduce((sum, { without }) => sum + savedBy(without), 0);
   if (first === undefined || others.length > 0 || saved < MOST * harm(first)) return [];

@@ -1,3 +1,4 @@
+import { lastPartWindow } from "../last-window.ts";
 import { msg, type Sentence } from "../message.ts";
 import { FULL, partLoads } from "../parts/part-loads.ts";
 import type { Result } from "../result.ts";
@@ -6,10 +7,9 @@ import { hasClosedClients } from "./closed-clients.ts";
 
 /** A service, item or queue that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
 export function saturatedAtEndText(result: Result): Sentence | undefined {
-  const { series, clock } = result;
   // Clients that wait for their answers keep a service busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return undefined;
-  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  const last = lastPartWindow(result);
   const found = partLoads(result).find(
     ({ kind, full }) => ["services", "items"].includes(kind.family) && (full[last] ?? 0) > FULL,
   );

@@ -1,3 +1,4 @@
+import { lastPartWindow } from "../last-window.ts";
 import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -169,8 +170,7 @@ function ofBusiestConsumer(result: Result, { name }: PartLoad, mean: NonNullable
 /** A steady load can grow only until the consumers are busy all the time, whatever lag is allowed. */
 function fullestQueue(result: Result, load: PartLoad, stretches: readonly Span[]): FullestSpan {
   const backlog = highestBacklog(result, load, stretches);
-  const { series, clock } = result;
-  const end = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs);
+  const end = lastPartWindow(result) + 1;
   // The gala's rushes are short, so a time between faults shows no steady load.
   const [span] = stretches
     .map(([from, to]) => [from, Math.min(to, end)] as const)

@@ -1,4 +1,5 @@
 import { range, sum } from "d3-array";
+import { lastPartWindow } from "../../result/last-window.ts";
 import { countText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -8,7 +9,7 @@ const WINDOWS = 3;
 
 /** The message if services make a partner live on its burst when the run ends, as a standby with a quota does while a fault lasts. */
 export function burstRunsOut({ partners = {} }: Scenario, { series, clock }: Result): string | undefined {
-  const end = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs);
+  const end = lastPartWindow({ series, clock }) + 1;
   const last = (values: readonly (number | null)[] = []) => values.slice(Math.max(0, end - WINDOWS), end);
   for (const [id, { limit, burst }] of Object.entries(partners)) {
     if (limit === undefined || burst === undefined) continue;

@@ -1,5 +1,6 @@
 import { mean } from "d3-array";
 import type { Figure, Observation } from "../../result/figures/figure.ts";
+import { lastPartWindow } from "../../result/last-window.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Budget } from "../../scenario/scenario.ts";
@@ -33,7 +34,7 @@ export function caughtUpWithoutTraffic(
 ): string | undefined {
   if (budget.figure !== "allRight") return undefined;
   const { publishedRps = [] } = series.parts.queues?.[budget.of] ?? {};
-  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  const last = lastPartWindow({ series, clock });
   return (books[budget.of]?.rightAgainAtMs ?? 0) > clock.toMs && (publishedRps[last] ?? 0) > 0
     ? `${budget.of} caught up only after the traffic had ended, so a later \`run.to\` may show a longer time`
     : undefined;

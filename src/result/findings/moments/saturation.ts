@@ -1,5 +1,6 @@
 import { greatest, groups, max, range } from "d3-array";
 import { databaseWords, partLabel } from "../../first/words.ts";
+import { lastPartWindow } from "../../last-window.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
 import { lossShareText } from "../../losses.ts";
@@ -148,7 +149,7 @@ function isShrinking(
   window: number,
 ): boolean {
   const { depth = [] } = series.parts[kind.family]?.[part] ?? {};
-  const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
+  const last = lastPartWindow({ series, clock });
   const hasLaterFault = incidents.some(({ atMs }) => atMs > series.fromMs + window * series.partWindowMs);
   // Other partitions may catch up while a hot one falls behind for good.
   if (window < last && !hasLaterFault && (depth[last] ?? 0) > (depth[window] ?? 0)) return false;

@@ -302,7 +302,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, now, who, verb) => areCounts(compared, countOf(compared.own, who, verb), now, "0"),
   ],
   [
-    `Of these, ${COUNT} would still have been missing at the end`,
+    `Of these messages, ${COUNT} would still have been missing at the end`,
     ({ changed }, count) =>
       isNear(count, ofBooks(changed, "missing")) || `${ofBooks(changed, "missing")} are missing`,
   ],
