@@ -15,6 +15,7 @@ import { extraCost, resized, type SizeParameter, sizeParametersOf } from "../sce
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
+import { grownByRegion } from "./by-region.ts";
 import { busyByLoad, busyParts } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
 import { unlimitedParts } from "./unlimited-parts.ts";
@@ -58,10 +59,17 @@ export function findingsOf(
       const lever = levers.find((lever) => lever.key === key);
       return lever === undefined ? [] : resizeOverrides(scenario, lever, count);
     },
-    roundedCount: (key, count) => {
+    grown: (key, count) => {
       const lever = levers.find((lever) => lever.key === key);
-      const after = lever && sizeParametersOf(resized(scenario, lever, count)).find((one) => one.key === key);
-      return after?.isCounted ? after.count : count;
+      if (lever === undefined) return undefined;
+      const after = sizeParametersOf(resized(scenario, lever, count)).find((one) => one.key === key);
+      const whole = after?.isCounted ? after.count : count;
+      return (
+        (atLimit && grownByRegion(scenario, atLimit, lever, count / lever.count)) ?? {
+          count: whole,
+          sets: resizeOverrides(scenario, lever, whole),
+        }
+      );
     },
   };
 }

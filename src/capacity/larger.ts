@@ -51,20 +51,19 @@ function layoutFor(
   margin: number,
   before = load * margin,
 ): Larger | undefined {
-  const rounded = (key: string, count: number) => seen.roundedCount?.(key, count) ?? count;
+  const grown = (key: string, count: number) =>
+    seen.grown?.(key, count) ?? { count, sets: seen.resized(key, count) };
   const to = parts.flatMap(({ full, size }, part) =>
     full === null || size === null || full.load >= before
       ? []
-      : [{ part, size, count: rounded(size.key, amountOf(size, (margin * load) / full.load)) }],
+      : [{ part, size, ...grown(size.key, amountOf(size, (margin * load) / full.load)) }],
   );
   if (to.length === 0 || to.some(({ size, count }) => count > largestUseful(size))) return undefined;
   const cost = to.reduce((sum, { size, count }) => sum + (count - size.count) * (size.each ?? Number.NaN), 0);
   return {
     load: roundFigure(load, "figure"),
     to: to.map(({ part, count }) => ({ part, count })),
-    sets: to
-      .reduce<Overrides>((all, { size, count }) => mergeOverrides(all, seen.resized(size.key, count)), [])
-      .slice(),
+    sets: to.reduce<Overrides>((all, { sets }) => mergeOverrides(all, sets), []).slice(),
     cost: Number.isNaN(cost) ? null : roundFigure(cost, "figure"),
     holds: null,
   };

@@ -11,6 +11,6 @@ export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" |
   sizeOf(name: string): SystemPart["size"];
   /** The overrides that set a size parameter to `count`. */
   resized(key: string, count: number): Overrides;
-  /** The count that these overrides give, because each region gets whole servers. */
-  roundedCount?(key: string, count: number): number;
+  /** The count and overrides with which a part carries as much as with `count`. Each region gets whole servers, and only if it needs more. */
+  grown?(key: string, count: number): { readonly count: number; readonly sets: Overrides } | undefined;
 }

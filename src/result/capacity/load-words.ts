@@ -196,7 +196,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   // At that load the next part is full, so goals may be missed before it.
   return larger.holds === null
     ? [`${full}. To carry about ${load} requests/s, try ${what}${cost} (not simulated).`]
-    : [`${full}. Carrying ${load} requests/s takes ${what}${cost}, as one simulation shows.`];
+    : [`${full}. One simulation carried ${load} requests/s with ${what}${cost}.`];
 }
 
 const theName = (name: string): string => (isMany(name) ? name : `the ${name}`);

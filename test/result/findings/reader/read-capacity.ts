@@ -134,6 +134,12 @@ const FORMS: readonly Form<Searched>[] = [
         () => isTooMuch(searched, searched.base),
       ),
   ],
+  [`The plan (?:fits|does not fit): all goals are met (?:only )?up to (about )?${RATE}`, isMetUpTo],
+  [
+    `The plan is ${COUNT}, ([\\d.]+) times today’s ${COUNT}`,
+    (_, plan, factor, today) =>
+      Math.abs((Number(factor) * numberIn(today)) / numberIn(plan) - 1) < 0.06 || "another factor",
+  ],
   [`Today’s traffic hardly fits: all goals are met up to (about )${RATE}`, isMetUpTo],
   [
     `All goals are met up to at least ${RATE}, and not at ${COUNT}`,
@@ -170,7 +176,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
   [
-    `Carrying ${RATE} takes .+, as one simulation shows`,
+    `One simulation carried ${RATE} with .+`,
     (searched, rate) =>
       isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
   ],
