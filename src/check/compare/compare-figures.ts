@@ -188,9 +188,12 @@ function adjustedOf(measured: readonly Measured[]): number[] {
   const ofFamily = [true, false].map((family) =>
     holm(measured.map(({ isBudget, paired }) => (isBudget === family ? paired.p : Number.NaN))),
   );
-  return measured.map(({ isBudget }, i) =>
+  const adjusted = measured.map(({ isBudget }, i) =>
     Math.min(1, families * (ofFamily[isBudget ? 0 : 1]?.[i] ?? Number.NaN)),
   );
+  // A budget may measure a standard figure. That is one hypothesis, and gets one verdict.
+  const keys = measured.map(({ a, b, paired }) => JSON.stringify([a.each, b.each, paired.p]));
+  return keys.map((key) => Math.min(...adjusted.filter((_, i) => keys[i] === key)));
 }
 
 /**

@@ -1,6 +1,7 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../answer.ts";
 import { figureText } from "../figure-text.ts";
+import { goalsText } from "../findings/verdict-text.ts";
 import { capitalised } from "../message.ts";
 import { clip } from "../terminal-text.ts";
 import type { ComparedFigure, Comparison } from "./comparison.ts";
@@ -80,6 +81,23 @@ export function surenessText({ confidence, figures }: Pick<Comparison, "confiden
 
 /** Whether the scenario has a budget for a figure. Only standard figures have ids with dots. */
 const isAskedFor = (figure: FigureSides): boolean => !figure.id.includes(".") && isNoticeable(figure);
+
+/** The better side, and the goals that B misses: a gain is no good news while goals are missed. */
+export function comparisonAnswer({ figures, changes, pairs, missed }: Comparison): Answer {
+  const answer = betterSide(figures, changes, pairs);
+  if (missed === undefined || missed.b.length === 0) return answer;
+  const both = missed.b.filter((id) => missed.a.includes(id));
+  const ofB = missed.b.filter((id) => !both.includes(id));
+  return {
+    ...answer,
+    tone: answer.tone === "good" ? "warn" : answer.tone,
+    details: [
+      ...answer.details,
+      ...(ofB.length > 0 ? [`B misses ${goalsText(ofB)}.`] : []),
+      ...(both.length > 0 ? [`Both A and B miss ${goalsText(both)}.`] : []),
+    ],
+  };
+}
 
 /** The better side, and the figures that show it. */
 export function betterSide(

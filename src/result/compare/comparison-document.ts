@@ -2,7 +2,7 @@ import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import { changeIntervalText, changeText, figureText, relativeText } from "../figure-text.ts";
 import type { Tone } from "../judgement.ts";
 import { firstRows, type ReportDocument, type ReportTable } from "../report-table.ts";
-import { betterSide, byNotice, onceEach, settingsIn, surenessText } from "./better-side.ts";
+import { byNotice, comparisonAnswer, onceEach, settingsIn, surenessText } from "./better-side.ts";
 import { type ComparedFigure, type ComparedSide, type Comparison, MOVE_SIGNS } from "./comparison.ts";
 
 const TONES: Readonly<Partial<Record<ComparedFigure["move"], Tone>>> = {
@@ -16,8 +16,8 @@ const CHANGES_MAX = 80;
 
 /** A comparison for every medium: the better side, the changed settings, then the figures. */
 export function comparisonDocument(comparison: Comparison): ReportDocument {
-  const { a, b, figures, changes, pairs, flags } = comparison;
-  const { headline, details } = betterSide(figures, changes, pairs);
+  const { a, b, changes, pairs, flags } = comparison;
+  const { headline, details } = comparisonAnswer(comparison);
   const isRun = pairs > 0;
   return {
     title: "hongbao compare",

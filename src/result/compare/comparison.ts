@@ -81,6 +81,8 @@ export const comparisonSchema = z.strictObject({
   figures: z.array(comparedFigureSchema),
   /** Figures that are not compared, and why. */
   leftOut: z.array(z.strictObject({ id: z.string(), text: z.string(), why: z.string() })),
+  /** Ids of the budgets that each side misses with these runs, as a check would judge them; absent if there are none. */
+  missed: z.strictObject({ a: z.array(z.string()), b: z.array(z.string()) }).optional(),
   complete: z.boolean(),
 });
 

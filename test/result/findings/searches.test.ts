@@ -102,3 +102,24 @@ budgets: [{id: up, figure: availability, min: 97%}]
   ).capacity();
   expect(lines.join(" ")).toMatch(/But even where all goals are met, (no|only .+ of the) pay request/);
 });
+
+test("A change that is better says which goals it still misses, and a harmful one which goals it breaks.", async () => {
+  const better = await (await searched(SHOP.replace("50/s", "200/s"))).compare("services.web.servers=3");
+  expect(better.lines).toContain("Both A and B miss the goals “up” and “fast”.");
+  const worse = await (await searched(SHOP)).compare("requests.page.admit=50%");
+  expect(worse.lines).toContain("B misses the goal “up”.");
+  expect([...(await better.refuted()), ...(await worse.refuted())]).toEqual([]);
+  expect(await worse.refuted(["It is worse.", "Both A and B miss the goal “up”."])).toEqual([
+    expect.stringMatching(/\(A meets up\)$/),
+  ]);
+});
+
+test("Only the region that lacks servers gets more.", async () => {
+  const regions = "regions: [{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
+  const { capacity } = await searched(
+    `${SHOP.replace("servers: 2", "servers: {east: 1, west: 8}")}${regions}`,
+  );
+  const { lines, refuted } = await capacity("--plan", "3");
+  expect(lines.join(" ")).toContain("One simulation carried 150 requests/s with 1 more server of web");
+  expect(await refuted()).toEqual([]);
+});

@@ -1,5 +1,5 @@
 /** Reads the first sentences of `hongbao compare` back, and runs both sides with new seeds. */
-import { type Changes, goalsOf, NEW_SEEDS, type Runs, verdictOn } from "./answer-runs.ts";
+import { type Changes, goalsIn, goalsOf, NEW_SEEDS, type Runs, verdictOn } from "./answer-runs.ts";
 import { type Json, lostOf, offeredOf } from "./figures.ts";
 
 /** A share of unanswered requests is clearly higher if it exceeds the other by this much, and by half. */
@@ -35,6 +35,15 @@ export async function falseComparisons(
     better: always(pairs.map(([a, b]) => harmsIn(a, b))),
   };
   const text = lines.join(" ");
+  const met = lines.flatMap((line) => {
+    const [, both, goals = ""] = /^(Both A and )?B miss(?:es)? (the goals? .+)\.$/.exec(line) ?? [];
+    return (both ? ([0, 1] as const) : ([1] as const)).flatMap((side) =>
+      goalsIn(goals)
+        .filter((goal) => pairs.every((pair) => verdictOn(pair[side], goal) === true))
+        .map((goal) => `${line} (${"AB"[side]} meets ${goal})`),
+    );
+  });
+  if (met.length > 0) return met;
   if (text.startsWith("No difference was seen beyond chance")) return [];
   return Object.entries(seen).flatMap(([way, [harm]]) =>
     harm === undefined || new RegExp(`\\b${way}\\b`, "i").test(text)
