@@ -64,7 +64,11 @@ function placeOfKind(word: string, keys: readonly Key[]): string | undefined {
 }
 
 function alikeText(word: string, keys: readonly Key[]) {
-  const alike = keys.filter(({ path }) => path.at(-1)?.toLowerCase().includes(word.toLowerCase()));
+  const wanted = word.toLowerCase();
+  const named = keys.filter(({ path }) => path.at(-1)?.toLowerCase().includes(wanted));
+  // A word may name a group of keys, as "breaker" does.
+  const alike =
+    named.length > 0 ? named : keys.filter(({ path }) => path.some((part) => part.toLowerCase() === wanted));
   const words = new Set(keys.flatMap(({ path }) => path.map((part) => part.split("=").at(-1) as string)));
   const meant = nearest(word.split(".").at(-1) ?? "", [...words]);
   const why = notSimulated(word);

@@ -56,3 +56,7 @@ test("every description fits a terminal", () => {
 test("a key that takes a pair of names is listed", () => {
   expect(text("faults.partitionRegions")).toMatch(/^between: \[a, b\] {4}# required\n {4}First: A region/m);
 });
+
+test("the name of a group of keys finds its keys", () => {
+  expect(text("breaker")).toMatch(/^services\.NAME\.calls\.NAME\.breaker\.minCalls: 20$/m);
+});

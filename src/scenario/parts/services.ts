@@ -287,7 +287,7 @@ const healthSchema = (custom: CustomNames | undefined) =>
       .optional(),
     answeredBy: enumLeaf(["others", "threads", "nobody"], {
       description:
-        "What answers checks: a separate thread (others), the threads that serve requests, so that a busy server fails checks (threads), or nothing: there are no checks (nobody)",
+        "What answers checks: a separate thread (others), the threads that serve requests, so that a server without a free thread fails checks (threads), or nothing: there are no checks (nobody)",
       assumed: "checks are meant to find broken servers",
     }).prefault("others"),
     outMax: positive(
