@@ -7,6 +7,8 @@ import type { Overrides } from "./overrides.ts";
 export const SEEDS = 3;
 /** Number of seeds that confirm a size or a duration next to its limit, if runs are short. */
 export const SEEDS_AT_LIMIT = 8;
+/** Maximum number of seeds of a question. All of them confirm a limit near which a few runs may collapse, as in a check. */
+export const SEEDS_MAX = 20;
 
 /** The scenario of a question, with its overrides and how it is run. A lab has no window. */
 export interface ExperimentSetup<Of extends Window = Required<Window>> {

@@ -17,7 +17,7 @@ import { searchNear } from "./limit/search.ts";
 import { SearchAxis } from "./limit/span.ts";
 import { SearchRuns } from "./limit/tested.ts";
 import { lossesOf, lossesOfOne } from "./losses.ts";
-import type { TrialOutcome } from "./outcome.ts";
+import { seedsToConfirm, type TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
 import type { Trials } from "./trials.ts";
 
@@ -37,6 +37,8 @@ const AMPLE = 1.15;
 
 /** The headroom of the load, as a multiple of the current one. */
 export interface Room {
+  /** Number of runs that confirmed the limit, if some seeds miss a goal by far near it. */
+  readonly tippingRuns?: number;
   /** Between the largest load at which all goals are met and the smallest at which one is missed. */
   readonly limit: LoadLimit | undefined;
   /** The goals that are missed at the lowest load that misses any. */
@@ -171,13 +173,19 @@ export async function roomOf(
     ? { ...bracket, at: sure, low: Math.min(bracket.low, sure), error: undefined }
     : bracket;
   const seedsAbove = near.error === undefined ? own.seedsAtLimit : SEEDS;
+  const seedsBelow = seedsToConfirm(own, [await outcomeAt(found.bad, SEEDS)]);
+  const nearLimit: TrialOutcome[] = [];
+  const notNear = async (state: GoalState, goals: readonly string[], x: number, seeds: number) => {
+    nearLimit.push(await outcomeAt(x, seeds));
+    return notIn(state, goals, x, seeds);
+  };
   const {
     limit: wide,
     unclearBelow,
     unclear,
   } = await testedLimit({ ...near, low: Math.max(1 / MOST, near.low) }, found.bad, {
-    unmet: (x) => notIn("kept", easier, x, own.seedsAtLimit),
-    unmissed: (x) => notIn("missed", brokenFirst, x, seedsAbove),
+    unmet: (x) => notNear("kept", easier, x, seedsBelow),
+    unmissed: (x) => notNear("missed", brokenFirst, x, seedsAbove),
   });
   if (unclearBelow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearBelow]);
   // A miss just above the current load would leave open what the user's own run has shown.
@@ -197,6 +205,8 @@ export async function roomOf(
       { load: limit.safe, outcome: await outcomeAt(limit.safe, 1) },
       { load: limit.unsafe, outcome: await outcomeAt(limit.unsafe, seedsAbove) },
     ],
+    ...(seedsBelow > own.seedsAtLimit &&
+      nearLimit.some(({ isTipping }) => isTipping) && { tippingRuns: seedsBelow }),
     ...(missedBelow.length > 0 && { gap: { load: half, missed: missedBelow } }),
   };
 }

@@ -9,7 +9,7 @@ import type { Result } from "../result/result.ts";
 import { isMissed, isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Budget, Scenario } from "../scenario/scenario.ts";
-import { SEEDS, SEEDS_AT_LIMIT, type Trial } from "./base-run.ts";
+import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
 import { type Excess, hasFigure } from "./excess.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./goals.ts";
 
@@ -195,6 +195,12 @@ export class TrialOutcome {
         : (found[name] ?? 0);
     });
   }
+}
+
+/** Number of seeds that confirm a limit, given outcomes near it. Retries may bring down a few runs, of which the other runs show nothing. */
+export function seedsToConfirm(own: TrialOutcome, near: readonly TrialOutcome[]): number {
+  const mayTip = near.some((one) => one.isTipping || one.replications.some(({ isRetrying }) => isRetrying));
+  return mayTip && own.isShort ? SEEDS_MAX : own.seedsAtLimit;
 }
 
 /** Kinds of harm, the worst first. */

@@ -21,7 +21,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ]);
   const warnings = scenario.budgets.flatMap(({ id, severity }) => (severity === "warn" ? [id] : []));
   const [unseen = [], unseenWithout = []] = [as, without].map((room) => room?.own.goalsThatAre("unseen"));
-  const withFaults = findingsOf(as);
+  const loadText = loadWords(without === undefined ? [as] : [as, without]);
+  const withFaults = findingsOf(as, loadText);
   const isSaid = (finding: AnswerFinding) =>
     withFaults.some((other) => JSON.stringify(other) === JSON.stringify(finding));
   return {
@@ -34,7 +35,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ),
       ...(without === undefined
         ? []
-        : findingsOf(without, "without the faults").filter((one) => !isSaid(one))),
+        : findingsOf(without, loadText, "without the faults").filter((one) => !isSaid(one))),
       { kind: "warning", all: warnings },
       { kind: "unseen", all: unseen },
       {
@@ -46,14 +47,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tries: [
       { what: "as it was", outcome: as.own },
       ...(without === undefined ? [] : [{ what: "without its faults", outcome: without.own }]),
-      ...triesOf(as, ""),
-      ...triesOf(without, ", without its faults"),
+      ...triesOf(as, loadText, ""),
+      ...triesOf(without, loadText, ", without its faults"),
     ],
     more: { room: { as: roomData(as), without: without === undefined ? null : roomData(without) } },
   };
 }
 
-const triesOf = (room: Room | undefined, given: string): AnswerDetails["tries"] =>
+const triesOf = (room: Room | undefined, loadText: LoadText, given: string): AnswerDetails["tries"] =>
   (room?.shown ?? []).flatMap(({ load, outcome }) =>
     load === 1 ? [] : [{ what: `${loadText(load)}${given}`, outcome }],
   );
@@ -67,12 +68,12 @@ function toneOf(room: Room): AnswerDetails["tone"] {
 }
 
 /** Goals that are missed at any load, then the limit of the others. */
-function findingsOf(room: Room, given?: string): AnswerFinding[] {
+function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFinding[] {
   const { limit, first = [], unclear = [], why, gap, judged, own } = room;
   const common = { kind: "limit", ...(given && { given }) } as const;
   const others = [...own.readings.keys()].filter((goal) => !judged.includes(goal));
   const held = (at: string) => ({ ...common, holds: { at, met: judged, others } });
-  const words = limit && limitWords(limit, gap !== undefined);
+  const words = limit && limitWords(limit, loadText, gap !== undefined);
   const missed = first.filter((goal) => !unclear.includes(goal));
   const above = words &&
     first.length > 0 && {
@@ -91,6 +92,7 @@ function findingsOf(room: Room, given?: string): AnswerFinding[] {
           },
         ]
       : []),
+    ...(room.tippingRuns === undefined ? [] : [{ kind: "tipping", runs: room.tippingRuns } as const]),
     { kind: "uncovered", all: room.uncoveredNow, tried: "even at the current load" },
     { kind: "uncovered", all: (room.uncovered ?? []).filter((harm) => !room.uncoveredNow.includes(harm)) },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
@@ -124,7 +126,11 @@ const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boole
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
 
 /** Where the goals are met, and where some are missed: by a precise estimate, or else by two loads that were run. */
-function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: string; missed: string } {
+function limitWords(
+  limit: NonNullable<Room["limit"]>,
+  loadText: LoadText,
+  hasGap: boolean,
+): { met: string; missed: string } {
   const { about, safe, unsafe } = limit;
   if (about === undefined)
     return {
@@ -133,19 +139,25 @@ function limitWords(limit: NonNullable<Room["limit"]>, hasGap: boolean): { met: 
     };
   if (hasGap) return { met: `just below ${percentText(about, 2)} of the current load`, missed: "above that" };
   const met =
-    isAtOwn(limit) || about === 1
-      ? "up to about the current load"
-      : loadText(about, about > 1 && about < 2 ? "about " : "up to about ");
+    isAtOwn(limit) || about === 1 ? "up to about the current load" : loadText(about, "up to about ");
   return { met, missed: "above that" };
 }
 
 /** "at 91 % of the current load", "with 17 % more load", "at 2.4 times the current load" */
-function loadText(load: number, before = ""): string {
-  if (load === 1) return `${before || "at "}the current load`;
-  if (load < 1) return shareOfLoadText(load, before);
-  return load < 2
-    ? `with ${before}${percentText(load - 1, 2)} more load`
-    : `at ${before}${factorText(load, 2)} times the current load`;
+type LoadText = (load: number, before?: string) => string;
+
+/** Words for the loads of an answer. If any limit is twice the current load or more, all are factors, so that readers can compare them. */
+function loadWords(rooms: readonly Room[]): LoadText {
+  const areFactors = rooms.some(
+    ({ limit, beyond }) => beyond === "most" || (limit?.about ?? limit?.unsafe ?? 0) >= 2,
+  );
+  return (load, before = "") => {
+    if (load === 1) return `${before || "at "}the current load`;
+    if (load < 1) return shareOfLoadText(load, before);
+    return areFactors
+      ? `at ${before}${factorText(load, load < 2 ? 3 : 2)} times the current load`
+      : `with ${before.replace("up to about", "about")}${percentText(load - 1, 2)} more load`;
+  };
 }
 
 const shareOfLoadText = (load: number, before = ""): string =>

@@ -37,6 +37,8 @@ export interface Range {
   readonly isGood: boolean;
   /** A run with a value from the middle of the range, if the current value is outside. */
   readonly better: Value | undefined;
+  /** Whether a circuit breaker never opens with the better value. */
+  readonly isSwitchedOff?: boolean;
 }
 
 interface Value {
@@ -217,7 +219,17 @@ export async function settings(
     };
     const from = await endOf(-1, first, factors[good.from - 1]);
     const to = await endOf(1, last, factors[good.from + good.length]);
-    return { dial, from, to, isGood: isIn, better };
+    const isSwitchedOff = better !== undefined && (await staysClosed(dial, better));
+    return { dial, from, to, isGood: isIn, better, isSwitchedOff };
+  }
+
+  async function staysClosed({ path }: NumberParameter, { sets }: Value): Promise<boolean> {
+    const [, from, to] = /^services\.([^.]+)\.calls\.([^.]+)\.breaker\./.exec(path) ?? [];
+    if (from === undefined) return false;
+    const { timeline } = await trials.result(sets);
+    return !timeline.some(
+      ({ kind, part }) => kind === "breaker" && part.split(/[:/]/)[0] === `${from} > ${to}`,
+    );
   }
 
   async function valueAt(dial: NumberParameter, factor: number): Promise<Value> {

@@ -13,6 +13,8 @@ export function betterValueText({ dial: { path, text }, better }: Range): string
 /** The value that was tried, and the values that meet its goals. A range with an open end is left out, because extreme values do other harm. */
 export function tunedText(range: Range): string {
   const { from, to } = range;
+  if (range.isSwitchedOff)
+    return `${betterValueText(range)} (it then never opens in this run, as if there were none)`;
   const isRange = from !== undefined && to !== undefined && from.text !== to.text;
   return `${betterValueText(range)}${isRange ? ` (${amountText(range)} meet the same goals)` : ""}`;
 }

@@ -130,8 +130,8 @@ const NEXT = {
   room: "How much more load it can take",
 } as const;
 
-/** Roles of events by importance, if not all events fit: causes, then the end, then reactions. */
-const ROLES: readonly Moment["role"][] = ["fault", "broke", "open", "end", "hand", "saved"];
+/** Roles of events by importance, if not all events fit: trouble without end, causes, then the end, then reactions. */
+const ROLES: readonly Moment["role"][] = ["open", "fault", "broke", "end", "hand", "saved"];
 
 /** The events in order of time, as on the page. Events that do not fit are counted. */
 function chainLines(result: Result, room: number): string[] {

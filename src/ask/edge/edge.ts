@@ -73,7 +73,8 @@ function isOwnBack({ limit, blocked, disturbance: { lastsMs } }: EdgeFound): boo
 function toneOf(found: EdgeFound): AnswerDetails["tone"] {
   const { limit, goal, blocked } = found;
   if (isOwnBack(found) === false) return "bad";
-  const isSafe = limit?.above === null && limit.isBelowSure && !blocked && !isAlone(found);
+  const isSafe =
+    limit?.above === null && limit.isBelowSure && !blocked && !found.lostMessages && !isAlone(found);
   return isSafe && goal?.kept !== undefined && !goal.missed && !goal.shorter && goal.close.length === 0
     ? "good"
     : "warn";
@@ -111,7 +112,16 @@ function findingsOf(found: EdgeFound, scenario: Scenario): AnswerFinding[] {
   const isWide = below !== null && above !== null && isBelowSure && isAboveSure && above > WIDE * below;
   const ofRecovery = blocked
     ? blockedIn(blocked, below ?? 0, trouble, isAboveSure ? above : null)
-    : [{ kind: "recovery", trouble, tried, isWide, ...ifSlow(backAfterMs) } as const];
+    : [
+        {
+          kind: "recovery",
+          trouble,
+          tried,
+          isWide,
+          lostMessages: found.lostMessages,
+          ...ifSlow(backAfterMs),
+        } as const,
+      ];
   // A run may end before its goals show that the system stays down.
   const isHidden = above !== null && (goal.kept?.ms ?? 0) > (isBelowSure ? (below ?? 0) : 0);
   const given = [

@@ -1,5 +1,8 @@
+import { sum } from "d3-array";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
@@ -51,6 +54,8 @@ export interface EdgeFound {
   readonly limit?: Edge & CheckedLimit;
   /** The run with the longest trouble after which requests are answered again, if it has blocked threads for good. */
   readonly blocked?: Result;
+  /** Messages that are lost or given up in that run, if they are many. A backlog that is thrown away is soon gone. */
+  readonly lostMessages?: number;
   /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
   readonly safe: Edge;
   /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any trouble. */
@@ -106,7 +111,20 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
     well: { holds: 1, fails: null },
     limit: { ...limit, ...checked },
     ...(blocked && { blocked }),
+    ...(recovered && lostMessagesIn(runs.changed(), recovered)),
   };
+}
+
+/** Messages that always fail are given up without any trouble, too, so their queues do not count. */
+function lostMessagesIn(
+  { queues }: Scenario,
+  { books = {}, scale }: Result,
+): Pick<EdgeFound, "lostMessages"> {
+  const lostMessages = sum(queuesByName(queues), ([name, { poison }]) => {
+    const { missing = 0, lost = 0, dead = 0 } = books[name] ?? {};
+    return poison > 0 ? 0 : Math.min(missing, lost + dead);
+  });
+  return lostMessages >= REPORTED_MIN * scale.k ? { lostMessages } : {};
 }
 
 /** The largest load at which the system recovers from the longest trouble, checked with another seed. */

@@ -55,12 +55,15 @@ export interface CheckedLimit {
 export async function checkLimit(runs: TroubleRuns, { holds, fails }: Edge): Promise<CheckedLimit> {
   const below = await checkedSide(runs, holds, fails === null ? [1] : BESIDE.map((by) => 1 / by), "back");
   const above = await checkedSide(runs, fails, holds === null ? [1] : BESIDE, "down");
+  // A shorter rush is steeper, and may leave more to recover from.
+  const ownMs = ownLengthOf(runs.disturbance);
+  const own = below.isSure && ownMs < (below.lastsMs ?? 0) ? [await runs.recovery(1, ownMs)] : [];
   return {
     ...{ below: below.lastsMs, isBelowSure: below.isSure, above: above.lastsMs, isAboveSure: above.isSure },
     backAfterMs:
       below.lastsMs === null || !below.isSure
         ? null
-        : Math.max(...below.outcomes.map(({ afterMs }) => afterMs ?? 0)),
+        : Math.max(...[...below.outcomes, ...own].map(({ afterMs }) => afterMs ?? 0)),
   };
 }
 

@@ -71,7 +71,7 @@ export class TroubleRuns {
     );
   }
 
-  private async recovery(load: number, lastsMs: number, changes: Changes = {}): Promise<Recovery> {
+  async recovery(load: number, lastsMs: number, changes: Changes = {}): Promise<Recovery> {
     const [{ recovery }] = (await this.trials.runAll([this.task(load, lastsMs, changes)])) as [Replication];
     return recovery ?? { how: "neither", afterMs: null };
   }

@@ -1,8 +1,8 @@
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
-import { SEEDS } from "../base-run.ts";
-import type { TrialOutcome } from "../outcome.ts";
+import { SEEDS, SEEDS_MAX } from "../base-run.ts";
+import { seedsToConfirm, type TrialOutcome } from "../outcome.ts";
 import { findEdge, twoDigits } from "./edge.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
@@ -39,6 +39,8 @@ export interface LastingLimit extends Pick<Varied, "close" | "longestMs"> {
   readonly missed: Lasting | undefined;
   /** A duration below `kept` that misses a goal nevertheless. */
   readonly shorter: Lasting | undefined;
+  /** Whether, at some duration, one seed meets a goal by far and another seed misses it by far. */
+  readonly isTipping: boolean;
   /** All durations that were run, the shortest first. */
   readonly tries: readonly Lasting[];
 }
@@ -75,10 +77,12 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
     down: allowed(powers(firstMs / shortestMs).map((factor) => 1 / factor)),
     close: CLOSE,
   });
-  const seeds = (holds !== null && fails !== null && tries.get(msOf(holds))?.outcome.seedsAtLimit) || SEEDS;
+  const outcomes = () => [...tries.values()].map(({ outcome }) => outcome);
+  const atLimit = holds !== null && fails !== null && tries.get(msOf(holds))?.outcome;
+  const seeds = () => (atLimit ? seedsToConfirm(atLimit, outcomes()) : SEEDS);
   const lowerUntilKept = async (first: number): Promise<number | null> => {
     let at = first;
-    for (let step = 1; !(await isKept(at, seeds)); step++) {
+    for (let step = 1; !(await isKept(at, seeds())); step++) {
       const next = at / CLOSE ** step;
       fails = at;
       if (step === STEPS_MAX || msOf(next) >= msOf(at) || !isValid(msOf(next))) return null;
@@ -87,7 +91,12 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
     return at;
   };
   if (holds !== null) holds = await lowerUntilKept(holds);
-  const isTipping = [...tries.values()].some(({ outcome }) => outcome.isTipping);
+  // The first seed alone may have ended the search, and shows no scatter.
+  const beyond =
+    holds === null || fails === null
+      ? []
+      : [await run(msOf(fails), seeds() === SEEDS_MAX ? SEEDS_MAX : SEEDS)];
+  const isTipping = [...outcomes(), ...beyond].some((outcome) => outcome.isTipping);
   if (isTipping && holds !== null && fails !== null && isValid(msOf(holds / MARGIN)))
     holds = await lowerUntilKept(holds / MARGIN);
   const confirmed = (factor: number | null) => {
@@ -106,6 +115,7 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
       kept: await confirmed(holds),
       missed: await confirmed(fails),
       shorter,
+      isTipping,
     },
     tries: [...tries.values()].sort((a, b) => a.ms - b.ms),
   };
@@ -134,6 +144,7 @@ export function lastingFindings(trouble: string, limit: LastingLimit, given?: st
       ...{ ...common, holds: heldAt(at, [kept.outcome], close) },
       ...(missed && { fails: failing(`with ${time(missed)}`, missed) }),
     },
+    ...(limit.isTipping ? [{ kind: "tipping", runs: kept.outcome.replications.length } as const] : []),
     ...(shorter ? [{ ...common, fails: failing(`with only ${time(shorter)} of ${trouble}`, shorter) }] : []),
     { kind: "unseen", all: kept.outcome.goalsThatAre("unseen") },
     ...(close.length === 0

@@ -26,6 +26,11 @@ export function enoughFor(scenario: Scenario, to: string): number {
   return twoDigits(Math.min(PATIENCE * usual, usual + LONGER_MAX_MS));
 }
 
+const longerTimeout = (from: string, to: string, timeout: number, enoughMs: number) => ({
+  ...{ from, to, timeout, enoughMs },
+  set: `services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`,
+});
+
 /** Calls that often time out because their timeout is short, not because their callee is saturated, with a sufficient timeout [ms]. */
 export function shortTimeouts(scenario: Scenario, result: Result) {
   const { services = {} } = scenario;
@@ -37,41 +42,23 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
       const isBusy = full.has(to) && timeout !== undefined && timeout > TOO_SHORT * usualMs(scenario, to);
       return timeout === undefined || timeout >= enoughMs || isBusy || failed <= REPORTED_SHARE_MIN
         ? []
-        : [
-            {
-              from,
-              to,
-              timeout,
-              enoughMs,
-              set: `services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`,
-            },
-          ];
+        : longerTimeout(from, to, timeout, enoughMs);
     }),
   );
 }
 
-/** A slowed part gets this multiple of its mean time, if that is at most `OUTWAITED_MAX` times the time-out. */
-const [OUTWAITED, OUTWAITED_MAX] = [1.3, 3];
+/** A slowed part gets this multiple of its mean time, if that is at most `GROWTH_MAX` times the time-out. */
+const [SLOWED_MARGIN, GROWTH_MAX] = [1.3, 3];
 
 /** Calls whose time-out is a little shorter than the time that a fault makes their callee take, with a time-out that outlasts it [ms]. */
-export const outwaitingTimeouts = (scenario: Scenario) =>
+export const timeoutsBelowDelay = (scenario: Scenario) =>
   scenario.faults.filter(isActiveFault).flatMap((fault) => {
     if (fault.kind !== "grayPartner" && fault.kind !== "grayService") return [];
     const [to = ""] = faultTarget(fault).names;
     const slowMs = usualMs(scenario, to) * (fault.slower ?? 1) + (fault.delay ?? 0);
-    const enoughMs = twoDigits(OUTWAITED * slowMs);
+    const enoughMs = twoDigits(SLOWED_MARGIN * slowMs);
     return callsTo(scenario, to).flatMap(({ from, terms: { timeout = enoughMs } = {} }) =>
-      timeout < slowMs && enoughMs <= OUTWAITED_MAX * timeout
-        ? [
-            {
-              from,
-              to,
-              timeout,
-              enoughMs,
-              set: `services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`,
-            },
-          ]
-        : [],
+      timeout < slowMs && enoughMs <= GROWTH_MAX * timeout ? longerTimeout(from, to, timeout, enoughMs) : [],
     );
   });
 

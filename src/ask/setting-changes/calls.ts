@@ -11,10 +11,10 @@ import type { Overrides } from "../overrides.ts";
 import {
   type BlockingCalls,
   blockingCalls,
-  outwaitingTimeouts,
   partsLosingCalls,
   shortTimeouts,
   timeoutFor,
+  timeoutsBelowDelay,
 } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -81,7 +81,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
     ...longer(shortTimeouts(scenario, result)),
     ...(again.length === 0 ? [] : [{ what: "no retries between services", sets: again }]),
     // Waiting longer holds more threads in a worse fault.
-    ...longer(outwaitingTimeouts(scenario)).map((change) => ({
+    ...longer(timeoutsBelowDelay(scenario)).map((change) => ({
       ...change,
       condition: "the fault gets no worse",
     })),

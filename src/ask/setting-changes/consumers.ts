@@ -13,7 +13,10 @@ import type { SettingChange } from "./change.ts";
 /** Shares of the time that consumers would work on idle services: with room for slower calls, and just enough for the messages of the run. */
 const BUSY = [0.2, 0.8];
 
-/** Fewer consumers of queues whose calls saturate a service that users need: the messages are then done later, but the users are answered. */
+/**
+ * Fewer consumers of queues whose calls saturate a service that users need: the messages are then done later, but the users are answered. Before a
+ * partner, as many consumers as stay within its rate limit.
+ */
 export function fewerConsumers(scenario: Scenario, result: Result): SettingChange[] {
   const { requests = {}, services, queues } = scenario;
   const [full, needsOf] = [partsWithoutHeadroom(result, "services"), silencesIn(scenario)];
@@ -23,18 +26,23 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
     );
   return [...queuesByName(queues)].flatMap(([name, spec]): SettingChange[] => {
     const { calls, consumers, isShared = false } = spec;
+    const fewer = (counts: readonly number[]) =>
+      [...new Set(counts)]
+        .filter((count) => count >= 1 && count < consumers)
+        .map((count) => ({
+          what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${wholeText(consumers)}`,
+          sets: [`queues.${name}.consumers=${isShared ? `{all: ${count}}` : count}`],
+        }));
+    const { limit } = scenario.partners?.[calls ?? ""] ?? {};
+    if (calls !== undefined && limit !== undefined && partsWithoutHeadroom(result, "partners").has(calls))
+      return fewer([Math.floor((limit * usualMs(scenario, calls)) / 1000 / queueCount(spec, scenario))]);
     const called = calls === undefined ? [] : [...partsMet([serviceOf(calls)], services)];
     if (!called.some((part) => full.has(part) && areUsersWaitingFor(part))) return [];
     const { fromMs, toMs } = result.clock;
     const messagesRps = (1000 * (result.books?.[name]?.published ?? 0)) / (toMs - fromMs);
     const busy = (messagesRps * usualMs(scenario, serviceOf(calls ?? ""))) / 1000;
     const counts = BUSY.map((share) => Math.max(1, Math.ceil(busy / share / queueCount(spec, scenario))));
-    return [...new Set(counts)]
-      .filter((count) => count < consumers)
-      .map((count) => ({
-        what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${wholeText(consumers)}`,
-        sets: [`queues.${name}.consumers=${isShared ? `{all: ${count}}` : count}`],
-      }));
+    return fewer(counts);
   });
 }
 

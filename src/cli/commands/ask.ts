@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { ExperimentSetup } from "../../ask/base-run.ts";
+import { type ExperimentSetup, SEEDS_MAX } from "../../ask/base-run.ts";
 import { QUESTIONS } from "../../ask/questions.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { documentText } from "../../result/canonical-json.ts";
@@ -34,8 +34,6 @@ import { withSearch } from "../with-runs.ts";
 const RUNS = "1000";
 /** Limit of simulated events without `--runs`, for questions that can be answered in part: some minutes on two cores. */
 const EVENTS = 4e8;
-/** Maximum number of seeds that a question uses. */
-const SEEDS = 20;
 
 const WORDS = Object.keys(QUESTIONS) as [keyof typeof QUESTIONS, ...(keyof typeof QUESTIONS)[]];
 
@@ -91,7 +89,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const scenario = read(sets);
   const inputs = question === "alerts" ? await alertInputs(args, scenario.metrics, file) : undefined;
   const judged = await judgedWindow(file, args, scenario);
-  const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS);
+  const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS_MAX);
   const setup: ExperimentSetup = { sets, read, window: windowOf(scenario, judged.window), seeds };
   const store = new FolderStore(join(folder, "runs"));
   await prepareFolder(folder, [...files, ...alertFiles(args)]);

@@ -31,6 +31,8 @@ export type AnswerFinding =
       readonly threads: string;
       readonly downMs: number | null;
     }
+  /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
+  | { readonly kind: "tipping"; readonly runs: number }
   /** Values that miss no further goal, and lose not many more requests. */
   | { readonly kind: "noWorse"; readonly holds: string }
   /** No change of this kind helps without other harm: "switch". */
@@ -183,6 +185,8 @@ function answerText(finding: AnswerFinding): string | string[] {
       return `The system never fully recovers from ${finding.after}: long afterwards, ${finding.threads}. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
       return "No goal is clearly missed.";
+    case "tipping":
+      return `Near this limit, some runs fare far worse than others. The limit held in ${finding.runs} runs, but a rare run may still miss a goal.`;
     case "noWorse":
       return `Nothing gets much worse ${finding.holds}.`;
     case "helpless":

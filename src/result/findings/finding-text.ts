@@ -164,7 +164,7 @@ export function triedText(changes: readonly string[], most: number): string {
 
 /** "From 20:02:06 to 20:03:02, 9 in 10 requests went unanswered. In the whole run: 11,000 of 66,000 requests." */
 function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence {
-  const { share, spells, steps, isOpenEnded, isOnAndOff } = finding;
+  const { share, spells, steps, isOpenEnded, isOnAndOff, rest } = finding;
   const all = partOf(result, finding);
   const isSmall = share.value < SHARE_MIN;
   // Of a few requests, neither shares nor times say anything, and a finer scale finds a small share at other times.
@@ -204,6 +204,10 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (during.length < spells.length) sentences.push(["More went unanswered after the traffic had ended."]);
+  if (rest !== undefined)
+    sentences.push(
+      msg`In the run’s last ${withText(rest.forMs, (ms) => durationText(ms))}, ${shareText(rest.share)} ${kinds(result, steps)} still went unanswered.`,
+    );
   // A count beside a share is read as its count, so it has to say that it is another one.
   const isOfSome = stepsOf(result).some(
     (step) => result.totals[step].offered > 0 && spells.some((spell) => !spell.steps.includes(step)),

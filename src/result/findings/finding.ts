@@ -51,6 +51,8 @@ export type Finding = {
       readonly isOnAndOff: boolean;
       /** Whether requests still went unanswered when the traffic ended. */
       readonly isOpenEnded: boolean;
+      /** The last seconds of the traffic and their share of unanswered `steps`, if the outage has only eased. */
+      readonly rest?: { readonly forMs: SourcedNumber; readonly share: SourcedNumber };
     }
   | {
       /** Messages that were late or missing. */

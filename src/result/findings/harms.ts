@@ -1,4 +1,3 @@
-import { sum } from "d3-array";
 import { LOST_COUNTS, NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
@@ -25,35 +24,18 @@ import { conditionsOf } from "../parts/needs.ts";
 import { allowedLagMs } from "../parts/part-loads.ts";
 import { repeatedMessages } from "../people-of.ts";
 import type { Goal, Result, Step } from "../result.ts";
-import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
-import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
+import { hasPackets, stepsOf } from "../steps.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { caveatText } from "./caveat.ts";
-import { areManyRequests, NAMED_MAX, SHARE_MIN, TENTH } from "./count-text.ts";
+import { areManyRequests, NAMED_MAX, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { startOf, windowAt } from "./moments/moment.ts";
+import { timesOf, unanswered } from "./outage.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
-import { lossWeight, slowAnswers } from "./slow-answers.ts";
-import { type Spell, spellsOf } from "./spells.ts";
+import { slowAnswers } from "./slow-answers.ts";
 import { goalsText } from "./verdict-text.ts";
 
-/** Maximum number of spells that a sentence names. */
-const SPELLS_MAX = 2;
-/** Losses go on to the end if a spell ends at most this long before the traffic, and requests fail after it [ms]. */
-const LAST_MS = 2000;
-/** An outage that only eases to this part of its share of unanswered requests has not ended. */
-const STILL_BAD = 0.25;
-/** Kinds of requests with less than this share of the losses are not named. */
-const NAMED_MIN = 0.02;
-/** Kinds of requests share a sentence if at least this part of the share that the most affected kind lost is lost of them, too. */
-const ALIKE = 0.5;
-/** If fewer than this share of the requests that began during an outage ended in it, the others waited. */
-const WAITED = 0.8;
-/** An outage of another kind of requests is told, too, if it has this share of the losses. */
-const OTHER_OUTAGE = 0.2;
-/** Core requests are told alone if they have at least this share of the losses. */
-const CORE_MIN = 0.1;
 /** The weight of a finding that comes after all counted harms, but before "all requests were answered". */
 const BEFORE_GOOD_NEWS = Number.MIN_VALUE;
 
@@ -93,159 +75,6 @@ export function requestFindings(result: Result): Finding[] {
   const fewerThan = times(constant(REPORTED_MIN), sumAt(result, "scale", "k"));
   return [{ question: "what", kind: "answered", of, weight: 0, ...(count.value === 0 ? {} : { fewerThan }) }];
 }
-
-function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Finding {
-  const lostSteps = stepsOf(result).filter((step) => unansweredRequests(result, step).value > 0);
-  const lostOf = (step: Step) => unansweredRequests(result, step).value;
-  // Other requests may be refused on purpose, and would hide the outage.
-  const core = lostSteps.filter((step) => coreStepsOf(result).includes(step));
-  const told = sum(core, lostOf) >= CORE_MIN * count.value ? core : lostSteps;
-  const shareOf = (step: Step) => lostOf(step) / result.totals[step].offered;
-  // A kind that always fails would blur the outage of another one.
-  const ofWholeRun = mostAffected(told, lostOf, (step) => result.totals[step].offered).filter(
-    (step, _, [most = step]) => shareOf(step) < 1 - TENTH || shareOf(most) >= ALIKE,
-  );
-  // A kind with steady traffic has a small share in the whole run, even if it fares as badly during the outage.
-  const { hardHit, spells } = timesOf(result, ofWholeRun, lostSteps);
-  const lostDuring = (step: Step, some: Times["spells"]) =>
-    sum(some, (spell) => lostIn(result, step, spellOf(result, spell)).value);
-  // A kind that mostly fails at other times has an outage of its own.
-  const alike = hardHit.filter((step) => 2 * lostDuring(step, spells) >= lostOf(step));
-  const ofWorst = timesOf(result, [...new Set([...ofWholeRun, ...alike])]);
-  // A frequent kind of requests may have had an outage at another time, which is a small share of its whole run.
-  const isElsewhere = (step: Step) =>
-    lostOf(step) - lostDuring(step, ofWorst.spells) > OTHER_OUTAGE * count.value;
-  const elsewhere = lostSteps.filter((step) => !ofWorst.steps.includes(step) && isElsewhere(step));
-  const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
-  // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
-  const { hardHit: _, ...times } = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
-  return {
-    question: "what",
-    kind: "unanswered",
-    weight: lossWeight(result) * count.value,
-    count,
-    of,
-    ...times,
-  };
-}
-
-type Times = ReturnType<typeof timesOf>;
-
-/** Adds the outage of other kinds of requests, unless there are too many times to name. */
-function withOutage(main: Times, other: Times): Times {
-  if (main.isOnAndOff || other.isOnAndOff) return main;
-  const spells = [...main.spells, ...other.spells].sort(
-    (a, b) => a.toMs.value - b.toMs.value || a.fromMs.value - b.fromMs.value,
-  );
-  return {
-    ...main,
-    spells,
-    steps: [...main.steps, ...other.steps],
-    isOpenEnded: main.isOpenEnded || other.isOpenEnded,
-  };
-}
-
-const spellOf = (result: Result, { fromMs, toMs }: Record<"fromMs" | "toMs", SourcedNumber>): Spell => [
-  windowAt(result, fromMs.value),
-  windowAt(result, toMs.value),
-];
-
-/** The kind of requests with most losses, and those that fared about as badly. */
-function mostAffected(
-  steps: readonly Step[],
-  lost: (step: Step) => number,
-  all: (step: Step) => number,
-): Step[] {
-  const shareOf = (step: Step) => lost(step) / all(step);
-  const least = NAMED_MIN * sum(steps, lost);
-  const [most, ...others] = steps.filter((step) => lost(step) > least).sort((a, b) => lost(b) - lost(a));
-  const isAlike = (step: Step) => most === undefined || shareOf(step) >= ALIKE * shareOf(most);
-  // Rare kinds are not named, but if all kinds fared alike, none is.
-  return most === undefined
-    ? [...steps]
-    : [most, ...(steps.every(isAlike) ? steps.filter((step) => step !== most) : others.filter(isAlike))];
-}
-
-/**
- * When requests of some kinds went unanswered, and their share in these times.
- *
- * @param others kinds of which `hardHit` has the most affected ones in these times
- */
-function timesOf(result: Result, steps: readonly Step[], others: readonly Step[] = []) {
-  const lostByWindow = byWindow(steps.map((step) => unansweredByWindow(result, step)));
-  const answers = steps.flatMap((step) => [
-    result.series.steps[step].full,
-    result.series.steps[step].degraded,
-  ]);
-  const all = spellsOf(lostByWindow, byWindow(answers));
-  const isOnAndOff = all.length > SPELLS_MAX;
-  const [[from], [, to]] = [all[0], all.at(-1)] as [Spell, Spell];
-  const start = (window: number) => startOf(result, "stepWindowMs", window);
-  const trafficEnd = sumAt(result, "clock", "toMs");
-  // The last moments of the traffic may have fewer losses by chance.
-  const last = windowAt(result, trafficEnd.value) - 1;
-  const isLostAtLast = start(to).value >= trafficEnd.value - LAST_MS && (lostByWindow[last] ?? 0) > 0;
-  const answeredIn = (step: Step, spell: Spell) =>
-    ["full", "degraded"].map((name) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
-  const shareIn = (some: readonly Spell[], kinds: readonly Step[]) => {
-    const sumOf = (countIn: (step: Step, spell: Spell) => SourcedNumber) =>
-      some.flatMap((spell) => kinds.map((step) => countIn(step, spell))).reduce(plus);
-    const lost = sumOf((step, spell) => lostIn(result, step, spell));
-    return dividedBy(lost, plus(sumOf(answeredIn), lost));
-  };
-  const isStillBad = () =>
-    (lostByWindow[last] ?? 0) > 0 &&
-    shareIn([[to, last + 1]], steps).value >= STILL_BAD * shareIn(all.slice(-1), steps).value;
-  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad();
-  const [lastBegins] = all.at(-1) as Spell;
-  /** Requests that waited through an outage were answered after it, and count, too. */
-  const toldShare = (some: readonly Spell[], kinds: readonly Step[]) => {
-    const all = some.flatMap((spell) => kinds.map((step) => [step, spell] as const));
-    const lost = all.map(([step, spell]) => lostIn(result, step, spell)).reduce(plus);
-    const offered = all
-      .map(([step, spell]) => sumAt(result, "series", "steps", step, "offered", spell))
-      .reduce(plus);
-    const [ofEnded, ofOffered] = [shareIn(some, kinds), dividedBy(lost, offered)];
-    const isOver = !isOpenEnded || some.every(([, end]) => end <= lastBegins);
-    return isOver && offered.value > 0 && ofOffered.value < WAITED * ofEnded.value ? ofOffered : ofEnded;
-  };
-  const spells = (isOnAndOff ? [[from, to] as const] : all).map(
-    ([first, end]): Spell => [
-      first,
-      isOpenEnded && end === to ? Math.max(end, Math.min(last + 1, lostByWindow.length)) : end,
-    ],
-  );
-  const mostIn = (some: readonly Spell[], kinds: readonly Step[]) => {
-    const lost = (step: Step) => sum(some, (spell) => lostIn(result, step, spell).value);
-    return mostAffected(
-      kinds,
-      lost,
-      (step) => lost(step) + sum(some, (spell) => answeredIn(step, spell).value),
-    );
-  };
-  return {
-    hardHit: spells.flatMap((spell) => mostIn([spell], others)),
-    ...{ steps, isOnAndOff, isOpenEnded, share: toldShare(spells, steps) },
-    spells: spells.map((whole) => {
-      const kinds = spells.length === 1 ? steps : mostIn([whole], steps);
-      const spell = kinds.length === steps.length ? whole : withLosses(result, whole, kinds);
-      const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
-      // After the traffic, only requests that were still waiting fail.
-      const isCut = fromMs.value < trafficEnd.value && toMs.value > trafficEnd.value;
-      return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: toldShare([spell], kinds) };
-    }),
-  };
-}
-
-/** A spell from the first to the last loss of some kinds of requests. */
-function withLosses(result: Result, [from, to]: Spell, steps: readonly Step[]): Spell {
-  const lost = byWindow(steps.map((step) => unansweredByWindow(result, step))).slice(from, to);
-  const isLost = (count: number) => count > 0;
-  return [from + lost.findIndex(isLost), from + lost.findLastIndex(isLost) + 1];
-}
-
-const byWindow = (series: readonly (readonly number[])[]): number[] =>
-  (series[0] ?? []).map((_, w) => sum(series, (counts) => counts[w]));
 
 /** Late and missing messages of each queue. Of the gala's queues, only late payments affect users. */
 function late(result: Result): FindingOf<"late">[] {

@@ -1,3 +1,4 @@
+import { roundedCountText } from "../first/people-text.ts";
 import { listText } from "../listed.ts";
 import { countText, durationText, percentText } from "../number-text.ts";
 
@@ -15,6 +16,8 @@ export type RecoveryFinding =
       readonly set?: readonly string[];
       /** Longest time until the system had recovered. */
       readonly afterMs?: number;
+      /** Messages that were lost in a run with the longest trouble that the system recovered from. */
+      readonly lostMessages?: number | undefined;
     }
   /** The system fails at today's load without any trouble, and is well at a share of it. */
   | {
@@ -59,7 +62,7 @@ const SOON_MS = 120_000;
 
 /** "The system recovers from 8 s of the slow service db, but not from 12 s." */
 function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>): string {
-  const { trouble, tried, change, afterMs } = finding;
+  const { trouble, tried, change, afterMs, lostMessages } = finding;
   const those = (state: boolean | null) =>
     listText(
       tried.flatMap(({ lastsMs, isBack }) => (isBack === state ? [durationText(lastsMs, 2)] : [])),
@@ -71,7 +74,7 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
     change === undefined
       ? "The system recovers"
       : `${/^[a-z]+ing /.test(change) ? "By" : "With"} ${change}, the system recovers`;
-  const even = down + unsure === "" && (afterMs ?? 0) <= SOON_MS ? "even " : "";
+  const even = down + unsure === "" && (afterMs ?? 0) <= SOON_MS && !lostMessages ? "even " : "";
   const sentences = [
     back === ""
       ? ""
@@ -82,6 +85,9 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       : `Chance decides whether ${back + down === "" ? `the system recovers from ${unsure} of ${trouble}` : `it recovers from ${unsure}`}.`,
     finding.isWide ? "Chance decides in between." : "",
     afterMs === undefined ? "" : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
+    lostMessages && back !== ""
+      ? `But in a run with ${back}, ${roundedCountText(lostMessages)} messages were lost or given up.`
+      : "",
   ];
   return sentences.filter((sentence) => sentence !== "").join(" ");
 }

@@ -92,19 +92,27 @@ export function refusedConnections(result: Result): Moment[] {
  * @param kinds by default all of them
  */
 export const overloads = (result: Result, kinds = ["overload", "switch", "breaker", "cap"]): Moment[] =>
-  firstEvents(result, kinds, ({ kind }) => kind).map(({ at, part, text }) => {
-    const [, why] = /^calls stopped: (.+)/.exec(text) ?? [];
-    return why === undefined || !part.includes(" > ")
-      ? moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part)
-      : moment(
-          result,
-          at,
-          "broke",
-          msg`The circuit breaker ${{ name: pairText(part) }} opens`,
-          [{ name: why }],
-          part,
-        );
+  firstEvents(result, kinds, ({ kind }) => kind).flatMap(({ at, part, text }) => {
+    const opened = part.includes(" > ") ? openings(result, part) : [];
+    return opened.length > 0
+      ? opened
+      : moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part);
   });
+
+/** The first and the last time that a circuit breaker opened. Each may begin an outage of its own. */
+function openings(result: Result, pair: string): Moment[] {
+  const all = result.timeline.flatMap(({ part, text }, i) => {
+    const [, why] = /^calls stopped: (.+)/.exec(text) ?? [];
+    return part === pair && why !== undefined ? { at: eventAt(result, i), why } : [];
+  });
+  const again = all.length === 2 ? " again" : " for the last time";
+  return all
+    .filter((_, i) => i === 0 || i === all.length - 1)
+    .map(({ at, why }, i) => {
+      const text = msg`The circuit breaker ${{ name: pairText(pair) }} opens${i === 0 ? "" : again}`;
+      return moment(result, at, "broke", text, [{ name: why }], pair);
+    });
+}
 
 export function givenUp(result: Result): Moment[] {
   const { timeline, ladder = [] } = result;

@@ -45,9 +45,10 @@ export function silence(result: Result, windows: readonly Window[]): Moment[] {
       (atMs > begun || (atMs === begun && lost > 0)),
   );
   if (first === undefined) return [];
-  const answered = withText(requests(result, first.span, "full", "degraded"), countText);
-  const offered = withText(requests(result, first.span, "offered"), countText);
-  const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
+  const span = earliestSilence(result, first.span);
+  const answered = withText(requests(result, span, "full", "degraded"), countText);
+  const offered = withText(requests(result, span, "offered"), countText);
+  const at = sinceFault(result, startOf(result, "stepWindowMs", span[0]), result.series.stepWindowMs);
   const detail = msg`${answered} answer${answered.value === 1 ? "" : "s"} to ${offered} requests in ten seconds`;
   return [
     moment(
@@ -58,6 +59,16 @@ export function silence(result: Result, windows: readonly Window[]): Moment[] {
       detail,
     ),
   ];
+}
+
+/** Moves ten seconds without answers back to the second in which the answers stopped. */
+function earliestSilence(result: Result, span: Window["span"]): Window["span"] {
+  const isSilent = (some: Window["span"]) =>
+    requests(result, some, "full", "degraded").value < ANSWERED_MIN * requests(result, some, "offered").value;
+  let [from, to] = span;
+  while (from > 0 && to > span[0] && isSilent([from - 1, from]) && isSilent([from - 1, to - 1]))
+    [from, to] = [from - 1, to - 1];
+  return [from, to];
 }
 
 /** Whether enough requests were lost in a window before a fault or an action, so that it does not explain them. */

@@ -280,7 +280,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       result,
       at,
       "broke",
-      msg`${isStill ? describe(`still ${saturated.how} after the fault`) : text}${waits}`,
+      msg`${isStill ? describe(`still ${saturated.how} a minute after the fault`) : text}${waits}`,
       waits.length > 0 ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
       part,
     ),

@@ -162,6 +162,13 @@ export const COUNTS: readonly Form<Json>[] = [
       return isSo || `the shares are ${all[0]?.shares}`;
     },
   ],
+  [
+    `In the run’s last ${DURATION}, ${SHARE} (.+) still went unanswered`,
+    (own, time, said, who) => {
+      const { share } = between(own, own.clock.toMs - msIn(time), own.clock.toMs, kindsIn(own, who));
+      return isShare(said, share) || `the share is ${share}`;
+    },
+  ],
   [`In the whole run: ${PART} requests(?: of all kinds)?`, isPartOfAll],
   [
     `Fewer than ${COUNT} of ${COUNT} requests went unanswered`,

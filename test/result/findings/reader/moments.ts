@@ -60,8 +60,7 @@ export const MOMENTS: readonly Form<Moment>[] = [
   [
     "Fewer than 1 in 100 requests are answered; .+",
     ({ own, atMs }) => {
-      const from = windowOf(own, atMs + 999);
-      const { answered, offered } = between(own, from, from + WINDOW_MS);
+      const { answered, offered } = between(own, atMs, atMs + WINDOW_MS);
       return answered < 0.01 * offered || `${answered} of ${offered}`;
     },
   ],

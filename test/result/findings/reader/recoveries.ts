@@ -80,10 +80,12 @@ async function minutesAround(
     ...also,
   ];
   const run = await asked.simulate(set, { seed: "new/1", k: asked.own.scale.k });
-  const [before, earlier, end] = [AT_MS, toMs - 3 * MINUTE_MS, toMs - 10_000].map((ms) =>
-    minuteUntil(run, ms),
-  );
-  return { before, earlier, end } as Record<"before" | "earlier" | "end", ReturnType<typeof minuteUntil>>;
+  return {
+    before: minuteUntil(run, AT_MS),
+    earlier: minuteUntil(run, toMs - 3 * MINUTE_MS),
+    end: minuteUntil(run, toMs - 10_000),
+    missing: sum(Object.values(run.books ?? {}).map(({ missing }) => missing)),
+  };
 }
 
 async function recovers(
@@ -112,6 +114,8 @@ export async function staysDown(asked: Asked, words: string, time: string): Prom
 interface Recovered extends Asked {
   /** The time that recovery is said to take. */
   readonly afterMs: number;
+  /** The trouble of the first sentence. */
+  readonly words: string;
 }
 
 const eachIn = (faults: string): string[] => faults.split(/(?:,| or) (?=the )/);
@@ -145,19 +149,31 @@ const RECOVERIES: readonly Form<Recovered>[] = [
     (asked, height, unit, time, words) =>
       recovers(asked, words, time, [], asked.afterMs, Number(height) / (unit === "%" ? 100 : 1)),
   ],
+  [
+    `But in a run with ${DURATION}, ${COUNT} messages were lost or given up`,
+    async (asked, time) => {
+      const { missing } = await minutesAround(asked, asked.words, msIn(time), [], asked.afterMs);
+      return missing > 0 || "no message is missing";
+    },
+  ],
   ["Chance decides .+|In these runs, recovery took up to .+", () => true],
 ];
 
 /** @param set the change that the sentence is about, unless it is a load */
 export function isRecovery(asked: Asked, text: string, set: Changes = []): Promise<Verdict> {
-  const afterMs = msIn(/recovery took up to (.+)/.exec(text)?.[1] ?? "");
+  const afterMs = msIn(/recovery took up to (.+?)\.(?: |$)/.exec(text)?.[1] ?? "");
   const [, time, words = ""] =
     new RegExp(
       `, the system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from [^.]+)?\\.(?: In these|$)`,
     ).exec(text) ?? [];
   if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, afterMs);
   const sentences = text.replace(/\.$/, "").split(/\. (?=[A-Z])/);
-  return allOf(...sentences.map((sentence) => () => checked(RECOVERIES, { ...asked, afterMs }, sentence)));
+  const recovered = {
+    ...asked,
+    afterMs,
+    words: / of (.+?)(?:, but not|$)/.exec(sentences[0] ?? "")?.[1] ?? "",
+  };
+  return allOf(...sentences.map((sentence) => () => checked(RECOVERIES, recovered, sentence)));
 }
 
 /** Without any trouble, the system fails at today's load, and perhaps copes with a share of it. */
