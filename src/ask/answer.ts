@@ -3,6 +3,7 @@ import { engineVersion } from "../result/engine-version.ts";
 import { answerRecords } from "../result/findings/answer-text.ts";
 import { scenarioHash } from "../scenario/canonical.ts";
 import { type Experiment, trialRecord } from "./answer-details.ts";
+import { doubtsAboutOwnRun } from "./doubts.ts";
 import { addedGoals } from "./goals.ts";
 import { QUESTIONS } from "./questions.ts";
 
@@ -12,8 +13,15 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
   const { answer } = await QUESTIONS[question].load();
   const { tone, findings, tries, more } = await answer(experiment);
   const assumed = question === "alerts" ? [] : addedGoals(scenario);
-  const records = findings.flatMap(answerRecords);
-  if (records.length === 0) records.push(...answerRecords({ kind: "noneMissed" }));
+  const found = findings.flatMap(answerRecords);
+  if (found.length === 0) found.push(...answerRecords({ kind: "noneMissed" }));
+  const isReassuring = (tone === "good" || tone === "plain") && question !== "alerts";
+  const doubts = isReassuring ? await doubtsAboutOwnRun(trials, found) : [];
+  const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
+  const records = [
+    ...found.filter(({ kind }) => !(isMissed && kind === "noneMissed")),
+    ...doubts.flatMap(answerRecords),
+  ];
   for (const { id, min = 0 } of assumed)
     records.push(...answerRecords({ kind: "assumedGoal", goal: id, min }));
   const [headline = "", ...told] = records.map(({ text }) => text);
@@ -27,7 +35,7 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
       sha256: scenarioHash(scenario),
     },
     question,
-    tone,
+    tone: doubts.length === 0 ? tone : "warn",
     headline,
     told,
     findings: records,

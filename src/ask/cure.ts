@@ -99,7 +99,7 @@ export function remedyOf(
   { cure, others = [] }: Pick<Found, "cure" | "others">,
 ): AnswerFinding[] {
   const found = findingsOn("help", { ...result, cures: [cure] });
-  const all = others.map((way) => `about ${moreText(way)}`);
+  const all = (cure.goals.length === 0 ? [] : others).map((way) => `about ${moreText(way)}`);
   return found.length === 0 ? [] : [...found, { kind: "alike", all }];
 }
 
@@ -246,7 +246,10 @@ async function addBoth(search: CureSearch): Promise<void> {
   const areAll = (goals: readonly string[]) => missed.every((goal) => goals.includes(goal));
   const cures = found.map(({ cure }) => cure).filter(({ condition }) => condition === undefined);
   if (cures.some(({ goals }) => areAll(goals))) return;
-  const [first, second] = cross(cures, cures).find(([a, b]) => areAll([...a.goals, ...b.goals])) ?? [];
+  const [first, second] =
+    [cures, found.map(({ cure }) => cure)]
+      .flatMap((seconds) => cross(cures, seconds))
+      .find(([a, b]) => !areAll(b.goals) && areAll([...a.goals, ...b.goals])) ?? [];
   if (first !== undefined && second !== undefined) await addTogether(search, first, second, areAll);
 }
 

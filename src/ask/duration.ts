@@ -58,7 +58,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const isAllMet =
     (fault.for ?? 0) < (missedMs ?? Number.POSITIVE_INFINITY) &&
     anyway.length + limit.close.length + blocked.length === 0 &&
-    limit.shorter === undefined;
+    limit.shorter === undefined &&
+    limit.kept?.outcome.caveat === undefined;
   return {
     tone: longestMs === null ? "bad" : isAllMet ? "good" : "warn",
     findings: [
@@ -68,8 +69,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         : []),
       ...(anyway.length > 0 && !isAlone && longestMs === null
         ? []
-        : lastingFindings(trouble, limit, isAlone ? "without the other faults" : undefined)),
+        : lastingFindings(trouble, limit, isAlone ? "without the other faults" : undefined).filter(
+            ({ kind }) => kind !== "caveat" || blocked.length === 0,
+          )),
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
+      { kind: "firstOnly", all: scenario.faults.filter(isTried).length > 1 ? [off] : [] },
     ],
     tries: [
       { what: "without it", outcome: without },

@@ -57,7 +57,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const k = await coarseScale(trials, own, missed);
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
   const beginsMs = beginOf(scenario, faults, fromMs);
-  const backs = new Map<Switch, number>();
+  const backs = new Map<Switch, number | undefined>();
   const setsAt = (one: Switch, atMs: number) =>
     switchOverrides(scenario, { switch: one, atMs, backMs: backs.get(one) });
   const available = switchesOf(scenario).filter((candidate) => trials.isValid(setsAt(candidate, beginsMs)));
@@ -88,6 +88,8 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     [first[place], moments[place]] = [outcome, troubleMs];
   }
   for (const [i, one] of available.entries()) await tryThrownBack(one, i);
+  if (faults.length > 1 && own.isShort)
+    for (const one of idle) await tryDuringEachFault(one, available.indexOf(one));
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
@@ -166,19 +168,44 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
 
   /** A switch that does harm while it stays on may help, or help more, if it is thrown back when the faults end. */
   async function tryThrownBack(one: Switch, place: number): Promise<void> {
-    const ends = faults
-      .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
-      .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));
-    const backMs = 1000 * Math.ceil(Math.max(...ends) / 1000);
+    const backMs = endOf(faults);
     const sets = switchOverrides(scenario, { switch: one, atMs: moments[place] ?? beginsMs, backMs });
     const leftOn = first[place] as TrialOutcome;
-    const isInTime = ends.length > 0 && backMs < toMs && backMs > (moments[place] ?? beginsMs);
+    const isInTime = backMs < toMs && backMs > (moments[place] ?? beginsMs);
     if (leftOn.isSameAs(as) || one.for !== undefined || !isInTime || !trials.isValid(sets)) return;
     const [outcome] = (await coarsely([sets], SEEDS)) as [TrialOutcome];
     const rivals = effectOf(as, leftOn).does === "helps" ? [as, leftOn] : [as];
     if (rivals.some((rival) => effectOf(rival, outcome).does !== "helps")) return;
     first[place] = outcome;
     backs.set(one, backMs);
+  }
+
+  /** The end of the last of some faults, in whole seconds; 0 without any [ms]. */
+  function endOf(some: readonly Suspect[]): number {
+    const ends = some
+      .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
+      .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));
+    return 1000 * Math.ceil(Math.max(0, ...ends) / 1000);
+  }
+
+  /** A switch may be right for a single fault, and do harm at all other times. */
+  async function tryDuringEachFault(one: Switch, place: number): Promise<void> {
+    if (one.for !== undefined || first[place]?.isSameAs(as)) return;
+    for (const fault of faults) {
+      const [atMs, endMs] = [beginOf(scenario, [fault], fromMs), endOf([fault])];
+      const backMs = endMs < toMs ? endMs : undefined;
+      const sets = switchOverrides(scenario, { switch: one, atMs, backMs });
+      if (endMs <= atMs || !trials.isValid(sets)) continue;
+      const [best, [outcome]] = [
+        first[place] as TrialOutcome,
+        (await coarsely([sets], SEEDS)) as [TrialOutcome],
+      ];
+      const isBeaten = [as, outcome].every((rival) => effectOf(rival, best).does === "helps");
+      if (isBeaten || effectOf(as, outcome).does !== "helps") continue;
+      [first[place], moments[place]] = [outcome, atMs];
+      backs.set(one, backMs);
+      onlyLater.delete(one);
+    }
   }
 
   /** Moves a switch to the first fault that it is against, unless it helps less then. */

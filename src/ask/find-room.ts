@@ -192,7 +192,10 @@ export async function roomOf(
   const isMissedNow =
     wide.about === undefined && wide.safe < 1 && brokenFirst.every((goal) => missed.includes(goal));
   const limit = isMissedNow ? { ...wide, unsafe: Math.min(1, wide.unsafe) } : wide;
-  const why = whyOpen((await outcomeAt(limit.unsafe, seedsAbove)).replications);
+  const above = await outcomeAt(limit.unsafe, seedsAbove);
+  const why = brokenFirst.some((goal) => above.missedInRun.includes(goal))
+    ? undefined
+    : whyOpen(above.replications);
   // The search has tried the loads from the current one upwards, but not those far below.
   const half = twoDigits(Math.min(1, limit.low) / 2);
   const missedBy = async (seeds: number) =>
@@ -203,7 +206,7 @@ export async function roomOf(
     uncovered: uncoveredHarm(scenario, await outcomeAt(limit.safe, 1)),
     shown: [
       { load: limit.safe, outcome: await outcomeAt(limit.safe, 1) },
-      { load: limit.unsafe, outcome: await outcomeAt(limit.unsafe, seedsAbove) },
+      { load: limit.unsafe, outcome: above },
     ],
     ...(seedsBelow > own.seedsAtLimit &&
       nearLimit.some(({ isTipping }) => isTipping) && { tippingRuns: seedsBelow }),

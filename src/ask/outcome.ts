@@ -98,7 +98,12 @@ export class TrialOutcome {
 
   /** Goals that `hongbao run` would call missed. */
   get missedInRun(): string[] {
-    return [...this.readings.keys()].filter((id) => this.holdsInRun(id, isMissed));
+    return this.clearlyMissedIn(0);
+  }
+
+  /** Goals that `hongbao run` would call missed with the seed at this index. */
+  clearlyMissedIn(run: number): string[] {
+    return [...this.readings.keys()].filter((id) => this.holdsInRun(id, isMissed, run));
   }
 
   /** Why a longer run with the first seed would fare worse, if waits still grow at its end. */
@@ -106,8 +111,13 @@ export class TrialOutcome {
     return this.replications[0]?.budgets.flatMap((figure) => unsettledIn([figure])?.why ?? [])[0];
   }
 
-  private holdsInRun(id: string, verdict: typeof isMissed): boolean {
-    const figure = this.replications[0]?.budgets.find((budget) => budget.id === id);
+  /** Why goals that the first seed meets say less than they seem to. */
+  get caveat(): string | undefined {
+    return this.replications[0]?.caveat;
+  }
+
+  private holdsInRun(id: string, verdict: typeof isMissed, run = 0): boolean {
+    const figure = this.replications[run]?.budgets.find((budget) => budget.id === id);
     const limit = limitsOf(this.scenario).find((budget) => budget.id === budgetIdOf({ id }));
     return figure !== undefined && limit !== undefined && verdict(figure, limit);
   }

@@ -5,6 +5,7 @@ import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
+import { harmsQuietDay } from "./cures/quiet-day.ts";
 import { findEdge } from "./limit/edge.ts";
 import { lossesOf } from "./losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
@@ -182,7 +183,7 @@ export async function settings(
     const isFarBetter = (factor: number) =>
       (factor < first || factor > last) &&
       byFactor.get(factor)?.peopleBySeed.length !== 0 &&
-      reducedHarms(screen.as, byFactor.get(factor) as TrialOutcome, 1 / 2).includes("unanswered");
+      reducedHarms(screen.as, byFactor.get(factor) as TrialOutcome, 1 / 4).includes("unanswered");
     if (isIn && Number.isFinite(lostMax) && factors.some(isFarBetter)) return undefined;
     // Only settings that meet a wanted goal with another value are of interest.
     if (saving?.every((goal) => isIn || !wanted.includes(goal))) return undefined;
@@ -213,12 +214,18 @@ export async function settings(
         // The current value stays in its range.
         if (isIn && factor ** way < 1) break;
         const value = await valueAt(dial, factor);
-        if (isGood(value.outcome)) return value;
+        // A goal that a fault misses anyway hides the harm of a value on all other days.
+        const isHarmful = () =>
+          Number.isFinite(lostMax) && harmsQuietDay({ trials, scenario }, value.sets, screen.k);
+        if (isGood(value.outcome) && !(await isHarmful())) return value;
       }
       return valueAt(dial, isIn ? 1 : middle);
     };
     const from = await endOf(-1, first, factors[good.from - 1]);
-    const to = await endOf(1, last, factors[good.from + good.length]);
+    // "Or more" would recommend any number of retries.
+    const to =
+      (await endOf(1, last, factors[good.from + good.length])) ??
+      (isIn && isRetry(dial) ? await valueAt(dial, 1) : undefined);
     const isSwitchedOff = better !== undefined && (await staysClosed(dial, better));
     return { dial, from, to, isGood: isIn, better, isSwitchedOff };
   }

@@ -135,14 +135,24 @@ const ROLES: readonly Moment["role"][] = ["open", "fault", "broke", "end", "hand
 
 /** The events in order of time, as on the page. Events that do not fit are counted. */
 function chainLines(result: Result, room: number): string[] {
-  const all = momentsOf(result).map(({ at, text, detail, role }, i) => {
+  const all = momentsOf(result).map(({ at, text, detail, role, part }, i) => {
     const facts = detail.length === 0 ? [] : plainText(detail).split("; ");
-    return { i, role, lines: withFitting(wrapped(`${at.text} ${plainText(text)}`), facts) };
+    return {
+      i,
+      role,
+      isSymptom: role === "broke" && part === undefined,
+      lines: withFitting(wrapped(`${at.text} ${plainText(text)}`), facts),
+    };
   });
   const lengthOf = (some: typeof all): number => some.reduce((sum, { lines }) => sum + lines.length, 0);
   let shown = all;
   if (lengthOf(all) > room) {
-    const ranked = all.toSorted((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role) || a.i - b.i);
+    const ranked = all.toSorted(
+      (a, b) =>
+        ROLES.indexOf(a.role) - ROLES.indexOf(b.role) ||
+        Number(a.isSymptom) - Number(b.isSymptom) ||
+        a.i - b.i,
+    );
     const fitting = ranked.findIndex((_, i) => lengthOf(ranked.slice(0, i + 1)) > room - 1);
     shown = ranked.slice(0, Math.max(1, fitting)).sort((a, b) => a.i - b.i);
   }

@@ -31,12 +31,19 @@ export function missedAlone(
   return missed.sort((a, b) => sign * (b.value - a.value))[0];
 }
 
+/** The usual margin would explain 16 failures away. From this count on, luck spares at most this share of them. */
+const FEW = { count: 10, luck: 0.75 };
+
 /** A share of requests as another seed might show it, at best. */
 function bestCase(figure: Figure): Figure {
   const withLuck = (seen: Observation): Observation => {
     if (seen.kind !== "ratio") return seen;
     const { part, whole } = seen;
-    const chance = maxSeedDifference(Math.min(part, whole - part));
+    const rare = Math.min(part, whole - part);
+    const chance = Math.min(
+      maxSeedDifference(rare),
+      rare >= FEW.count ? FEW.luck * rare : Number.POSITIVE_INFINITY,
+    );
     return {
       ...seen,
       part: figure.better === "more" ? Math.min(whole, part + chance) : Math.max(0, part - chance),

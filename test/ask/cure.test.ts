@@ -76,7 +76,7 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   expect(priced.text.headline).toMatch(
     / It costs 1,\d+ EUR\/month more\. With other random numbers, it made hardly any difference\.$/,
   );
-  expect(priced.text.told[0]).toMatch(/^About 6\d sets instead of 48 would do the same\.$/);
+  expect(priced.text.told[0]).toMatch(/^About 6\d sets instead of 48 would meet the same goals\.$/);
 });
 
 test("A cure that helps only at the scenario's own scale is found, too.", async () => {

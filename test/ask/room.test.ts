@@ -76,7 +76,11 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "bad",
     headline: "Even at an eighth of the current load, the goals “core” and “packets” are missed.",
-    told: [expect.stringMatching(/^Without the faults, all goals are met with up to 9\d % more load\./)],
+    told: [
+      expect.stringMatching(
+        /^Without the faults, all goals are met at up to 1\.9\d times the current load\./,
+      ),
+    ],
   });
 });
 

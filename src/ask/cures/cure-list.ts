@@ -132,9 +132,12 @@ export class CureList {
     if (goals.length === 0 && added("unanswered") > -added("late")) return true;
     const isOutage =
       own.people("unanswered") > LOSS_SHARES.many * own.people("asked") ||
-      (added("unanswered") >= REPORTED_MIN * own.trial.k &&
-        this.missed.some((goal) => own.isOf("availability", goal)));
-    return isOutage && goals.every((goal) => own.isOf("latency", goal));
+      this.missed.some((goal) => own.isOf("availability", goal));
+    return (
+      isOutage &&
+      added("unanswered") >= REPORTED_MIN * own.trial.k &&
+      goals.every((goal) => own.isOf("latency", goal))
+    );
   }
 }
 

@@ -56,6 +56,8 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   ].filter((lever) => isOffered(lever) && !lacked.some(({ key }) => key === lever.key));
   const last = saturated
     .filter(lastResorts(scenario, result))
+    // The rate limit of a standby is among the settings, too.
+    .filter(({ key }) => !list.found.some(({ cure }) => cure.set.every((set) => set.startsWith(`${key}=`))))
     // Machines have whole cores.
     .map((lever) => ({
       ...lever,

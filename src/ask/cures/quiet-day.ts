@@ -60,6 +60,9 @@ export function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }
   );
 }
 
+/** Fewer unanswered requests may be chance. */
+const FEW_MIN = 5;
+
 /** @param before the run to compare with; default: a flawless one */
 function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
   const isMore = (count: (outcome: TrialOutcome) => number, share: number) => {
@@ -68,8 +71,14 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
       isClearlyMore(count(after), was, after.trial.k) && count(after) - was > share * after.people("asked")
     );
   };
+  // A short run has too few losses for a clear difference, even if they use up a goal.
+  const isEndangered = (goal: string) =>
+    after.isOf("availability", goal) &&
+    (before?.people("unanswered") ?? 0) === 0 &&
+    after.people("unanswered") >= FEW_MIN * after.trial.k;
   return (
     after.goalsThatAre("missed").some((goal) => before?.stateOf(goal) !== "missed") ||
+    after.closeGoals.some(isEndangered) ||
     isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
     isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.some)
   );

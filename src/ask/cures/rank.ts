@@ -37,7 +37,10 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     lost(outcome) <= (cure.more.length === 0 ? NEARLY : NEARLY_PAID) * lost(own);
   const worthOf = (cure: Found) =>
     (isNearlyEnough(cure) ? missed.length : cure.cure.goals.length) -
-    own.goalsThatAre("kept").filter((goal) => cure.outcome.stateOf(goal) !== "kept").length;
+    own.goalsThatAre("kept").filter((goal) => cure.outcome.stateOf(goal) !== "kept").length -
+    own
+      .goalsThatAre("edge")
+      .filter((goal) => cure.outcome.missedInRun.includes(goal) && !own.missedInRun.includes(goal)).length;
   // Changes that meet no goal are sorted by their losses.
   const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.people("unanswered"));
   const inOrder = (a: Found, b: Found) => worthOf(b) - worthOf(a) || lostBy(a) - lostBy(b);

@@ -8,6 +8,7 @@ import { billOf } from "../../scenario/bill.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
+import { SEEDS } from "../base-run.ts";
 import { lastingFindings } from "../limit/lasting.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { segmentOf } from "../suspects.ts";
@@ -53,7 +54,7 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
   const sets = proposed !== undefined && trials.isValid(proposed) ? proposed : undefined;
   const all = mergeOverrides(trials.setup.sets, sets ?? []).flatMap((set) => ["--set", set]);
   const check = sets === undefined ? null : aboutFile(commandOf([]), "check", commandText(all));
-  const findings = findingsOf(found, scenario);
+  const findings = findingsOf(found, scenario, await missedByOthers(found));
   return {
     tone: toneOf(found),
     findings,
@@ -75,7 +76,12 @@ function toneOf(found: EdgeFound): AnswerDetails["tone"] {
   if (isOwnBack(found) === false) return "bad";
   const isSafe =
     limit?.above === null && limit.isBelowSure && !blocked && !found.lostMessages && !isAlone(found);
-  return isSafe && goal?.kept !== undefined && !goal.missed && !goal.shorter && goal.close.length === 0
+  return isSafe &&
+    goal?.kept !== undefined &&
+    !goal.kept.outcome.caveat &&
+    !goal.missed &&
+    !goal.shorter &&
+    goal.close.length === 0
     ? "good"
     : "warn";
 }
@@ -83,7 +89,11 @@ function toneOf(found: EdgeFound): AnswerDetails["tone"] {
 /** Whether other faults of the scenario were left out. */
 const isAlone = ({ isAssumed, sets }: EdgeFound): boolean => !isAssumed && sets.length > 0;
 
-function findingsOf(found: EdgeFound, scenario: Scenario): AnswerFinding[] {
+function findingsOf(
+  found: EdgeFound,
+  scenario: Scenario,
+  byOthers: readonly AnswerFinding[],
+): AnswerFinding[] {
   const { limit, goal, well, otherLoad, lengths, blocked, isAssumed, remedies, changes = [] } = found;
   const trouble = found.words.one;
   const without = isAssumed || isAlone(found) ? "any fault" : trouble;
@@ -152,9 +162,26 @@ function findingsOf(found: EdgeFound, scenario: Scenario): AnswerFinding[] {
     ...(remedies.length > 0 || changes.length === 0
       ? []
       : [{ kind: "helpless", tried: "setting or size" } as const, { kind: "tried", all: changes } as const]),
+    ...byOthers,
     ...otherFaults(found),
     ...(isAlone(found) ? [{ kind: "oneAtATime" } as const] : []),
   ];
+}
+
+/** Goals that the scenario's other faults miss, each alone. A fault that the system recovers from is not harmless for that. */
+async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<AnswerFinding[]> {
+  const found: AnswerFinding[] = [];
+  for (const other of isAssumed || goal === undefined ? [] : others) {
+    const { lastsMs } = other.disturbance;
+    const missedWith = async (seeds: number) =>
+      (await other.ownRun(lastsMs, seeds))
+        .goalsThatAre("missed")
+        .filter((id) => goal?.without.stateOf(id) === "kept");
+    const missed = (await missedWith(1)).length > 0 ? await missedWith(SEEDS) : [];
+    const fails = { at: `with ${durationText(lastsMs)} of ${other.words.one}`, missed };
+    if (missed.length > 0) found.push({ kind: "limit", given: "without the other faults", fails });
+  }
+  return found;
 }
 
 /** The other faults: first the shortest duration of each that was too long, then the faults that the system always recovered from. */

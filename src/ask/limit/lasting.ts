@@ -137,13 +137,20 @@ export function lastingFindings(trouble: string, limit: LastingLimit, given?: st
   const failing = (at: string, { outcome }: Lasting) => testedAt(at, outcome, unmetIn(outcome, close));
   if (kept === undefined)
     return missed ? [{ ...common, fails: failing(`even with ${time(missed)} of ${trouble}`, missed) }] : [];
+  const { caveat } = kept.outcome;
+  // The limit of a goal that chance decides would read as the limit of the goals that are met.
+  const isOfCloseGoals =
+    close.length > 0 &&
+    missed !== undefined &&
+    unmetIn(missed.outcome, close).every((goal) => close.includes(goal));
   const end = kept.ms < twoDigits(longestMs) ? "that was tried" : "that fits into the run";
   const at = `with ${shorter ? "" : "up to "}${time(kept)} of ${trouble}${missed ? "" : `, the longest ${end}`}`;
   return [
     {
-      ...{ ...common, holds: heldAt(at, [kept.outcome], close) },
+      ...{ ...common, holds: { ...heldAt(at, [kept.outcome], close), ...(isOfCloseGoals && { met: [] }) } },
       ...(missed && { fails: failing(`with ${time(missed)}`, missed) }),
     },
+    ...(caveat === undefined ? [] : [{ kind: "caveat", run: `the run with ${time(kept)}`, caveat } as const]),
     ...(limit.isTipping ? [{ kind: "tipping", runs: kept.outcome.replications.length } as const] : []),
     ...(shorter ? [{ ...common, fails: failing(`with only ${time(shorter)} of ${trouble}`, shorter) }] : []),
     { kind: "unseen", all: kept.outcome.goalsThatAre("unseen") },

@@ -32,22 +32,35 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
   return [
     ...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []),
     ...ofServices,
-    ...toLeastBusy(scenario),
+    ...toLeastBusy(
+      scenario,
+      (fault) => areSomeBad(fault) && fault.kind === "grayService" && (fault.failures ?? 0) === 0,
+    ),
   ];
 }
 
 /** A slow server gets fewer requests if the load balancer counts those in progress. One that fails at once would get more. */
-function toLeastBusy(scenario: Scenario): SettingChange[] {
-  const slowed = activeFaults(scenario).filter(
-    (fault) => areSomeBad(fault) && fault.kind === "grayService" && (fault.failures ?? 0) === 0,
-  );
-  return [...partsHit({ faults: slowed })]
+function toLeastBusy(scenario: Scenario, slowsSome: (fault: Fault) => boolean): SettingChange[] {
+  return [
+    ...new Set(
+      activeFaults(scenario).flatMap((fault) =>
+        "service" in fault && slowsSome(fault) ? (fault.service ?? []) : [],
+      ),
+    ),
+  ]
     .filter((name) => ["inTurn", "random"].includes(scenario.services?.[name]?.choose ?? ""))
     .map((name) => ({
       what: `a load balancer that sends each request to the least busy server of ${name}`,
       sets: [`services.${name}.choose=leastBusy`],
     }));
 }
+
+/** The new servers of a deployment are slow while they warm up. */
+export const warmUpChanges = (scenario: Scenario): SettingChange[] =>
+  toLeastBusy(
+    scenario,
+    (fault) => fault.kind === "restartServers" && (scenario.services?.[fault.service]?.start.slower ?? 1) > 1,
+  );
 
 /** Where a network or a service loses a few calls, callers call again. */
 export function lostCallChanges(scenario: Scenario, result: Result): SettingChange[] {

@@ -68,6 +68,7 @@ function waitMaxMs(result: Result): number {
 export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>
   spreadRushes(scenario, result, false).map(({ name, lastsMs, sets }) => ({
     what: `the same “${name}” requests spread over ${durationText(lastsMs)}`,
+    condition: "you control when they are sent",
     sets,
   }));
 

@@ -79,11 +79,16 @@ export function faultRows(
       const heights = rates.map((rate) => (rate / most) * AREA_PX).map((px) => (px < SEEN_PX ? 0 : px));
       const heightPx = Math.ceil(Math.max(0, ...heights));
       const area = heightPx === 0 ? null : steps(heights, lookOf(harm), BAR_PX, heightPx, false);
+      const alone = lostAlone(finding, findings, fault);
+      const cost =
+        alone === undefined
+          ? harmMarkup(result, finding, harm, fault)
+          : html`<b class="lost">${sentence([withText(alone, roundedCountText)])}</b> requests unanswered, even without the other fault`;
       const did = reactions.filter((reaction) => reaction.fault === fault);
       return timeRow(
         html`${badges(faults, [fault])}${nameOf(fault)}`,
         html`<svg width="100%" height="${BAR_PX + heightPx}">${bars(columns, [spanOf(columns, fault)], "broke")}${area}</svg>`,
-        html`${harmMarkup(result, finding, harm, fault)}${did.map(({ text }) => html`<small class="did">${sentence(text, TEXT_MAX)}</small>`)}`,
+        html`${cost}${did.map(({ text }) => html`<small class="did">${sentence(text, TEXT_MAX)}</small>`)}`,
       );
     })}${others.length === 0 ? null : othersRow(result, columns, others)}`;
 }
@@ -100,6 +105,22 @@ function ownPartOf(whole: FindingOf<"cause">, findings: readonly Finding[]): Fin
   );
   const goals = part?.kind === "cause" ? whole.goals.filter((id) => !part.goals.includes(id)) : [];
   return goals.length === 0 ? whole : { ...whole, goals, without: { ...without, effect: "none" } };
+}
+
+/** Of two faults that are a cause together, the minor one is charged with the losses that the run without the major one leaves. */
+function lostAlone(
+  whole: Finding | undefined,
+  findings: readonly Finding[],
+  { places }: FaultGroup,
+): SourcedNumber | undefined {
+  if (whole?.kind !== "cause" || whole.faults.length !== places.length + 1 || whole.without.after.value > 0)
+    return undefined;
+  const [rest] = findings.flatMap((one) =>
+    one.kind === "cause" && isWithin(one.without, whole.without) ? one.without : [],
+  );
+  return rest?.measure === "unanswered" && rest.only === undefined && rest.after.value > 0
+    ? rest.after
+    : undefined;
 }
 
 const spanOf = ({ toMs }: Columns, { atMs, untilMs }: FaultGroup): Span => ({

@@ -112,7 +112,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     tone,
     sure,
     isCounted
-      ? `${enoughText(valueWords(sure), sure)}${forLoad}`
+      ? `${enoughText(valueWords(sure), sure)}${forLoad}${proven === null ? ", by estimate" : ""}`
       : `All goals are met from ${valueWords(sure)} on`,
     ...differenceFromToday(result, sure),
   );

@@ -31,6 +31,10 @@ export type AnswerFinding =
       readonly threads: string;
       readonly downMs: number | null;
     }
+  /** Why the met goals of a run say less than they seem to. */
+  | { readonly kind: "caveat"; readonly run: string; readonly caveat: string }
+  /** Runs that miss a goal although the run with the scenario's own seed does not, and the seed of the first. */
+  | { readonly kind: "otherSeeds"; readonly missing: number; readonly of: number; readonly seed: string }
   /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
   | { readonly kind: "tipping"; readonly runs: number }
   /** Values that miss no further goal, and lose not many more requests. */
@@ -101,12 +105,14 @@ const LISTED = {
   unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */
   decisive: (all) => `Halved or doubled, these decide a goal, too: ${names(all)}.`,
+  /** The override that leaves out the only fault that was varied. */
+  firstOnly: ([off]) => `Only the first fault was varied. To ask about the next one, add --set ${off}.`,
   /** What a question does not vary. */
   fixed: (all) => `Not varied: ${names(all)}.`,
   /** Values that decide a goal with some seeds only. */
   unsure: (all) => `Halved or doubled, these decide a goal in some runs only: ${names(all)}.`,
   /** Changes that do as much as the one before. */
-  alike: (all) => `${capitalised(names(all, "or"))} would do the same.`,
+  alike: (all) => `${capitalised(names(all, "or"))} would meet the same goals.`,
   /** What was skipped to save time. */
   untried: (all) =>
     `Not tried, to save time: ${names(all)}. The same command with a larger --runs goes on from there.`,
@@ -185,6 +191,10 @@ function answerText(finding: AnswerFinding): string | string[] {
       return `The system never fully recovers from ${finding.after}: long afterwards, ${finding.threads}. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
       return "No goal is clearly missed.";
+    case "caveat":
+      return `A warning from ${finding.run}: ${finding.caveat}.`;
+    case "otherSeeds":
+      return `Chance decides: the scenario misses a goal in ${finding.missing} of ${finding.of} runs. To see such a run, use --seed=${finding.seed}.`;
     case "tipping":
       return `Near this limit, some runs fare far worse than others. The limit held in ${finding.runs} runs, but a rare run may still miss a goal.`;
     case "noWorse":

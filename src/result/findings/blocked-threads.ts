@@ -1,7 +1,7 @@
 import { max, min } from "d3-array";
 import { lossShareText } from "../losses.ts";
 import { msg, type Sentence, sumAt, withText } from "../message.ts";
-import { scenarioValue } from "../resolved.ts";
+import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { endsOf } from "./moments/moment.ts";
 
@@ -13,6 +13,12 @@ const timeoutMs = (result: Result, from: string, to: string): number =>
     scenarioValue(result, "services", from, "calls", to, "timeout") ??
       scenarioValue(result, "partners", to, "timeout") ??
       Number.POSITIVE_INFINITY,
+  );
+
+const losesCalls = (result: Result, part: string): boolean =>
+  scenarioList(result, "faults").some(
+    ({ off, partner, service, to, silent, loss }) =>
+      off !== true && [partner, service, to].includes(part) && Number(silent ?? loss) > 0,
   );
 
 /** Threads that a fault has blocked for good, because their calls have no time-out. Requests may be fine, until the next fault takes the rest. */
@@ -32,7 +38,9 @@ export function blockedThreadsText(result: Result): Sentence | undefined {
     const first = isEndless ? Math.max(end, threadsShare.length - 1) : partWindowAt(overMs) + 1;
     const after = threadsShare.slice(first, isEndless ? undefined : end);
     const isBlocked = (min(after, Number) ?? 0) > SHARE_MIN + 2 * (max(before, Number) ?? 1);
-    if (after.length < (isEndless ? 1 : WINDOWS_MIN) || !isBlocked) continue;
+    // Calls that are lost never return, so no backlog can explain their threads.
+    const areLost = losesCalls(result, to) && timeoutMs(result, from, to) >= clock.toMs;
+    if (after.length < (isEndless || areLost ? 1 : WINDOWS_MIN) || !isBlocked) continue;
     const share = sumAt(result, "series", "parts", "calls", call, "threadsShare", first + after.length - 1);
     return msg`${withText(share, lossShareText)} of the threads of ${{ name: from }} were still blocked on ${{ name: to }}`;
   }

@@ -3,6 +3,7 @@ import { requestNoun } from "../first/words.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { msg, type Sentence } from "../message.ts";
 import type { Result } from "../result.ts";
+import { blockedThreadsText } from "./blocked-threads.ts";
 import { cutOffText } from "./cut-off.ts";
 import { idleFaultText } from "./idle-fault.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
@@ -16,10 +17,10 @@ export const caveatText = (result: Result): Sentence | undefined =>
 export function caveatOfCheck(result: Result): Sentence | undefined {
   const most = mostReduced(result);
   const isMostlyDegraded = most !== undefined && most.share.value > LOSS_SHARES.most;
-  const saturated = saturatedAtEndText(result);
+  const atEnd = blockedThreadsText(result) ?? saturatedAtEndText(result);
   return (
     caveatText(result) ??
-    (saturated && msg`at the end, ${saturated}`) ??
+    (atEnd && msg`at the end, ${atEnd}`) ??
     (isMostlyDegraded ? msg`most answers to ${requestNoun(result, most.step)} were degraded` : undefined)
   );
 }

@@ -15,7 +15,7 @@ import {
   withText,
   withTimeText,
 } from "../message.ts";
-import { durationText } from "../number-text.ts";
+import { durationText, wholeText } from "../number-text.ts";
 import { repeatedMessages } from "../people-of.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -226,7 +226,6 @@ export function doubtText(comparison: Comparison): Sentence[] {
   if (doubt === undefined) return [];
   const { before, after } = doubt;
   const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
-  const noun = inNumber(difference, [COUNTED[comparison.measure]]);
   const isHarmless =
     !isRefuted(comparison) &&
     comparison.measure !== "answered" &&
@@ -238,14 +237,13 @@ export function doubtText(comparison: Comparison): Sentence[] {
       ],
     ];
   const [is, was] = pairOf(after, before);
+  const counts = msg`${is} ${inNumber(after, [COUNTED[comparison.measure]])} instead of ${was}`;
   const effect =
     difference.value <= TENTH * Math.abs(savedBy(comparison))
       ? ["it made hardly any difference"]
-      : msg`the difference was only ${difference} ${noun}`;
+      : msg`the effect was smaller: ${counts}`;
   if (isRefuted(comparison) && difference.value > TENTH * Math.abs(savedBy(comparison)))
-    return [
-      msg`With other random numbers, it had the opposite effect: ${is} ${inNumber(after, [COUNTED[comparison.measure]])} instead of ${was}.`,
-    ];
+    return [msg`With other random numbers, it had the opposite effect: ${counts}.`];
   return [msg`With other random numbers, ${effect}.`];
 }
 
@@ -313,6 +311,7 @@ export function conditionsText(
     goals,
     missed,
     undecided,
+    broken,
     degraded,
     unsettled,
   }: FindingOf<"remedy">,
@@ -330,7 +329,7 @@ export function conditionsText(
     ...(unsettled === undefined
       ? []
       : [
-          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length > 0 ? "Besides," : "However,"} ${{ name: unsettled }}.`,
+          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + broken.length > 0 ? "Besides," : "However,"} ${{ name: unsettled }}.`,
         ]),
     ...(cost === undefined
       ? []
@@ -344,6 +343,8 @@ export function conditionsText(
       ? [["The command raises the limits of the scaling rule, too."]]
       : []),
     ...smallerPoolsText(result, changed.set),
+    ...smallerStockText(result, changed.set),
+    ...doneTwiceText(result, changed.set),
     ...(isGenerous &&
     !changed.unconfirmedGoals?.length &&
     !goals.some((goal) => changed.closeGoals.includes(goal)) &&
@@ -373,6 +374,34 @@ function smallerPoolsText(result: Result, all: readonly string[]): Sentence[] {
     : [
         msg`Each server gets a pool of only ${withText(constant(pool.size), String)}, to stay within the connection limit of ${{ name: pool.to }}.`,
       ];
+}
+
+/** More rows of an item share its stock, and a remainder is left over. */
+const smallerStockText = (result: Result, all: readonly string[]): Sentence[] =>
+  all.flatMap((change) => {
+    const [, item = "", each] = /^items\.([^.]+)\.stock=(\d+)$/.exec(change) ?? [];
+    const rows = all.find((other) => other.startsWith(`items.${item}.count=`))?.split("=")[1];
+    const own = (key: string) => Number(scenarioValue(result, "items", item, key));
+    const [now, before] = [Number(rows) * Number(each), own("count") * own("stock")];
+    if (!(now < before)) return [];
+    const [is, was] = [now, before].map((units) => withText(constant(units), wholeText));
+    return [
+      msg`Equal rows hold only ${is ?? ""} of the ${was ?? ""} ${{ name: item }}, so the run lacks the rest.`,
+    ];
+  });
+
+/** A partner goes on with a call that its caller has given up. With a retry or a fallback, a customer may then pay twice. */
+function doneTwiceText(result: Result, all: readonly string[]): Sentence[] {
+  const [partner] = all.flatMap((change) => {
+    const [, from = "", to = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout=/.exec(change) ?? [];
+    const term = (...path: string[]) => scenarioValue(result, "services", from, "calls", to, ...path);
+    const isRetried = Number(term("retries")) > 0 && !all.includes(`services.${from}.calls.${to}.retries=0`);
+    const isRepeated = isRetried || term("whenFailed", "call") !== undefined;
+    return isRepeated && scenarioValue(result, "partners", to) !== undefined ? to : [];
+  });
+  return partner === undefined
+    ? []
+    : [msg`If ${{ name: partner }} completes a call that has timed out, its work is done twice.`];
 }
 
 /** The condition of a remedy comes before its effect, so that nobody reads it as one of the verdict. */

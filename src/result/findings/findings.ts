@@ -86,7 +86,11 @@ export function firstFindings(
         );
     const shown = all.filter((one, at) => !isNamed(one, at)).slice(0, FIRST_MAX[question]);
     return some.filter(
-      (finding) => finding.kind === "goals" || finding.kind === "assumes" || shown.includes(finding),
+      (finding) =>
+        finding.kind === "goals" ||
+        finding.kind === "assumes" ||
+        shown.includes(finding) ||
+        (finding.kind === "reduced" && finding.weight > 0 && !hasPackets(result)),
     );
   });
 }

@@ -47,7 +47,7 @@ export function recoveryText(finding: RecoveryFinding): string {
       return `If the current load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
     }
     case "staysDown":
-      return `The system does not recover in the scenario’s own run. If its last traffic goes on, requests still fail ${durationText(finding.forMs)} later. Ask “why” and “cure”.`;
+      return `The system does not recover in the scenario’s own run. If its last traffic goes on, requests still fail ${durationText(finding.forMs)} later. Ask “why” and “cure”, if need be about a longer run.`;
     case "heldTraffic":
       return `Recovery was tried at a steady ${countText(finding.rps, 2)} requests a second. The scenario has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")}.`;
     case "oneAtATime":

@@ -171,7 +171,12 @@ export class Waits {
       const isHalved = [depths, ages].every((some) => (some.at(-1) ?? 0) <= DRAINED * (max(some) ?? 0));
       // The oldest message of a shrinking backlog gets older until the last one of the burst is reached.
       const isShorter = (depths.at(-1) ?? 0) < SHORTER * (depths[0] ?? 0);
-      return (isHalved || isShorter) && [depths, ages].every((some) => isFalling(some.slice(-FALLING_MIN)));
+      const isPastPeak =
+        (depths.at(-1) ?? 0) <= DRAINED * (max(depths) ?? 0) && (ages.at(-1) ?? 0) < (ages.at(-2) ?? 0);
+      return (
+        isFalling(depths.slice(-FALLING_MIN)) &&
+        (isPastPeak || ((isHalved || isShorter) && isFalling(ages.slice(-FALLING_MIN))))
+      );
     });
     return keepsUp || isDraining
       ? undefined

@@ -171,6 +171,8 @@ function isStruck({ incidents = [], series }: Result, part: string, window: numb
   const atMs = series.fromMs + window * series.partWindowMs;
   return incidents.some(
     (incident) =>
+      // Nobody expects a deployment to overload its service.
+      incident.kind !== "restartServers" &&
       (incident.part === part || part.split(":")[0]?.endsWith(` > ${incident.part}`)) &&
       atMs + series.partWindowMs > incident.atMs &&
       atMs < (incident.untilMs ?? Number.POSITIVE_INFINITY) + AFTERMATH_MS,

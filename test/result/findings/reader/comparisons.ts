@@ -352,20 +352,17 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `With other random numbers, (?:it made hardly any difference|the difference was only ${COUNT} (?:unanswered requests?|(?:slow |degraded )?answers?|(?:late|missing|repeated) messages?))`,
-    async (compared, difference) => {
+    "With other random numbers, it made hardly any difference",
+    async (compared) => {
       const all = await withOtherSeeds(compared);
       const count = measureIn(compared);
       const effect = Math.abs(count(compared.own) - count(compared.changed));
-      const isSaid = ({ before, after }: (typeof all)[number]) =>
-        difference === ""
-          ? Math.abs(after - before) <= 0.11 * effect
-          : isNear(difference, Math.abs(after - before));
+      const isSaid = ({ before, after }: (typeof all)[number]) => Math.abs(after - before) <= 0.11 * effect;
       return all.some(isSaid) || JSON.stringify(all);
     },
   ],
   [
-    `With other random numbers, it had the opposite effect: ${COUNT} .+ instead of ${COUNT}`,
+    `With other random numbers, (?:it had the opposite effect|the effect was smaller): ${COUNT} .+ instead of ${COUNT}`,
     async (compared, now, was) => {
       const all = await withOtherSeeds(compared);
       return (
@@ -433,9 +430,19 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return says(changed) || says(await simulate([...set, ...usual])) || "no wait grows";
     },
   ],
+  [
+    `Equal rows hold only ${COUNT} of the ${COUNT} (\\S+), so the run lacks the rest`,
+    ({ own, changed }, is, was, item) => {
+      const stockIn = ({ scenario }: Json) => {
+        const { items } = scenario.resolved as { items?: Record<string, { count: number; stock: number }> };
+        return (items?.[item]?.count ?? 0) * (items?.[item]?.stock ?? 0);
+      };
+      return (isNear(is, stockIn(changed)) && isNear(was, stockIn(own))) || "another stock";
+    },
+  ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|A smaller increase may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

@@ -224,9 +224,16 @@ const FORMS: readonly Form<Asked>[] = [
       return down === "" || staysDown(asked, words, down);
     },
   ],
+  [
+    "Chance decides: the scenario misses a goal in .+ use --seed=(.+)",
+    async ({ own, simulate }, seed) => {
+      const run = await simulate([], { seed, k: own.scale.k });
+      return goalsOf(run).some((goal) => verdictOn(run, goal) === false) || "that seed misses no goal";
+    },
+  ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Near this limit, some runs fare far worse .+|At the end, .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would do the same|Do not combine .+|At the time of .+",
+    "Tried: .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|At the end, .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];
