@@ -58,7 +58,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ...maybe.flatMap(({ goals }) => goals),
     ...cures.flatMap(({ cure }) => cure.unconfirmedGoals ?? []),
   ];
-  const never = left.filter((goal) => !perhaps.includes(goal));
+  const never = left.filter((goal) => !perhaps.includes(goal) && !own.isUnprovable(goal));
   const told = cures.map(({ cure }) => plainText(sizesText(cure.more)));
   const isUntold = (way: ResizeFix) => !told.includes(moreText(way));
   const findings: AnswerFinding[] = [
@@ -73,6 +73,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       } as const;
     }),
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
+    { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
     { kind: "undecided", all: own.goalsThatAre("edge") },
     { kind: "tried", all: tried },

@@ -17,7 +17,8 @@ export async function doubtsAboutOwnRun(
   const own = await run(1);
   if (own === undefined || own.goalsMissedIn(0).length > 0) return [];
   const { caveat } = own;
-  const all = seedsToConfirm(own, [own]) === SEEDS_MAX ? await run(SEEDS_MAX) : undefined;
+  const mayTip = seedsToConfirm(own, [own]) === SEEDS_MAX || (caveat !== undefined && own.isQuick);
+  const all = mayTip ? await run(SEEDS_MAX) : undefined;
   const isNew = caveat !== undefined && !told.some(({ text }) => text.includes(capitalised(caveat)));
   return [
     ...(all === undefined ? [] : missedWithOtherSeeds(all)),

@@ -5,6 +5,7 @@ import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import { coarseScale } from "./coarse-scale.ts";
+import { disturbancesOf } from "./edge/trouble.ts";
 import { ownOutcome } from "./losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
@@ -88,8 +89,9 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     [first[place], moments[place]] = [outcome, troubleMs];
   }
   for (const [i, one] of available.entries()) await tryThrownBack(one, i);
-  if (faults.length > 1 && own.isShort)
-    for (const one of idle) await tryDuringEachFault(one, available.indexOf(one));
+  const troubles = disturbancesOf(scenario, fromMs, toMs);
+  if (faults.length !== 1 && own.isShort)
+    for (const one of idle) await tryDuringEachTrouble(one, available.indexOf(one));
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
@@ -154,7 +156,9 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const calm = alone.filter(({ outcome }) => outcome.goalsThatAre("missed").length === 0);
   const confirmed = await trials.run(calm.map(({ sets }) => ({ sets, k: asked, seeds: SEEDS })));
   const isAllMet = (outcome?: TrialOutcome) =>
-    outcome?.goalsThatAre("missed").length === 0 && outcome.marginalGoals.length === 0;
+    outcome?.goalsThatAre("missed").length === 0 &&
+    outcome.marginalGoals.length === 0 &&
+    outcome.caveat === undefined;
   const harmless = calm.filter((_, i) => isAllMet(confirmed[i])).map(({ fault }) => fault);
   return {
     own,
@@ -188,11 +192,12 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     return 1000 * Math.ceil(Math.max(0, ...ends) / 1000);
   }
 
-  /** A switch may be right for a single fault, and do harm at all other times. */
-  async function tryDuringEachFault(one: Switch, place: number): Promise<void> {
+  /** A switch may be right for a single fault or for the rush, and do harm at all other times. */
+  async function tryDuringEachTrouble(one: Switch, place: number): Promise<void> {
     if (one.for !== undefined || first[place]?.isSameAs(as)) return;
-    for (const fault of faults) {
-      const [atMs, endMs] = [beginOf(scenario, [fault], fromMs), endOf([fault])];
+    for (const trouble of troubles) {
+      const atMs = 1000 * Math.ceil(Math.max(fromMs, trouble.atMs) / 1000);
+      const endMs = 1000 * Math.ceil((trouble.atMs + trouble.lastsMs) / 1000);
       const backMs = endMs < toMs ? endMs : undefined;
       const sets = switchOverrides(scenario, { switch: one, atMs, backMs });
       if (endMs <= atMs || !trials.isValid(sets)) continue;

@@ -190,8 +190,12 @@ export async function roomOf(
   if (unclearBelow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearBelow]);
   // A miss just above the current load would leave open what the user's own run has shown.
   const isMissedNow =
-    wide.about === undefined && wide.safe < 1 && brokenFirst.every((goal) => missed.includes(goal));
+    wide.about === undefined &&
+    wide.safe < 1 &&
+    brokenFirst.every((goal) => [...missed, ...own.missedInRun].includes(goal));
   const limit = isMissedNow ? { ...wide, unsafe: Math.min(1, wide.unsafe) } : wide;
+  const unclearAbove =
+    limit.unsafe < wide.unsafe ? brokenFirst.filter((goal) => !missed.includes(goal)) : unclear;
   const above = await outcomeAt(limit.unsafe, seedsAbove);
   const why = brokenFirst.some((goal) => above.missedInRun.includes(goal))
     ? undefined
@@ -202,7 +206,7 @@ export async function roomOf(
     (await outcomeAt(half, seeds)).goalsThatAre("missed").filter((goal) => easier.includes(goal));
   const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];
   return {
-    ...{ ...known, limit, first: brokenFirst, unclear, why, beyond: undefined },
+    ...{ ...known, limit, first: brokenFirst, unclear: unclearAbove, why, beyond: undefined },
     uncovered: uncoveredHarm(scenario, await outcomeAt(limit.safe, 1)),
     shown: [
       { load: limit.safe, outcome: await outcomeAt(limit.safe, 1) },

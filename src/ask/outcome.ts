@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
+import { goalsText } from "../result/findings/verdict-text.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
 import { LONG_MS, REPORTED_MIN } from "../result/loss-windows.ts";
 import type { CountByName, OtherSeed, People } from "../result/people.ts";
@@ -113,7 +114,18 @@ export class TrialOutcome {
 
   /** Why goals that the first seed meets say less than they seem to. */
   get caveat(): string | undefined {
-    return this.replications[0]?.caveat;
+    const { caveat, budgets = [] } = this.replications[0] ?? {};
+    const { id = "", alone } = budgets.find((figure) => figure.alone !== undefined) ?? {};
+    const ofOneKind = alone && `the ${alone.step} requests alone miss ${goalsText([id])}`;
+    return [ofOneKind, caveat].filter((text) => text !== undefined).join("; ") || undefined;
+  }
+
+  /** Whether a goal on a quantile has too few requests ever to be met. Fewer are enough to miss it. */
+  isUnprovable(id: string): boolean {
+    const { budgets = [] } = this.scenario as Partial<Scenario>;
+    const budget = budgets.find((one) => one.id === id);
+    const { samplesMin = 0 } = this.replications[0]?.budgets.find((figure) => figure.id === id) ?? {};
+    return budget?.figure === "latency" && this.people("asked", budget.step) / this.trial.k < samplesMin;
   }
 
   private holdsInRun(id: string, verdict: typeof isMissed, run = 0): boolean {

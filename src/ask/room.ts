@@ -73,6 +73,9 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
   const common = { kind: "limit", ...(given && { given }) } as const;
   const others = [...own.readings.keys()].filter((goal) => !judged.includes(goal));
   const held = (at: string) => ({ ...common, holds: { at, met: judged, others } });
+  // Near a limit, nobody needs a warning of a saturated part.
+  const caveat =
+    room.beyond === "most" && !room.uncovered?.length ? room.shown?.[0]?.outcome.caveat : undefined;
   const words = limit && limitWords(limit, loadText, gap !== undefined);
   const missed = first.filter((goal) => !unclear.includes(goal));
   const above = words &&
@@ -93,6 +96,7 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
         ]
       : []),
     ...(room.tippingRuns === undefined ? [] : [{ kind: "tipping", runs: room.tippingRuns } as const]),
+    ...(caveat === undefined ? [] : [{ kind: "caveat", run: "the run at that load", caveat } as const]),
     { kind: "uncovered", all: room.uncoveredNow, tried: "even at the current load" },
     { kind: "uncovered", all: (room.uncovered ?? []).filter((harm) => !room.uncoveredNow.includes(harm)) },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
@@ -111,11 +115,19 @@ function missedAnyway(room: Room): Tested[] {
   const atLeast = beyond === "least" ? first : [];
   const metNow = atLeast.filter((goal) => own.stateOf(goal) === "kept");
   const atAny = [...never, ...atLeast].filter((goal) => !ofRate.includes(goal) && !metNow.includes(goal));
+  // The search leaves out a whole budget if one of its kinds of requests has no limit.
+  const skipped = own
+    .goalsThatAre("missed")
+    .filter((goal) => ![never, byChance, room.close, room.judged].flat().includes(goal));
   const now = "at the current load";
   return [
     testedAt("even at an eighth of the current load", least, atAny),
     testedAt("at an eighth of the current load, though not at the current one", least, metNow),
-    { ...testedAt(now, own, missedNow(room)), missed: [...ofRate, ...missedNow(room)], undecided: byChance },
+    {
+      ...testedAt(now, own, missedNow(room)),
+      missed: [...ofRate, ...missedNow(room), ...skipped],
+      undecided: byChance,
+    },
     // A low load may have too few requests for a verdict.
     ...(beyond === "least" && first.length === 0 ? [testedAt(now, own)] : []),
   ].filter(({ missed, undecided = [] }) => missed.length + undecided.length > 0);

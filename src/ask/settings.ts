@@ -4,6 +4,7 @@ import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts
 import { cure, remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
 import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
+import { inHarderTrouble } from "./cures/rank.ts";
 import { pathOf } from "./overrides.ts";
 import { rejectionOf } from "./setting-changes/regression.ts";
 import { settings } from "./setting-ranges.ts";
@@ -24,11 +25,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const rejection = isHarmful ? HARMFUL_OTHERWISE : rejectionOf(own, outcome);
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (rejection === undefined)
-      better.push({
-        cure: cureRecord(result, own, outcome, { what: tunedText(range), goals }),
-        outcome,
-        place: 0,
-      });
+      better.push(
+        await inHarderTrouble({ trials, scenario }, own, {
+          cure: cureRecord(result, own, outcome, { what: tunedText(range), goals }),
+          outcome,
+          place: 0,
+        }),
+      );
     else rejected.push(`${betterValueText(range)} (${rejection})`);
   }
   const unmetBy = (cures: readonly Found[]) =>
@@ -37,22 +40,21 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const left = unmetBy(cures);
   const close = own.marginalGoals;
   const advised = cures.flatMap(({ cure }) => cure.set.map(pathOf));
+  const good = ranges.filter(({ isGood }) => isGood);
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
     { kind: "unmet", all: left, tried: "single setting" },
     { kind: "tried", all: rejected },
-    ...ranges
-      .filter(({ isGood }) => isGood)
-      .map((range): AnswerFinding => {
-        const { path, text } = range.dial;
-        const amount = amountText(range);
-        const holds = `if ${path} ${amount === text ? `stays at ${text}` : `is ${amount} (now ${text})`}`;
-        const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
-        // Goals that are left out end a range, too, so the others would seem to end there.
-        return missed.length + close.length === 0
-          ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
-          : { kind: "noWorse", holds };
-      }),
+    ...good.map((range): AnswerFinding => {
+      const { path, text } = range.dial;
+      const amount = amountText(range);
+      const holds = `if ${path} ${amount === text ? `stays at ${text}` : `is ${amount} (now ${text})`}`;
+      const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
+      // Goals that are left out end a range, too, so the others would seem to end there.
+      return missed.length + close.length === 0
+        ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
+        : { kind: "noWorse", holds };
+    }),
     {
       kind: missed.length > 0 ? "noFix" : "idle",
       // Without a goal that could be judged, nothing is known of any effect.
@@ -61,6 +63,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
           ? []
           : free.map(({ path }) => path).filter((path) => !advised.includes(path)),
     },
+    { kind: "eachAlone", all: good.length > 1 ? good.map(({ dial }) => dial.path) : [] },
     { kind: "unjudged", all: screen.unjudged },
     { kind: "close", all: close },
   ];

@@ -90,8 +90,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...ofRun,
       {
         kind: isOnlyOpen ? "anyway" : "unexplained",
-        all: open.filter((goal) => !isOnlyOpen || !isTold(goal)),
+        all: open.filter((goal) => !own.isUnprovable(goal) && (!isOnlyOpen || !isTold(goal))),
       },
+      { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       growingIn(result, own.goalsThatAre("missed")),
       edge,
     ],

@@ -15,10 +15,12 @@ import { type SearchContext, tryOnce } from "./trying.ts";
 /** Factors by which the computed sizes are enlarged, in turn, until a run meets all goals. A layout without a run gets `UNTRIED`. */
 export const MARGINS = [1, 1.06, 1.15];
 const UNTRIED = 1.06;
+/** A part that is less busy at the limit may not be the bottleneck. */
+const BUSY_MIN = 0.7;
 
 /**
  * The layout that handles the wanted load, tested by runs. If today's layout handles it, the function returns the layout that relieves the
- * next bottleneck, without a run.
+ * next bottleneck, mostly without a run.
  */
 export async function largerFor(
   searching: SearchContext,
@@ -30,7 +32,14 @@ export async function largerFor(
 ): Promise<System["larger"]> {
   if (wanted <= limit) {
     const next = nextFull(parts, limit);
-    return layoutFor(findings, parts, next, UNTRIED, next) ?? null;
+    const layout = layoutFor(findings, parts, next, UNTRIED, next);
+    // If the busiest part is far from full at the limit, a fault may decide the limit, and more of the part may not move it.
+    const isGuess = (parts[0]?.full?.busy ?? 1) < BUSY_MIN;
+    if (layout === undefined || !isGuess || runsMax < 1 || !searching.trials.isValid(layout.sets))
+      return layout ?? null;
+    const load = roundFigure(Math.sqrt(limit * next), "figure");
+    const { holds } = await tryOnce(searching, [...layout.sets, `${LOAD}=${load}`]);
+    return holds ? layout : { ...layout, load, holds };
   }
   let found: Larger | undefined;
   for (const margin of MARGINS.slice(0, runsMax)) {

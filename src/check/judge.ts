@@ -135,7 +135,7 @@ function missedAlone(figures: readonly Figure[]): string | null {
   if (step === undefined || 2 * runs <= figures.length) return null;
   const values = figures.flatMap(({ alone }) => (alone?.step === step ? [alone.value] : []));
   const worst = figures[0]?.better === "less" ? Math.max(...values) : Math.min(...values);
-  return `the ${step} requests alone miss it in ${runs} of ${figures.length} runs, at worst with ${percentText(worst)}: judge: eachStep gives each kind its own verdict`;
+  return `the ${step} requests alone miss it in ${runs < figures.length ? "at least " : ""}${runs} of ${figures.length} runs, at worst with ${percentText(worst)}: judge: eachStep gives each kind its own verdict`;
 }
 
 const countOf = (all: readonly string[], text: string): number =>

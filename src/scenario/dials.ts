@@ -53,13 +53,13 @@ function textOf(value: unknown, unit: string, factor: number): string | undefine
     // A count of 0 grows to 1, then to 2.
     if (value === 0)
       return unit === "count" && factor >= 1 ? numberUnit.print(Math.round(Math.log2(factor))) : undefined;
-    return printed(timesAsMuch(value, unit, factor), numberUnit, factor === 1);
+    return printed(timesAsMuch(value, unit, factor), numberUnit, factor);
   }
   const distributionUnit = unitOfDistribution(unit);
   return (
     distributionUnit &&
     distributionText(value as DistributionSpec, (number) =>
-      printed(number * factor, distributionUnit, factor === 1),
+      printed(number * factor, distributionUnit, factor),
     )
   );
 }
@@ -76,9 +76,12 @@ const EXACT = 4;
 /** Below this sigma, the p99 of a lognormal distribution is less than twice its median. */
 const NARROW = 0.3;
 
-function printed(value: number, unit: Unit<number>, isExact: boolean): string {
+function printed(value: number, unit: Unit<number>, factor: number): string {
+  const isExact = factor === 1;
+  // Answers speak of "half or twice" a value, and half of 25 ms is not 13 ms.
+  const digits = factor === 2 || factor === 1 / 2 ? DIGITS + 1 : DIGITS;
   const exact = isExact ? unit.print(value) : "";
-  const short = Number(value.toPrecision(isExact ? EXACT : DIGITS));
+  const short = Number(value.toPrecision(isExact ? EXACT : digits));
   // A unit such as bytes has no text for fractions.
   return exact || unit.print(short) || unit.print(Math.round(short));
 }

@@ -449,7 +449,7 @@ services:
 `);
   expect(cures[0]).toMatchObject({ refuses: ["crawl"], goals: ["answered"] });
   expect(texts[0]).toMatch(
-    /, provided that “crawl” requests matter less .* This only just meets the goal “answered”\./,
+    /, provided that “crawl” requests matter less .* This probably meets the goal “answered”\./,
   );
 });
 

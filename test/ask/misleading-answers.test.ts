@@ -2,14 +2,7 @@ import { expect, test } from "vitest";
 import { mergeOverrides } from "../../src/ask/overrides.ts";
 import { matching } from "../result/findings/claims-of.ts";
 import { answerAbout } from "./every-question.ts";
-
-const system = (text: string) => `version: 1
-name: small
-defaults: neutral
-run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
-client: {retries: 0}
-${text}`;
-const steady = (rate: number) => `{background: [{from: 0s, to: 60s, rate: ${rate}/s}]}`;
+import { steady, system } from "./small-system.ts";
 
 test("Overrides never name a path twice, even if two suspects change the same value.", () => {
   expect(mergeOverrides(["a.b=1", "c=1"], ["d=2", "a={b: 2}", "d=3"])).toEqual(["c=1", "a={b: 2}", "d=3"]);

@@ -1,14 +1,7 @@
 import { expect, test } from "vitest";
 import { matching, sentencesOf } from "../result/findings/claims-of.ts";
 import { answerAbout, questioned } from "./every-question.ts";
-
-const steady = (rate: number) => `{background: [{from: 0s, to: 60s, rate: ${rate}/s}]}`;
-const system = (text: string) => `version: 1
-name: small
-defaults: neutral
-run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
-client: {retries: 0}
-${text}`;
+import { steady, system } from "./small-system.ts";
 
 /** The standby takes only some of the payments, and the first fault has nothing to do with them. */
 const CHECKOUT = system(`
@@ -135,7 +128,7 @@ budgets: [{id: up, figure: availability, min: 95%}]`),
   );
   const answer = await ask("edge");
   expect(answer.told).toContainEqual(
-    matching(/with 10 s of the failing partner tax, the goal “up” is missed/),
+    matching(/with 10 s of the failing partner tax as in the file, the goal “up” is missed/),
   );
   expect(await refuted(answer)).toEqual([]);
 });

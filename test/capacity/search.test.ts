@@ -99,7 +99,7 @@ test("without a proven limit, the headline has the lower end of the limit's inte
     headline: "All goals are met up to 1.5 times its traffic",
   });
   const servers = { axis: "access.servers", find: "smallest" };
-  expect(answer(servers).headline).toBe("1.6 access servers are enough");
+  expect(answer(servers).headline).toBe("1.6 access servers are enough, by estimate");
 });
 
 test("a range without a limit is reported after all seeds have run at both ends", async () => {

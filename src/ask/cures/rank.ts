@@ -46,7 +46,8 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
   const inOrder = (a: Found, b: Found) => worthOf(b) - worthOf(a) || lostBy(a) - lostBy(b);
   const placeOf = placesOf(found);
   const cures = [...found].sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b));
-  for (const [i, cure] of cures.slice(0, PROVEN).entries()) cures[i] = await inHarderTrouble(search, cure);
+  for (const [i, cure] of cures.slice(0, PROVEN).entries())
+    cures[i] = await inHarderTrouble(search, own, cure);
   const fitsOnlyThis = ({ cure }: Found) => Number(cure.fitsOnlyThis === true);
   return cures.sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
 }
@@ -78,9 +79,12 @@ function avoidableLosses({ scenario, list }: CureSearch): (outcome: TrialOutcome
 }
 
 /** Tries a cure in a trouble that lasts longer, and delays more. */
-async function inHarderTrouble({ trials, scenario, list }: CureSearch, found: Found): Promise<Found> {
+export async function inHarderTrouble(
+  { trials, scenario }: Pick<CureSearch, "trials" | "scenario">,
+  own: TrialOutcome,
+  found: Found,
+): Promise<Found> {
   const { cure, outcome } = found;
-  const { own } = list;
   const harder = harderTrouble(scenario);
   const sets = mergeOverrides(harder?.sets ?? [], found.setsIfLonger ?? cure.set);
   if (harder === undefined || !trials.isValid(sets)) return found;

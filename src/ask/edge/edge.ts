@@ -178,7 +178,7 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
         .goalsThatAre("missed")
         .filter((id) => goal?.without.stateOf(id) === "kept");
     const missed = (await missedWith(1)).length > 0 ? await missedWith(SEEDS) : [];
-    const fails = { at: `with ${durationText(lastsMs)} of ${other.words.one}`, missed };
+    const fails = { at: `with ${durationText(lastsMs)} of ${other.words.one} as in the file`, missed };
     if (missed.length > 0) found.push({ kind: "limit", given: "without the other faults", fails });
   }
   return found;

@@ -15,15 +15,17 @@ export function planSheet(plan: Plan): Markup {
   const idle = switchesThat("nothing").map(({ text }) => text);
   const { harmless = [] } = plan;
   return html`${plan.isWorseTogether === true ? html`<p><strong>Set only one switch, the first if you can.</strong> Together they help less.</p>` : null}<ol class="switches">${[...switchesThat("helps"), ...switchesThat("harms")].map((preparedSwitch) => row(plan, preparedSwitch))}</ol>
-${harmless.length === 0 ? null : html`<p>No action is needed after ${listText(harmless, 8, "or")} alone.</p>`}
-${idle.length === 0 ? null : html`<p>No effect: ${withNbsp(listText(idle, 20))}.</p>`}`;
+${harmless.length === 0 ? null : html`<p>No goal is missed after ${listText(harmless, 8, "or")} alone.</p>`}
+${idle.length === 0 ? null : html`<p>No verdict changes with: ${withNbsp(listText(idle, 20))}.</p>`}`;
 }
 
 function row(plan: Plan, preparedSwitch: Switch): Markup {
   const [sign, word] = DOES[preparedSwitch.does === "harms" ? "harms" : "helps"];
   const against = preparedSwitch.against ?? [];
+  // A switch that does harm may help at another time.
+  const from = preparedSwitch.from ?? (preparedSwitch.does === "harms" ? plan.at : undefined);
   return html`<li class="${preparedSwitch.does}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
-<div><strong>${withNbsp(preparedSwitch.text)}</strong>${preparedSwitch.from === undefined ? null : html`, from ${preparedSwitch.from} on`}${preparedSwitch.back === undefined ? null : html`, and switch it back at ${preparedSwitch.back}`}
+<div><strong>${withNbsp(preparedSwitch.text)}</strong>${from === undefined ? null : html`, from ${from} on`}${preparedSwitch.back === undefined ? null : html`, and switch it back at ${preparedSwitch.back}`}
 <p>${withNbsp(preparedSwitch.effect)}${against.length === 0 ? null : html`<br>against ${listText(against, 8)}`}</p></div>
 ${preparedSwitch.does === "helps" ? usefulTime(plan, preparedSwitch) : null}</li>
 `;

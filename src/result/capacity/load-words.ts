@@ -189,7 +189,9 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const added = addedText({ parts, larger, bill, ...system }, larger.to);
   const load = perSecondText(system, larger.load);
   if (larger.holds === false)
-    return [`${full}. Even ${added} did not carry ${load} requests/s in a simulation.`];
+    return [
+      `${first.full.busy < NEARLY ? "No bottleneck was found" : full}. Even ${added} did not carry ${load} requests/s in a simulation.`,
+    ];
   const cost = larger.cost === null || bill === null ? "" : `: ${costText(larger.cost, bill.unit)} more`;
   const isScaled = larger.sets.some((set) => set.includes(".scaling.min="));
   const what = `${added}${isScaled ? " and higher limits in the scaling rule" : ""}`;

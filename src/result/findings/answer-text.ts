@@ -107,6 +107,11 @@ const LISTED = {
   decisive: (all) => `Halved or doubled, these decide a goal, too: ${names(all)}.`,
   /** The override that leaves out the only fault that was varied. */
   firstOnly: ([off]) => `Only the first fault was varied. To ask about the next one, add --set ${off}.`,
+  /** Goals that a run has enough requests to miss, but too few to meet. */
+  unprovable: (all) =>
+    `The run has too few requests to show that any change meets ${goals(all)}. Make it longer.`,
+  /** Settings with a range each. */
+  eachAlone: () => "Each setting was varied alone. Two changes together may miss a goal.",
   /** What a question does not vary. */
   fixed: (all) => `Not varied: ${names(all)}.`,
   /** Values that decide a goal with some seeds only. */
@@ -196,7 +201,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "otherSeeds":
       return `Chance decides: the scenario misses a goal in ${finding.missing} of ${finding.of} runs. To see such a run, use --seed=${finding.seed}.`;
     case "tipping":
-      return `Near this limit, some runs fare far worse than others. The limit held in ${finding.runs} runs, but a rare run may still miss a goal.`;
+      return `Near this limit, some runs fare far worse than others. The lower value held in ${finding.runs} runs, but a rare run may still miss a goal.`;
     case "noWorse":
       return `Nothing gets much worse ${finding.holds}.`;
     case "helpless":

@@ -1,7 +1,9 @@
+import { failuresOf, optionalCalls } from "../first/gone-without.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { requestNoun } from "../first/words.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { msg, type Sentence } from "../message.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { cutOffText } from "./cut-off.ts";
@@ -11,7 +13,20 @@ import { standstillText } from "./standstill.ts";
 
 /** Why met goals say less than they seem to, as a clause that fits after "but". */
 export const caveatText = (result: Result): Sentence | undefined =>
-  idleFaultText(result) ?? standstillText(result) ?? cutOffText(result);
+  idleFaultText(result) ?? standstillText(result) ?? cutOffText(result) ?? lenientCheckText(result);
+
+/** A health check makes its call as requests do, so it survives a failure that a real probe may not survive. */
+function lenientCheckText(result: Result): Sentence | undefined {
+  const found = optionalCalls(result).find(
+    (call) =>
+      String(scenarioValue(result, "services", call.caller, "health", "needs")).split("/")[0] === call.to &&
+      failuresOf(result, call).length > 0,
+  );
+  return (
+    found &&
+    msg`this assumes that the health checks of ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
+  );
+}
 
 /** The caveat of a check, which prints no other findings of a run. */
 export function caveatOfCheck(result: Result): Sentence | undefined {

@@ -126,7 +126,7 @@ export function outcomeAndGoals(
     return clear.length === goals.length
       ? msg`${{ name: goalsText(goals) }} would have been met.`
       : close.length === goals.length
-        ? msg`${{ name: goalsText(goals) }} would have been met, if only just.`
+        ? msg`${{ name: goalsText(goals) }} would probably have been met.`
         : msg`the system ${{ name: met }}.`;
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
@@ -423,7 +423,7 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
 function stillLostText(result: Result, { effect, measure, only, after }: Comparison): Sentence[] {
   const isMany = areManyRequests(result, after);
   return effect === "none" && measure === "unanswered" && only === undefined && isMany
-    ? [msg`Even so, ${count(after)} ${inNumber(after, ["requests"])} would have gone unanswered.`]
+    ? [msg`As before, ${count(after)} ${inNumber(after, ["requests"])} would have gone unanswered.`]
     : [];
 }
 

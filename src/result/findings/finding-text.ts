@@ -256,7 +256,7 @@ function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sente
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   if (measured.good !== undefined)
-    return msg` The last second with under ${withText(measured.good, (share) => figureText(share, "share"))} of the requests answered${measured.isOfFull ? " in full" : ""} came after ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
+    return msg` The last second with under ${withText(measured.good, (share) => figureText(share, "share"))} of the requests answered${measured.isOfFull ? " in full" : ""} came ${text(measured.value)} after the trouble began, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
   return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.${measured.countsLosses ? " Unanswered requests count as too slow." : ""}`;
 }
 

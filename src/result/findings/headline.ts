@@ -23,6 +23,7 @@ import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { blockedThreadsText } from "./blocked-threads.ts";
 import { clauseOf, smallestOf } from "./causes.ts";
 import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
 import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
@@ -176,6 +177,7 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
   }
   const untested = idleFaultText(result) ?? unfinishedUpdateText(result);
   if (untested !== undefined) return [msg`${met}, but ${untested}`, untested];
+  if (blockedThreadsText(result)) return [msg`${met}, but threads were still blocked at the end`];
   const clause = clauseOf(result, first);
   if (groups.length === 1)
     return [

@@ -16,12 +16,12 @@ export const goalsText = (ids: readonly string[], most?: number, word?: "or"): s
 const VERBS = {
   remedy: {
     clear: "meets *",
-    close: "only just meets *",
+    close: "probably meets *",
     unconfirmed: "meets * in some runs only",
   },
   cause: {
     clear: "would have met *",
-    close: "would only just have met *",
+    close: "would probably have met *",
     unconfirmed: "would have met * in some runs only",
   },
 };

@@ -263,7 +263,7 @@ const healthSchema = (custom: CustomNames | undefined) =>
     needs: customName(
       custom && [...calledNames(custom), ...custom.partners],
       "a service or partner",
-      "The service or partner that a server calls in each check; if the call fails, the check fails",
+      "The service or partner that a server calls in each check; if the call fails, the check fails, unless the call has a fallback in `whenFailed`",
     ).optional(),
     restart: flag({
       description: "Whether a server that fails its checks is restarted, as by a liveness probe",

@@ -96,10 +96,7 @@ const VERDICTS: readonly Form<Compared>[] = [
     },
   ],
   ["(?:meets|would have met) (.+)", (compared, list) => areGoals(compared, list, isMet)],
-  [
-    "(?:only just meets|would only just have met) (.+)",
-    (compared, list) => areGoals(compared, list, isWithin),
-  ],
+  ["(?:probably meets|would probably have met) (.+)", (compared, list) => areGoals(compared, list, isWithin)],
   ["may still miss (.+)", (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== false)],
   [
     "newly misses (.+)",
@@ -116,7 +113,7 @@ const VERDICTS: readonly Form<Compared>[] = [
 ];
 
 const clausesOf = (text: string): string[] =>
-  text.replace(/the goals? /, "").split(/, (?:and |but )?(?=would|meets|only just|still|may still|newly)/);
+  text.replace(/the goals? /, "").split(/, (?:and |but )?(?=would|meets|probably|still|may still|newly)/);
 
 async function areVerdicts(compared: Compared, text: string): Promise<Verdict> {
   for (const clause of clausesOf(text)) {
@@ -166,7 +163,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     (compared, was) => areCounts(compared, countOf(compared.own, "answers", "taken over 10 s"), "0", was),
   ],
   [`${GOALS} would have been met`, (compared, list) => areGoals(compared, list, isMet)],
-  [`${GOALS} would have been met, if only just`, (compared, list) => areGoals(compared, list, isWithin)],
+  [`${GOALS} would probably have been met`, (compared, list) => areGoals(compared, list, isWithin)],
   ["the system (would .+)", areVerdicts],
   [
     "no (.+) would have (taken over [^,]+|been handled twice)",
@@ -254,7 +251,7 @@ async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
 
 /** Whether each other seed has at least half of the effect, within rounding, and meets the same goals. */
 export async function isConfirmed(compared: Compared): Promise<Verdict> {
-  const [, verdicts = ""] = /This ((?:would|meets|only just) [^.]+)/.exec(compared.text) ?? [];
+  const [, verdicts = ""] = /This ((?:would|meets|probably) [^.]+)/.exec(compared.text) ?? [];
   const met = clausesOf(verdicts)
     .filter((clause) => !/^((may )?still|newly)/.test(clause))
     .flatMap((clause) => idsIn(clause.replace(/^[^“]+/, "")).ids);
@@ -324,7 +321,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, still, newly) => areGoals(compared, `${still}, ${newly}`, (goal) => goal.isKept === false),
   ],
   [
-    `Even so, ${COUNT} requests? would have gone unanswered`,
+    `As before, ${COUNT} requests? would have gone unanswered`,
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
   [
@@ -333,7 +330,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:only just )?have .+)`,
+    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   [
@@ -341,7 +338,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => !isMet(goal)),
   ],
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
-  ["This ((?:would|meets|only just|still|may still|newly) .+)", areVerdicts],
+  ["This ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
     "With other random numbers, there was hardly any harm to begin with, so chance decides whether it happens",
     async (compared) => {

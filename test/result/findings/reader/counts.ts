@@ -169,6 +169,13 @@ export const COUNTS: readonly Form<Json>[] = [
       return isShare(said, share) || `the share is ${share}`;
     },
   ],
+  [
+    String.raw`But this assumes that the health checks of (\S+) go on without (\S+), as its requests do`,
+    ({ series }, from, to) =>
+      Object.entries(series.parts.calls ?? {}).some(
+        ([call, { failShare = [] }]) => call.startsWith(`${from} > ${to}`) && failShare.some(Boolean),
+      ) || "no such call fails",
+  ],
   [`In the whole run: ${PART} requests(?: of all kinds)?`, isPartOfAll],
   [
     `Fewer than ${COUNT} of ${COUNT} requests went unanswered`,
@@ -286,7 +293,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, id, value, limit) => isFigure(own, id, value, limit),
   ],
   [
-    "The last second with under .+ answered(?: in full)? came after (.+), and the goal “(.+)” allows (.+)",
+    "The last second with under .+ answered(?: in full)? came (.+) after the trouble began, and the goal “(.+)” allows (.+)",
     (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
   [

@@ -222,7 +222,7 @@ const FORMS: readonly Form<Searched>[] = [
       "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the bottleneck, at .+)",
       "But even where all goals are met, .+|These runs cannot promise .+|Longer runs, .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
-      "This assumes .+|Not set in the file: .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",
+      "No bottleneck was found|This assumes .+|Not set in the file: .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",
       "No tested value .+|They miss different goals.+|To find it, .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
     () => true,
