@@ -46,6 +46,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ];
   const limit = await lastingLimit({
     ...{ ownMs: fault.for ?? USUAL_MS, shortestMs: SHORTEST_MS, longestMs: window.toMs - fault.at },
+    hasRunsToSpare: trials.hasRunsToSpare,
     close: quiet.goalsThatAre("edge"),
     // A goal for the time during or after the fault needs whole windows within the run.
     isValid: (ms) => trials.isValid(setsAt(ms)),

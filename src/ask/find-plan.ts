@@ -90,7 +90,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   }
   for (const [i, one] of available.entries()) await tryThrownBack(one, i);
   const troubles = disturbancesOf(scenario, fromMs, toMs);
-  if (faults.length !== 1 && own.isShort)
+  if (faults.length !== 1 && own.isShort && trials.hasRunsToSpare)
     for (const one of idle) await tryDuringEachTrouble(one, available.indexOf(one));
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");

@@ -173,7 +173,7 @@ export async function roomOf(
     ? { ...bracket, at: sure, low: Math.min(bracket.low, sure), error: undefined }
     : bracket;
   const seedsAbove = near.error === undefined ? own.seedsAtLimit : SEEDS;
-  const seedsBelow = seedsToConfirm(own, [await outcomeAt(found.bad, SEEDS)]);
+  const seedsBelow = seedsToConfirm(own, trials.hasRunsToSpare ? [await outcomeAt(found.bad, SEEDS)] : []);
   const nearLimit: TrialOutcome[] = [];
   const notNear = async (state: GoalState, goals: readonly string[], x: number, seeds: number) => {
     nearLimit.push(await outcomeAt(x, seeds));

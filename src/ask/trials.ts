@@ -39,6 +39,9 @@ interface TrialsOptions {
   readonly eventsForOwn?: number;
 }
 
+/** With a lower limit on runs, a search may need all of them to reach an answer. */
+const AMPLE_RUNS = 500;
+
 /** Minimum cost of a run, in events. */
 const EVENTS_MIN = 30_000;
 
@@ -86,6 +89,11 @@ export class Trials<Of extends Window = Required<Window>> {
 
   get runs(): number {
     return this.eventsOf.size;
+  }
+
+  /** Whether the limit on runs leaves room for trials that an answer can do without. */
+  get hasRunsToSpare(): boolean {
+    return (this.options.runsMax ?? Number.POSITIVE_INFINITY) >= AMPLE_RUNS;
   }
 
   /** Number of events of all runs. */

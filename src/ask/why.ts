@@ -80,6 +80,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     (one) => one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind),
   );
   const isOnlyOpen = hasCause && open.length === causes.length;
+  const close = isOnlyOpen
+    ? open.filter((goal) => found.without.some(({ outcome }) => outcome.stateOf(goal) === "edge"))
+    : [];
   const isTold = (goal: string) =>
     ofRun.some(
       (one) => one.kind === "ofRun" && one.finding.kind === "cause" && one.finding.missed.includes(goal),
@@ -90,8 +93,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...ofRun,
       {
         kind: isOnlyOpen ? "anyway" : "unexplained",
-        all: open.filter((goal) => !own.isUnprovable(goal) && (!isOnlyOpen || !isTold(goal))),
+        all: open.filter(
+          (goal) => !own.isUnprovable(goal) && !close.includes(goal) && (!isOnlyOpen || !isTold(goal)),
+        ),
       },
+      { kind: "perhapsAnyway", all: close.filter((goal) => !isTold(goal)) },
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       growingIn(result, own.goalsThatAre("missed")),
       edge,

@@ -177,7 +177,8 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
       (await other.ownRun(lastsMs, seeds))
         .goalsThatAre("missed")
         .filter((id) => goal?.without.stateOf(id) === "kept");
-    const missed = (await missedWith(1)).length > 0 ? await missedWith(SEEDS) : [];
+    const missed =
+      (await missedWith(1)).length > 0 ? await missedWith(other.trials.hasRunsToSpare ? SEEDS : 1) : [];
     const fails = { at: `with ${durationText(lastsMs)} of ${other.words.one} as in the file`, missed };
     if (missed.length > 0) found.push({ kind: "limit", given: "without the other faults", fails });
   }

@@ -151,6 +151,7 @@ async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFound["goal
   const without = await runs.ownRun(0, SEEDS);
   const limit = await lastingLimit({
     ...{ ownMs: disturbance.lastsMs, shortestMs: SHORTEST_MS, longestMs: toMs - disturbance.atMs },
+    hasRunsToSpare: trials.hasRunsToSpare,
     close: without.goalsThatAre("edge"),
     run: (lastsMs, seeds) => runs.ownRun(lastsMs, seeds),
   });

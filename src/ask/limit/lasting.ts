@@ -22,6 +22,7 @@ interface Varied {
   readonly longestMs: number;
   /** Goals that chance decides even without the trouble. They limit its duration only if they are clearly missed. */
   readonly close: readonly string[];
+  readonly hasRunsToSpare: boolean;
   readonly isValid?: (lastsMs: number) => boolean;
   readonly run: (lastsMs: number, seeds: number) => Promise<TrialOutcome>;
 }
@@ -79,7 +80,7 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
   });
   const outcomes = () => [...tries.values()].map(({ outcome }) => outcome);
   const atLimit = holds !== null && fails !== null && tries.get(msOf(holds))?.outcome;
-  const seeds = () => (atLimit ? seedsToConfirm(atLimit, outcomes()) : SEEDS);
+  const seeds = () => (atLimit ? seedsToConfirm(atLimit, varied.hasRunsToSpare ? outcomes() : []) : SEEDS);
   const lowerUntilKept = async (first: number): Promise<number | null> => {
     let at = first;
     for (let step = 1; !(await isKept(at, seeds())); step++) {

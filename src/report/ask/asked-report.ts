@@ -29,15 +29,18 @@ export function renderAskResult(answer: AskResult): string {
     alerts,
   } = escaped;
   const [first = headline, ...rest] = headline.split(/(?<=\.) (?=[A-Z])/);
+  const warnings = (escaped.findings ?? []).flatMap(({ kind, text }) =>
+    kind === "caveat" || kind === "otherSeeds" ? text : [],
+  );
   return staticPage({
     kind: "ask",
     ...scenario,
     about: `${question}, answered by ${counted(runs, "run")} of ${countLabel(events)} events in all; hongbao ${engine.version}`,
-    // The plan itself follows, so its sentences are left out.
+    // The plan itself follows, so only its warnings are told here.
     answer:
       plan === undefined
         ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
-        : { tone, headline: planTitle(plan, tone), details: [] },
+        : { tone, headline: planTitle(plan, tone), details: warnings },
     sections: [
       ...(plan === undefined
         ? []

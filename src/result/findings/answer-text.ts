@@ -88,6 +88,8 @@ const LISTED = {
   unexplained: (all) => `No cause was found for missing ${goals(all)}.`,
   /** Goals that are missed without the causes that were found, too. */
   anyway: (all) => `Even without the cause, ${goals(all)} would have been missed.`,
+  /** Goals on which seeds disagree without the causes that were found. */
+  perhapsAnyway: (all) => `Too close to call without the cause: ${goals(all)}.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */

@@ -98,10 +98,11 @@ function inPhases([from, to]: Spell, lost: readonly number[], answered: readonly
     Math.min(mild.failed, bad.failed) >= (1 - NEARLY_ALL) * (lostUpTo.at(-1) ?? 0) &&
     // The mild phase has to lose requests all the time.
     2 * range(from, to).filter((w) => (lost[w] ?? 0) > 0).length > to - from + bad.windows;
+  // Calm windows at the border belong to neither phase.
   return isApart
     ? [
-        [from, from + border],
-        [from + border, to],
+        [from, lost.findLastIndex((count, w) => count > 0 && w < from + border) + 1],
+        [lost.findIndex((count, w) => count > 0 && w >= from + border), to],
       ]
     : [[from, to]];
 }

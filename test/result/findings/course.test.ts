@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
-import { matching, sentencesOf } from "./claims-of.ts";
+import { scenarioOf } from "../../laws/small-night.ts";
+import { explained, matching, refuted, sentencesOf } from "./claims-of.ts";
+import { variedSystem } from "./varied-system.ts";
 
 const traffic = (rate: number, to = 60) => `
 client: {retries: 0}
@@ -30,4 +32,11 @@ faults:
   );
   expect.soft(sentences).toContainEqual(matching(/^12:00:1[34] Fewer than 1 in 100 requests are answered/));
   expect(sentences).toContainEqual(matching(/^12:00:5[01] The circuit breaker from api to db opens again/));
+});
+
+test("Calm seconds between a mild and a bad phase belong to neither.", async () => {
+  const read = (set: readonly string[]) => scenarioOf(variedSystem("aa/108"), set);
+  const own = await explained(read, false);
+  expect(JSON.stringify(own.findings)).toMatch(/From 12:00:10 to 12:00:40, .+ From 12:00:42 to /);
+  expect(await refuted(own, read)).toEqual([]);
 });

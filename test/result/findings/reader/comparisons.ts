@@ -244,7 +244,11 @@ async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
   const missed: string[] = [];
   for (const { seed } of others) {
     const { goals = [] } = await compared.simulate(compared.set, { seed, k });
-    missed.push(...goals.flatMap((goal) => (goal.value === null || isWithin(goal) ? [] : [goal.id])));
+    missed.push(
+      ...goals.flatMap((goal) =>
+        goal.value === null || (isWithin(goal) && goal.unsettled === undefined) ? [] : [goal.id],
+      ),
+    );
   }
   return missed;
 }

@@ -20,6 +20,7 @@ const KINDS: Readonly<Record<string, RegExp>> = {
   loseServers: /loss of/,
   restartServers: /deployment/,
   degradeCalls: /calls/,
+  loseIdc: /data centre/,
   lockTable: /locked/,
 };
 
@@ -97,6 +98,6 @@ function ofRush(rounds: readonly (Round & { readonly key: string })[]): Trouble 
 /** Whether the words for a single fault name the part that it hits. */
 export const namesPart = ({ faults }: Pick<Trouble, "faults">, words: string): boolean =>
   faults.length !== 1 ||
-  faults.every(({ partner, service, queue, from }) =>
-    words.includes(String(partner ?? service ?? queue ?? from)),
+  faults.every(({ partner, service, queue, from, idc }) =>
+    words.includes(String(partner ?? service ?? queue ?? from ?? idc)),
   );
