@@ -15,13 +15,10 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
   const assumed = question === "alerts" ? [] : addedGoals(scenario);
   const found = findings.flatMap(answerRecords);
   if (found.length === 0) found.push(...answerRecords({ kind: "noneMissed" }));
-  const isReassuring = (tone === "good" || tone === "plain") && question !== "alerts";
-  const doubts = isReassuring ? await doubtsAboutOwnRun(trials, found) : [];
+  const isReassuring = tone !== "bad" && question !== "alerts";
+  const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
-  const records = [
-    ...found.filter(({ kind }) => !(isMissed && kind === "noneMissed")),
-    ...doubts.flatMap(answerRecords),
-  ];
+  const records = [...found.filter(({ kind }) => !(isMissed && kind === "noneMissed")), ...doubts];
   for (const { id, min = 0 } of assumed)
     records.push(...answerRecords({ kind: "assumedGoal", goal: id, min }));
   const [headline = "", ...told] = records.map(({ text }) => text);

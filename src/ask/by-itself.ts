@@ -2,9 +2,11 @@ import type { Executor } from "../execute/executor.ts";
 import type { Window } from "../execute/task.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
+import { caveatOfCheck, hasRetries } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { firstFindings } from "../result/findings/findings.ts";
 import { requestFindings } from "../result/findings/harms.ts";
+import { judgementOf } from "../result/judgement.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { sumAt } from "../result/message.ts";
@@ -17,9 +19,10 @@ import { unansweredRequests } from "../result/unanswered.ts";
 import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { trialRecord } from "./answer-details.ts";
-import { windowOf } from "./base-run.ts";
+import { SEEDS_MAX, windowOf } from "./base-run.ts";
 import { type Cures, cure } from "./cure.ts";
 import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
+import { missedByChanceIn } from "./doubts.ts";
 import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
@@ -51,6 +54,8 @@ const OTHER_SEEDS = [
 const AFTER_COLLAPSE = 3;
 /** Number of other seeds for a fix that meets a goal which chance decides without the cause, too. */
 const IN_DOUBT = 6;
+/** Budget of events to try a run that meets its goals with other seeds: about two seconds of work. */
+const CHANCE_EVENTS = 3e6;
 
 interface SearchSetup {
   /** Reads the scenario with overrides, and with its good budgets as goals. */
@@ -80,7 +85,7 @@ export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Reru
   }
 }
 
-/** Tries the causes and the fixes that a reader sees first with other seeds, too. */
+/** Tries the met goals, causes and fixes that a reader sees first with other seeds, too. */
 export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<Result> {
   const usual = OTHER_SEEDS.find(({ events }) => own.events <= events)?.seeds ?? 0;
   const shown = firstFindings(own, ["why", "help"]).flatMap(
@@ -102,7 +107,21 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   const seedsFor = ({ goals }: Cure) =>
     goals.some((goal) => shaky.includes(goal)) ? IN_DOUBT : hasCollapsed ? AFTER_COLLAPSE : usual;
   const cures = own.cures && (await Promise.all(own.cures.map((cure) => tried(cure, seedsFor(cure)))));
-  return { ...own, ...(reruns && { reruns }), ...(cures && { cures }) };
+  return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };
+}
+
+/** Tries other seeds after a run that misses no goal, if retries or a warning suggest that the run was lucky. */
+export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick<Result, "missedByChance">> {
+  const { goals = [], events, scale } = own;
+  const seeds = Math.min(SEEDS_MAX - 1, Math.floor(CHANCE_EVENTS / events));
+  const isMet = goals.length > 0 && goals.every(({ isKept }) => isKept !== false);
+  const mayTip = () => hasRetries(own) || caveatOfCheck(own) !== undefined;
+  if (seeds < 2 || !isMet || judgementOf(own).doubt !== undefined || !mayTip()) return {};
+  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + seeds).slice(1));
+  const others = await trials.runIfAffordable({ sets: [], k: scale.k, seeds });
+  const ids = goals.map(({ id }) => id);
+  const found = others && missedByChanceIn(others, ids);
+  return found === undefined ? {} : { missedByChance: { ...found, of: 1 + seeds } };
 }
 
 interface Found {

@@ -1,5 +1,6 @@
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
 import { capitalised } from "../result/message.ts";
+import type { Result } from "../result/result.ts";
 import { SEEDS_MAX } from "./base-run.ts";
 import { seedsToConfirm, type TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
@@ -19,19 +20,25 @@ export async function doubtsAboutOwnRun(
   const { caveat } = own;
   const mayTip = seedsToConfirm(own, [own]) === SEEDS_MAX || (caveat !== undefined && own.isQuick);
   const all = mayTip ? await run(SEEDS_MAX) : undefined;
+  const missedByChance = all && missedByChanceIn(all, [...own.readings.keys()]);
   const isNew = caveat !== undefined && !told.some(({ text }) => text.includes(capitalised(caveat)));
   return [
-    ...(all === undefined ? [] : missedWithOtherSeeds(all)),
+    ...(missedByChance ? findingsOn("sure", { ...(await trials.result()), missedByChance }) : []),
     ...(isNew ? [{ kind: "caveat", run: "the scenario’s own run", caveat } as const] : []),
   ];
 }
 
-function missedWithOtherSeeds(all: TrialOutcome): AnswerFinding[] {
-  const seeds = all.replications.flatMap(({ seed }, run) =>
-    all.clearlyMissedIn(run).length > 0 ? seed : [],
+/** The runs of a trial that clearly miss some of these goals; undefined if there are none. */
+export function missedByChanceIn(all: TrialOutcome, goals: readonly string[]): Result["missedByChance"] {
+  const unlucky = all.replications
+    .map(({ seed }, run) => ({ seed, missed: all.clearlyMissedIn(run).filter((id) => goals.includes(id)) }))
+    .filter(({ missed }) => missed.length > 0);
+  return (
+    unlucky[0] && {
+      goals: goals.filter((id) => unlucky.some(({ missed }) => missed.includes(id))),
+      runs: unlucky.length,
+      of: all.replications.length,
+      seed: unlucky[0].seed,
+    }
   );
-  const [seed] = seeds;
-  return seed === undefined
-    ? []
-    : [{ kind: "otherSeeds", missing: seeds.length, of: all.replications.length, seed }];
 }

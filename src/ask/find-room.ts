@@ -136,14 +136,16 @@ export async function roomOf(
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
   const outcomeAt = async (x: number, seeds: number) =>
     (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
-  const notIn = async (state: GoalState, goals: readonly string[], x: number, seeds = SEEDS) => {
+  const confirming: TrialOutcome[] = [];
+  const goalsNot = async (state: GoalState, goals: readonly string[], x: number, seeds: number) => {
     const outcome = await outcomeAt(x, seeds);
+    confirming.push(outcome);
     return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
   };
   const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
   // Headroom promises the current load, too, which only one seed may have run.
   const hasHeadroom = found === "all hold" || (typeof found !== "string" && found.good > AMPLE);
-  const unclearNow = hasHeadroom ? await notIn("kept", easier, 1, own.seedsAtLimit) : [];
+  const unclearNow = hasHeadroom ? await goalsNot("kept", easier, 1, own.seedsAtLimit) : [];
   if (unclearNow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearNow]);
   if (typeof found === "string") {
     const first = tested.broken(1 / MOST).map(({ id }) => id);
@@ -174,18 +176,13 @@ export async function roomOf(
     : bracket;
   const seedsAbove = near.error === undefined ? own.seedsAtLimit : SEEDS;
   const seedsBelow = seedsToConfirm(own, trials.hasRunsToSpare ? [await outcomeAt(found.bad, SEEDS)] : []);
-  const nearLimit: TrialOutcome[] = [];
-  const notNear = async (state: GoalState, goals: readonly string[], x: number, seeds: number) => {
-    nearLimit.push(await outcomeAt(x, seeds));
-    return notIn(state, goals, x, seeds);
-  };
   const {
     limit: wide,
     unclearBelow,
     unclear,
   } = await testedLimit({ ...near, low: Math.max(1 / MOST, near.low) }, found.bad, {
-    unmet: (x) => notNear("kept", easier, x, seedsBelow),
-    unmissed: (x) => notNear("missed", brokenFirst, x, seedsAbove),
+    unmet: (x) => goalsNot("kept", easier, x, seedsBelow),
+    unmissed: (x) => goalsNot("missed", brokenFirst, x, seedsAbove),
   });
   if (unclearBelow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearBelow]);
   // A miss just above the current load would leave open what the user's own run has shown.
@@ -213,7 +210,7 @@ export async function roomOf(
       { load: limit.unsafe, outcome: above },
     ],
     ...(seedsBelow > own.seedsAtLimit &&
-      nearLimit.some(({ isTipping }) => isTipping) && { tippingRuns: seedsBelow }),
+      confirming.some(({ isTipping }) => isTipping) && { tippingRuns: seedsBelow }),
     ...(missedBelow.length > 0 && { gap: { load: half, missed: missedBelow } }),
   };
 }

@@ -59,10 +59,14 @@ const triesOf = (room: Room | undefined, loadText: LoadText, given: string): Ans
     load === 1 ? [] : [{ what: `${loadText(load)}${given}`, outcome }],
   );
 
+/** The warning of the run at the highest load. Near a limit, nobody needs a warning of a saturated part. */
+const caveatOf = ({ beyond, uncovered, shown }: Room): string | undefined =>
+  beyond === "most" && !uncovered?.length ? shown?.[0]?.outcome.caveat : undefined;
+
 function toneOf(room: Room): AnswerDetails["tone"] {
   const { never, byChance, close, limit, beyond } = room;
   if (never.length + missedNow(room).length > 0) return "bad";
-  if (byChance.length + close.length + (room.uncovered?.length ?? 0) > 0) return "warn";
+  if (byChance.length + close.length + (room.uncovered?.length ?? 0) > 0 || caveatOf(room)) return "warn";
   if (limit === undefined) return beyond === "most" ? "good" : "bad";
   return isAtOwn(limit) ? "warn" : limit.at >= 1 ? "good" : "bad";
 }
@@ -73,9 +77,7 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
   const common = { kind: "limit", ...(given && { given }) } as const;
   const others = [...own.readings.keys()].filter((goal) => !judged.includes(goal));
   const held = (at: string) => ({ ...common, holds: { at, met: judged, others } });
-  // Near a limit, nobody needs a warning of a saturated part.
-  const caveat =
-    room.beyond === "most" && !room.uncovered?.length ? room.shown?.[0]?.outcome.caveat : undefined;
+  const caveat = caveatOf(room);
   const words = limit && limitWords(limit, loadText, gap !== undefined);
   const missed = first.filter((goal) => !unclear.includes(goal));
   const above = words &&

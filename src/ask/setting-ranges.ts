@@ -59,7 +59,7 @@ interface Settings {
 
 /** Retries by users and services. More of them multiply an overload, so they are never an improvement. */
 const isRetry = ({ path }: NumberParameter): boolean =>
-  /^(client|requests\..+|services\..+)\.retries$/.test(path);
+  /^(client|network|requests\..+|services\..+)\.(callR|r)etries$/.test(path);
 
 /** Settings to consider; default: all. */
 interface Wanted {

@@ -54,7 +54,7 @@ export function lastResorts(scenario: Scenario, result: Result): (size: SizePara
     key === `services.${name}.servers`
       ? slowed.has(name)
       : key === `partners.${name}.limit` ||
-        (key === `services.${name}.cores` && scenario.services?.[name]?.servers === undefined);
+        (key === `services.${name}.cores` && (scenario.services?.[name]?.servers ?? 1) === 1);
 }
 
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */

@@ -79,11 +79,15 @@ export function actionOverrides(actions: readonly Action[], scenario: Scenario):
   return [`actions=[${texts.join(", ")}]`];
 }
 
-/** Prepared switches as changes, each set at the first fault and again once requests are lost, because some help only then. */
+/** Prepared switches as changes, each set at the last fault before the losses, at the first fault, and once requests are lost, because some help only then. */
 export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }: Span): SettingChange[] {
   const { switches = [] } = scenario;
-  const beginsMs = beginOf(scenario, faultsUnderSuspicion(scenario, fromMs, toMs), fromMs);
-  return [...new Set([beginsMs, troubleOf(own) ?? beginsMs])].flatMap((atMs) =>
+  const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
+  const firstMs = beginOf(scenario, faults, fromMs);
+  const troubleMs = troubleOf(own) ?? firstMs;
+  const starts = faults.map((fault) => beginOf(scenario, [fault], fromMs));
+  const lastMs = Math.max(firstMs, ...starts.filter((atMs) => atMs < troubleMs));
+  return [...new Set([lastMs, firstMs, troubleMs])].flatMap((atMs) =>
     switches.map((preparedSwitch) => ({
       what: thrownText(scenario, { switch: preparedSwitch, atMs }),
       sets: switchOverrides(scenario, { switch: preparedSwitch, atMs }),

@@ -58,10 +58,13 @@ export class Decision {
     return (2 * samples * most) / replications < samplesMin;
   }
 
-  /** Retries may bring a system down with some seeds only, of which the others show nothing. So if runs are short, a pass needs all looks. */
+  /** Retries or blocked threads may bring a system down with some seeds only, of which the others show nothing. So if runs are short, a pass needs all looks. */
   private mayTip({ verdict }: Verdict): boolean {
     return (
-      verdict === "pass" && this.seen.some(({ isRetrying, events }) => isRetrying && events < SHORT_EVENTS)
+      verdict === "pass" &&
+      this.seen.some(
+        ({ isRetrying, caveat, events }) => (isRetrying || caveat !== undefined) && events < SHORT_EVENTS,
+      )
     );
   }
 

@@ -2,6 +2,7 @@ import { max as greatest } from "d3-array";
 import type { Figure, Observation, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { worstIn } from "../result/figures/worst.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { percentText } from "../result/number-text.ts";
 import type { Bounds } from "./bounds.ts";
 import { cellsOf } from "./cell.ts";
@@ -100,7 +101,10 @@ function sideOf(
   // A single run has no scatter to extrapolate.
   const seen =
     decision.why === WITHIN && estimate !== undefined && replications.length > 1
-      ? { ...decision, why: whyOpen(limit, figure, estimate, replications.length, alpha) }
+      ? {
+          ...decision,
+          why: farMissesText(limit, figures) ?? whyOpen(limit, figure, estimate, replications.length, alpha),
+        }
       : decision;
   const judged = inTheLongRun(seen, unsettled, limit.max !== undefined);
   const why =
@@ -108,6 +112,29 @@ function sideOf(
       ? (judged.why ?? noteOnUnanswered(figures) ?? noteOnOldReleases(limit, figures, alpha))
       : (judged.why ?? missedAlone(figures));
   return { better, estimate, margin, ...judged, why };
+}
+
+/** A run is far from a limit if it uses more than this multiple of its budget, or less than its inverse. */
+const FAR = 2;
+
+/** If some runs meet a limit by far and others miss it by far, their mean describes no run, and more seeds are the wrong advice. */
+function farMissesText(
+  { max, min }: Pick<Limit, "max" | "min">,
+  figures: readonly Figure[],
+): string | undefined {
+  const used = figures.flatMap((figure) => {
+    const { value, samples = 0 } =
+      estimateOf([{ ...figure, better: max === undefined ? "more" : "less" }], 0.5) ?? {};
+    if (value === undefined) return [];
+    if (figure.unit !== "share") return [max === undefined ? (min ?? 0) / value : value / max];
+    const [bad, allowed] = max === undefined ? [1 - value, 1 - (min ?? 0)] : [value, max];
+    // A few losses are chance, however small the budget.
+    return [bad * samples < REPORTED_MIN ? Math.min(1, bad / allowed) : bad / allowed];
+  });
+  const missed = used.filter((share) => share > FAR).length;
+  return missed > 0 && used.some((share) => share < 1 / FAR)
+    ? `chance decides: the limit is missed by far in ${missed} of ${figures.length} runs`
+    : undefined;
 }
 
 /** Why the verdict is open because of chance, and what would decide it. */

@@ -4,8 +4,7 @@ import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
-import { caveatOfCheck } from "../result/findings/caveat.ts";
-import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { caveatOfCheck, hasRetries } from "../result/findings/caveat.ts";
 import { plainText, type Sentence } from "../result/message.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
@@ -92,9 +91,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     figures: standardFigures(result),
     people: peopleOf(result),
     needs: result.needs,
-    isRetrying: Object.values(result.services ?? {}).some(
-      ({ calls, tries }) => tries - calls >= REPORTED_MIN * result.scale.k,
-    ),
+    isRetrying: hasRetries(result),
     caveat: caveatOfCheck(result),
     encode: () => encodeResult(result),
   };

@@ -1,4 +1,4 @@
-import { causesOfRun, curesOfRun, searchedEvents } from "../ask/by-itself.ts";
+import { causesOfRun, chanceOfRun, curesOfRun, searchedEvents } from "../ask/by-itself.ts";
 import { withGoals } from "../ask/goals.ts";
 import { runWithWorkRange } from "../ask/work-range.ts";
 import type { Executor } from "../execute/executor.ts";
@@ -89,8 +89,9 @@ async function explain(
   const explained = reruns.length === 0 ? plain : { ...plain, reruns };
   if (reruns.length > 0) tell({ kind: "causes", findings: findingsIn(explained) });
   const { members } = await curesOfRun(simulated, search);
+  const chance = await chanceOfRun(simulated, search);
   if (signal.aborted) return;
-  const mended = { ...explained, ...members };
+  const mended = { ...explained, ...members, ...chance };
   tell({ kind: "fixes", fixes: fixesIn(mended), findings: findingsIn(mended) });
 
   function read(set: readonly string[]): Scenario {
@@ -121,7 +122,7 @@ function findingsIn(result: Result): Findings {
       ? { part: finding.part }
       : {}),
   });
-  const first = firstFindings(result);
+  const first = [...firstFindings(result), ...(result.missedByChance ? findingsOf(result, ["sure"]) : [])];
   const reduced = findingsOf(result, ["what"]).filter(({ kind }) => kind === "reduced");
   return {
     headline: plainText(headline(result)),

@@ -156,6 +156,7 @@ function toneOf(result: Result, found: Pick<Judgement, "who" | "harm" | "worst">
   if (isMissed || isUncovered || isMuch(found) || isWorse(worst, LOSS_SHARES.most)) return "bad";
   if (goals.length > 0)
     return isWorse(worst, LOSS_SHARES.some) ||
+      result.missedByChance !== undefined ||
       goals.some(({ isKept, alone }) => isKept !== true || alone !== undefined)
       ? "warn"
       : "good";

@@ -716,6 +716,10 @@ export const resultSchema = z.strictObject({
   runsWithoutCure: z.number().optional(),
   /** If no change was enough: the changes that were tried, in words. */
   changesTried: z.array(z.string()).optional(),
+  /** Goals that this run does not miss, but that `runs` out `of` all seeds tried do, and the first such seed. */
+  missedByChance: z
+    .strictObject({ goals: z.array(z.string()), runs: z.number(), of: z.number(), seed: z.string() })
+    .optional(),
   /**
    * What the run and its experiments have shown, in words, the most important first, and last its course by time ("when"). A run with the changes of `set` proves a cause or a remedy.
    * Reports make these sentences anew.

@@ -73,9 +73,7 @@ faults: [{kind: loseServers, service: web, ${which}at: 20s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
     expect(texts).toEqual([
-      expect.stringMatching(
-        /^Each change that was tried helps too little, or does other harm\. Consider a standby for web \(not simulated\)\.$/,
-      ),
+      expect.stringMatching(/^No fix was found\. Consider a standby for web \(not simulated\)\.$/),
     ]);
   },
 );
@@ -105,9 +103,7 @@ faults: [{kind: loseServers, service: claims, at: 20s, for: 20s}]
 budgets: [{id: claims, figure: availability, min: 99%}]
 `);
   expect(texts).toEqual([
-    expect.stringMatching(
-      /^Each change that was tried helps too little, or does other harm\. Consider a standby for claims \(not simulated\)\.$/,
-    ),
+    expect.stringMatching(/^No fix was found\. Consider a standby for claims \(not simulated\)\.$/),
   ]);
 });
 

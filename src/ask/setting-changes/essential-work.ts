@@ -41,6 +41,9 @@ export const isDatabase = (name: string, { services = {}, faults }: Scenario): b
   services[name]?.maxConnections !== undefined ||
   faults.some((fault) => fault.kind === "lockTable" && fault.service === name);
 
+/** Usual names of services that decide who may do what. An answer without such a service would let everybody in. */
+const ACCESS_CONTROL = /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission)/i;
+
 export function needOf(from: string, to: string, scenario: Scenario): Need {
   const { requests = {}, services = {} } = scenario;
   const calls = [...kindsOfWork(services).values()].flatMap(({ service, work }) =>
@@ -49,6 +52,7 @@ export function needOf(from: string, to: string, scenario: Scenario): Need {
   const work = calls.map((call) => ({ call: call.to }));
   // A fallback is called instead of other work, which it does for the request.
   if (work.length === 0 || isEssential(work, scenario) || isDatabase(to, scenario)) return "always";
+  if (ACCESS_CONTROL.test(to)) return "always";
   const shares = Object.values(requests).map(({ does }) => shareOfOnlyCall(does, from, to, scenario));
   const most = Math.max(0, ...shares);
   return most > ALL ? "always" : most > 0 ? "someAnswer" : "perhaps";

@@ -45,6 +45,7 @@ export function first(view: View, map?: Markup): Markup {
   const below = findings
     .filter((finding) => finding.question === "what" && !isShown(finding))
     .filter(({ kind }, i) => i < FINDINGS_MAX || kind === "goals")
+    .concat(findings.filter(({ kind }) => kind === "otherSeeds"))
     .map((finding) =>
       finding.kind === "noVerdict" && plainText(finding.why) === plainText(title)
         ? (finding.hint ?? [])

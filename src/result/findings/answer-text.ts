@@ -33,8 +33,6 @@ export type AnswerFinding =
     }
   /** Why the met goals of a run say less than they seem to. */
   | { readonly kind: "caveat"; readonly run: string; readonly caveat: string }
-  /** Runs that miss a goal although the run with the scenario's own seed does not, and the seed of the first. */
-  | { readonly kind: "otherSeeds"; readonly missing: number; readonly of: number; readonly seed: string }
   /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
   | { readonly kind: "tipping"; readonly runs: number }
   /** Values that miss no further goal, and lose not many more requests. */
@@ -200,8 +198,6 @@ function answerText(finding: AnswerFinding): string | string[] {
       return "No goal is clearly missed.";
     case "caveat":
       return `A warning from ${finding.run}: ${finding.caveat}.`;
-    case "otherSeeds":
-      return `Chance decides: the scenario misses a goal in ${finding.missing} of ${finding.of} runs. To see such a run, use --seed=${finding.seed}.`;
     case "tipping":
       return `Near this limit, some runs fare far worse than others. The lower value held in ${finding.runs} runs, but a rare run may still miss a goal.`;
     case "noWorse":

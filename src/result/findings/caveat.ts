@@ -1,6 +1,7 @@
 import { failuresOf, optionalCalls } from "../first/gone-without.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { requestNoun } from "../first/words.ts";
+import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { msg, type Sentence } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
@@ -39,3 +40,7 @@ export function caveatOfCheck(result: Result): Sentence | undefined {
     (isMostlyDegraded ? msg`most answers to ${requestNoun(result, most.step)} were degraded` : undefined)
   );
 }
+
+/** Whether services repeat calls. Retries may bring down a few runs, of which the other runs show nothing. */
+export const hasRetries = ({ services = {}, scale }: Result): boolean =>
+  Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);

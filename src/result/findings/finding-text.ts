@@ -26,6 +26,7 @@ import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
+import { chanceText } from "./chance-text.ts";
 import { cause, effectText, moreText, outcomeAndGoals, overText, remedy, sameText } from "./change-text.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 import { savedBy } from "./comparison.ts";
@@ -136,12 +137,14 @@ export function findingText(result: Result, finding: Finding): Sentence {
         ? msg`Other random numbers confirm ${finding.isOfCause ? `the cause${finding.isOfSeveral ? "s" : ""}` : finding.isOfSeveral ? "all of this" : "this"} in ${runs}.`
         : ["Other random numbers were not tried."];
     }
+    case "otherSeeds":
+      return chanceText(result);
     case "moment":
       return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
       const part = { name: partLabel(result, finding.part) };
       const hasRemedy = result.cures?.some(({ standby }) => standby === undefined);
-      return msg`${hasRemedy ? "No change that was tried is enough" : "Each change that was tried helps too little, or does other harm"}. Consider a standby for ${part} (not simulated).`;
+      return msg`${hasRemedy ? "No change that was tried is enough" : "No fix was found"}. Consider a standby for ${part} (not simulated).`;
     }
   }
 }

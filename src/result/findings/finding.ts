@@ -257,6 +257,8 @@ export type Finding = {
       /** Whether it follows several fixes, or several causes without a fix. */
       readonly isOfSeveral: boolean;
     }
+  /** Other seeds miss goals that this run does not miss: see `missedByChance` of the result. */
+  | { readonly kind: "otherSeeds" }
   | {
       /** Parts that failed as a whole, which no setting replaces. */
       readonly kind: "standby";

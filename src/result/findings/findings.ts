@@ -112,6 +112,7 @@ function firstRemedies(all: readonly Finding[]): Finding[] {
 
 /** Whether other seeds confirm the causes and remedies that a reader sees first. Those that they do not confirm say so themselves. */
 function certainty(result: Result): Finding[] {
+  if (result.missedByChance !== undefined) return [{ question: "sure", kind: "otherSeeds", weight: 0 }];
   const first = firstFindings(result, ["why", "help"]);
   const fixes = first.filter(({ kind }) => kind === "remedy").length;
   const isOfCause = fixes === 0;

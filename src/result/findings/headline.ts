@@ -25,6 +25,7 @@ import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { clauseOf, smallestOf } from "./causes.ts";
+import { unluckyRunsText } from "./chance-text.ts";
 import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
 import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
 import { unfinishedUpdateText } from "./cut-off.ts";
@@ -170,6 +171,8 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
 function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Sentence[] {
   const groups = faultGroupsOf(result);
   const met = withText(of, () => lowerFirst(metText(of, "goal").text));
+  if (result.missedByChance !== undefined)
+    return [msg`${met} this time, but not in ${unluckyRunsText(result)}`];
   const [first] = groups;
   if (first === undefined) {
     const isNearly = unansweredRequests(result).value > 0;

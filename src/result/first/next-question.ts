@@ -26,7 +26,11 @@ export function nextQuestion(result: Result): "cure" | "room" | undefined {
   if (doubt !== undefined) return isGrowing && result.complete ? "cure" : undefined;
   if (goals.some(({ isKept }) => isKept === false)) return "cure";
   // Neither a goal that may be missed nor threads that are blocked for good leave room for more load.
-  if (goals.some(({ isKept }) => isKept === null) || blockedThreadsText(result) !== undefined)
+  if (
+    goals.some(({ isKept }) => isKept === null) ||
+    result.missedByChance ||
+    blockedThreadsText(result) !== undefined
+  )
     return undefined;
   if (tone !== "bad") return saturatedAtEndText(result) === undefined ? "room" : undefined;
   // The search for a fix assumes a goal for requests only if the scenario has none.

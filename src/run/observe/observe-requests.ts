@@ -25,7 +25,7 @@ import { Histogram } from "../../stats/histogram.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { countsOf, latenciesOf } from "../collect-steps.ts";
 import { isBad } from "../recovery/recovered.ts";
-import { withoutLaterOutages } from "./later-outages.ts";
+import { endOfTrouble, withoutLaterOutages } from "./later-outages.ts";
 import { type BudgetMeasurements, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
 import {
   type Counts,
@@ -39,6 +39,7 @@ import {
   stepNumbers,
 } from "./request-outcomes.ts";
 import { requestsTogether } from "./requests-together.ts";
+import { stalledSeconds } from "./stalled.ts";
 import { type LatencyBudget, type Times, Unanswered } from "./unanswered.ts";
 
 type Figures = "availability" | "refused" | "failed" | "goodput" | "amplification";
@@ -256,8 +257,14 @@ export function observeRecovery(
   let samples = 0;
   /** Requests since the last bad second. */
   let calm = { answered: 0, offered: 0 };
-  for (const second of slicesOf(span, STEP_WINDOW_MS)) {
-    const { offered, full, degraded } = outcomesIn(counts, steps, second);
+  const seconds = slicesOf(span, STEP_WINDOW_MS);
+  const overMs = endOfTrouble(scenario, budget.fault, fromMs);
+  const during = seconds.filter((second) => second.toMs <= overMs);
+  const stalls = steps.map((step) => stalledSeconds(counts, step, during));
+  for (const second of seconds) {
+    const { offered } = outcomesIn(counts, steps, second);
+    const answering = steps.filter((_, i) => !stalls[i]?.has(second));
+    const { full, degraded } = outcomesIn(counts, answering, second);
     if (offered > 0) {
       samples++;
       lastMs = second.toMs;

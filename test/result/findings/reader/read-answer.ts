@@ -57,7 +57,8 @@ function verdictOnFinding(
   if (kind === "recovery") return isRecovery(asked, text, set);
   if (kind === "messages") return losesMessages(asked, text, set ?? []);
   if (kind === "inTime") return isInTime(asked, text, before);
-  if (set === undefined && kind !== "standby") return checked(FORMS, asked, text.replace(/\.$/, ""));
+  if (set === undefined && kind !== "standby" && kind !== "otherSeeds")
+    return checked(FORMS, asked, text.replace(/\.$/, ""));
   return isClaimOfRun(asked, text, set ?? []);
 }
 
@@ -70,6 +71,20 @@ async function isClaimOfRun({ own, answer, simulate }: Asked, text: string, set:
   const findings = (answer.findings ?? []).map((one) => ({ text: one.text, set: one.set ?? [] }));
   const [wrong] = await falseClaims({ ...own, reruns, findings }, simulate, [{ text, set }]);
   return wrong?.slice(text.length + 2, -1) ?? true;
+}
+
+/** Most warnings have the words of `hongbao run`. */
+async function isWarningOfRun(asked: Asked, warnings: string): Promise<Verdict> {
+  const { totals } = asked.own;
+  const [, step, rest = ""] =
+    /^(?:the (\S+) requests alone miss the goal “[^”]+”(?:; )?)?(.*)$/.exec(warnings) ?? [];
+  const kind = totals[step ?? ""];
+  if (step !== undefined && kind?.answered.full === kind?.offered) return "these requests are all answered";
+  if (rest.startsWith("most answers to "))
+    return (
+      Object.values(totals).some(({ answered }) => answered.degraded > answered.full) || "few are degraded"
+    );
+  return rest === "" || isClaimOfRun(asked, `But ${rest}.`.replace("But at the end", "At the end"), []);
 }
 
 /** A switch that is thrown at the last time still meets its goals. */
@@ -224,16 +239,11 @@ const FORMS: readonly Form<Asked>[] = [
       return down === "" || staysDown(asked, words, down);
     },
   ],
-  [
-    "Chance decides: the scenario misses a goal in .+ use --seed=(.+)",
-    async ({ own, simulate }, seed) => {
-      const run = await simulate([], { seed, k: own.scale.k });
-      return goalsOf(run).some((goal) => verdictOn(run, goal) === false) || "that seed misses no goal";
-    },
-  ],
+  ["A warning from the scenario’s own run: (.+)", isWarningOfRun],
+  ["At the end, (.+)", (asked, what) => isClaimOfRun(asked, `At the end, ${what}.`, [])],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|At the end, .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

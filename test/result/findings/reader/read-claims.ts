@@ -36,8 +36,9 @@ async function verdictsOn(
 ): Promise<Verdict[]> {
   if (question === "when")
     return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
+  if (text.startsWith("Chance decides")) return [await isMissedByChance(own, text, simulate)];
   const [, standby] =
-    /^(?:Each change that was tried helps too little, or does other harm|No change that was tried is enough)\. Consider a standby for (.+) \(not simulated\)\.$/.exec(
+    /^(?:No fix was found|No change that was tried is enough)\. Consider a standby for (.+) \(not simulated\)\.$/.exec(
       text,
     ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
@@ -60,6 +61,15 @@ async function verdictsOn(
     text.startsWith("What would help") ? await hasNoSideEffect(compared) : true,
     isSaidSure ? await isConfirmed(compared) : true,
   ];
+}
+
+/** The seed that the sentence names misses one of its goals, and the run itself misses none. */
+async function isMissedByChance(own: Json, text: string, simulate: Simulate): Promise<Verdict> {
+  const [, goals = "", seed = ""] = / misses (.+) in \d+ of \d+ runs\. .+ --seed=(.+)\.$/.exec(text) ?? [];
+  const misses = (run: Json) =>
+    run.goals?.some(({ id, isKept }) => isKept === false && goals.includes(`“${id}”`));
+  if (misses(own)) return "the run itself misses it";
+  return misses(await simulate([], { seed, k: own.scale.k })) || "that seed misses no such goal";
 }
 
 async function eachSentence<Context>(

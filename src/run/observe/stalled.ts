@@ -1,0 +1,28 @@
+import { sum } from "d3-array";
+import type { RequestCounts } from "../../model/measure/step-counts.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import type { Span } from "../../result/span.ts";
+import { countIn, outcomesIn } from "./request-outcomes.ts";
+
+/**
+ * The seconds of a fault in which a step that has lost requests gives no answer at all. Requests that arrive shortly before the end of a lock
+ * are answered after it, but the system has not recovered while they wait.
+ */
+export function stalledSeconds(
+  counts: readonly RequestCounts[],
+  step: number,
+  seconds: readonly Span[],
+): ReadonlySet<Span> {
+  const stalls: Span[][] = [[]];
+  for (const second of seconds)
+    if (countIn(counts, [step], second).answered === 0) stalls.at(-1)?.push(second);
+    else stalls.push([]);
+  const isOutage = (stall: readonly Span[]) => {
+    const outcomes = stall.map((second) => outcomesIn(counts, [step], second));
+    return (
+      sum(outcomes, ({ offered }) => offered) >= REPORTED_MIN &&
+      outcomes.some(({ refused, failed }) => refused + failed > 0)
+    );
+  };
+  return new Set(stalls.filter(isOutage).flat());
+}
