@@ -56,7 +56,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const missed = own.goalsThatAre("missed");
   const perhaps = [
     ...maybe.flatMap(({ goals }) => goals),
-    ...cures.flatMap(({ cure }) => cure.unconfirmedGoals ?? []),
+    ...cures.flatMap(({ cure, outcome }) => (cure.standby === undefined ? outcome.goalsThatAre("edge") : [])),
   ];
   const never = left.filter((goal) => !perhaps.includes(goal) && !own.isUnprovable(goal));
   const told = cures.map(({ cure }) => plainText(sizesText(cure.more)));
@@ -76,7 +76,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
     { kind: "undecided", all: own.goalsThatAre("edge") },
-    { kind: "tried", all: tried },
+    { kind: "tried", all: tried.filter((what) => !cures.some(({ cure }) => cure.what === what)) },
     { kind: "untried", all: untried },
   ];
   return {
@@ -176,7 +176,8 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   const isHelpless = list.found.length === 0;
   await addUnconditional(search);
   await addBoth(search);
-  if (!isQuick && own.isShort && untried.length === 0) await addOnTop(search);
+  if (!isQuick && own.isShort && untried.length === 0)
+    for (const first of partialFixes(list)) await addOnTop(search, first);
   const cures = await ranked(search);
   const left = missed.filter((goal) => list.unmet.includes(goal));
   // Without a complete search, something may still help.
@@ -215,20 +216,24 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
 /** A change brings goals closer if it leaves less than this share of their distance from their limits. */
 const CLOSER = 0.95;
 
-/** If goals are left, searches again on top of the change that spares most requests, or else comes closest, because two troubles may need two fixes. */
-async function addOnTop(search: CureSearch): Promise<void> {
+/** Changes to go on from, one without a condition and one with a condition: the change that spares most requests, or else comes closest. */
+const partialFixes = ({ found, partial }: CureList): Change[] =>
+  [false, true].flatMap((hasCondition): Change | Change[] => {
+    const fits = ({ condition }: Pick<Cure, "condition">) => (condition !== undefined) === hasCondition;
+    const best = least(
+      found.filter(({ cure }) => fits(cure)),
+      ({ outcome }) => outcome.people("unanswered") + outcome.people("late"),
+    );
+    const closest = least(partial.filter(fits), ({ distance }) => distance);
+    if (best !== undefined || closest === undefined || !(closest.distance < CLOSER)) return best?.cure ?? [];
+    return { what: closest.what, condition: closest.condition, more: [], set: [...closest.sets] };
+  });
+
+/** If goals are left, searches again on top of a change, because two troubles may need two fixes. */
+async function addOnTop(search: CureSearch, first: Change): Promise<void> {
   const { trials, list } = search;
   const isLeft = (goal: string) => list.missed.includes(goal) && list.unmet.includes(goal);
-  const closest = least(list.partial, ({ distance }) => distance);
-  const first: Change | undefined =
-    least(
-      list.found.filter(({ cure }) => cure.condition === undefined),
-      ({ outcome }) => outcome.people("unanswered") + outcome.people("late"),
-    )?.cure ??
-    (closest && closest.distance < CLOSER
-      ? { what: closest.what, more: [], set: [...closest.sets] }
-      : undefined);
-  if (first === undefined || !list.missed.some(isLeft)) return;
+  if (!list.missed.some(isLeft)) return;
   const onTop = trials.on(first.set);
   const { cures } = await cure(onTop, onTop.scenarioAt([]) as Scenario, true).catch((error: unknown) => {
     if (error instanceof RunLimitError) return { cures: [] };
@@ -254,7 +259,7 @@ async function addBoth(search: CureSearch): Promise<void> {
   if (first !== undefined && second !== undefined) await addTogether(search, first, second, areAll);
 }
 
-type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition">;
+type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;
 
 /** Adds two changes as one, if the goals that they meet together are worth it. */
 async function addTogether(
@@ -273,7 +278,7 @@ async function addTogether(
   if (outcome === undefined || !isWorthIt(outcome.goalsThatAre("kept"))) return;
   if (await harmsQuietDay(search, sets, coarse)) return;
   const both = [first, second];
-  const { condition } = second;
+  const condition = [...new Set(both.flatMap((one) => one.condition ?? []))].join(", and that ");
   const cost = sum(both, (one) => one.cost);
   list.add(
     outcome,
@@ -282,6 +287,7 @@ async function addTogether(
       more: both.flatMap(({ more }) => more),
       ...(condition && { condition }),
       ...(cost > 0 && { cost }),
+      ...(second.isUntuned && { isUntuned: true }),
     },
     { place: -1 },
   );

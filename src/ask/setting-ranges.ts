@@ -22,8 +22,8 @@ const FAR = [4, 32];
 const NEARER = 0.9;
 /** While a goal is missed, a value in a range loses at most this many times as many requests as the current one. */
 const WORSE = 1.5;
-/** How often an end is moved inwards if it is not confirmed. */
-const STEPS_MAX = 4;
+/** How often an end is moved inwards if it is not confirmed, each time twice as far. */
+const STEPS_MAX = 5;
 
 /** Settings that operators can change at once, at no cost. */
 const SETTINGS: readonly NumberParameter["role"][] = ["wait", "retry", "room", "breaker"];
@@ -209,7 +209,7 @@ export async function settings(
       const { holds, fails } = await findEdge(true, isGoodAt, { up, down: [], close: CLOSE });
       if (fails === null) return undefined;
       let end = holds ?? 1;
-      for (let step = 0; step < STEPS_MAX; step++, end = Math.max(1, end / CLOSE)) {
+      for (let step = 0; step < STEPS_MAX; end = Math.max(1, end / CLOSE ** (2 ** step)), step++) {
         const factor = middle * end ** way;
         // The current value stays in its range.
         if (isIn && factor ** way < 1) break;

@@ -364,11 +364,14 @@ export function amountOf(
 }
 
 /** The enlarged size that advice recommends. Sizes with a price grow by a factor of `BOUGHT_MAX` at most. */
-export const advisedAmount = (lever: Lever, factor: number): number =>
-  amountOf(
+export function advisedAmount(lever: Lever, wanted: number): number {
+  // A size that is not counted is told by its factor, which has one decimal.
+  const factor = lever.isCounted ? wanted : Math.ceil(10 * wanted - 1e-9) / 10;
+  return amountOf(
     lever,
     Math.min(factor, lever.factorMax ?? factor, lever.size.price === undefined ? factor : BOUGHT_MAX),
   );
+}
 
 /** The enlarged size as a result records it. */
 export const sizeOf = (lever: Lever, factor: number, tooFew = 1): Cure["more"][number] => ({

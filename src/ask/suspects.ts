@@ -4,6 +4,7 @@ import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { bottlenecks } from "../result/parts/bottlenecks.ts";
 import type { Result } from "../result/result.ts";
+import { sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
@@ -100,6 +101,17 @@ export function partsUnderSuspicion(
   return [...new Set(usual)].flatMap((lever) => {
     const sets = resizeOverrides(scenario, lever, ROOMY * lever.count);
     if (sets.length === 0) return [];
+    // Consumers without a partition have nothing to do.
+    const partitions = sizeParametersOf(scenario).find(
+      ({ key, count }) =>
+        lever.key.endsWith(".consumers") && key === `queues.${lever.name}.partitions` && count <= lever.count,
+    );
+    if (partitions !== undefined) {
+      const both = [...sets, ...resizeOverrides(scenario, partitions, ROOMY * partitions.count)];
+      return [
+        { faults: [], incidents: [], name: `consumers and ${partitions.what}`, isMore: true, sets: both },
+      ];
+    }
     const exceeded = limitsExceededBy(scenario, lever, ROOMY * lever.count);
     const name =
       exceeded.length === 0

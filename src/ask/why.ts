@@ -2,7 +2,7 @@ import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
-import { hasLittleHeadroom, headroomByPart } from "../result/parts/headroom.ts";
+import { hasLittleHeadroom, headroomByPart, isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { stepsOf } from "../result/steps.ts";
@@ -389,10 +389,13 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
   // Rules that first stopped servers after the last loss come last.
   const lostUntilMs = windowsWithLosses(result).at(-1)?.toMs ?? Number.POSITIVE_INFINITY;
   const early = { ...result, timeline: result.timeline.filter(({ atMs }) => atMs < lostUntilMs) };
+  const rules = rulesUnderSuspicion(scenario, early);
   return [
     [
       ...faultsUnderSuspicion(scenario, fromMs, toMs, result.clock.endedMs),
-      ...rulesUnderSuspicion(scenario, early),
+      ...rules,
+      // Servers that a rule adds may use up the connections of a database.
+      ...(rules.length > 0 ? connectionsUnderSuspicion(scenario, result) : []),
       ...safeguardsUnderSuspicion(scenario, early),
     ],
     [
@@ -411,7 +414,11 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
     [
       ...rulesUnderSuspicion(scenario, result),
       // Saturated parts that waited for others, and those that were nearly saturated.
-      ...partsUnderSuspicion(scenario, result, headroomByPart(result).filter(hasLittleHeadroom)),
+      ...partsUnderSuspicion(
+        scenario,
+        result,
+        headroomByPart(result).filter((room) => hasLittleHeadroom(room) || isGrowing(result, room)),
+      ),
     ],
   ];
 }

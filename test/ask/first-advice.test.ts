@@ -73,7 +73,7 @@ faults: [{kind: loseServers, service: web, ${which}at: 20s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
     expect(texts).toEqual([
-      expect.stringMatching(/^No fix was found\. Consider a standby for web \(not simulated\)\.$/),
+      expect.stringMatching(/^No sufficient fix was found\. Consider a standby for web \(not simulated\)\.$/),
     ]);
   },
 );
@@ -103,7 +103,9 @@ faults: [{kind: loseServers, service: claims, at: 20s, for: 20s}]
 budgets: [{id: claims, figure: availability, min: 99%}]
 `);
   expect(texts).toEqual([
-    expect.stringMatching(/^No fix was found\. Consider a standby for claims \(not simulated\)\.$/),
+    expect.stringMatching(
+      /^No sufficient fix was found\. Consider a standby for claims \(not simulated\)\.$/,
+    ),
   ]);
 });
 
@@ -275,13 +277,13 @@ traffic:
   login: {background: [{from: 0s, to: 60s, rate: 5/s}]}
 requests: {browse: {does: [call: site/browse]}, login: {does: [call: site/login]}}
 services:
-  site: {threads: 30, does: {browse: [logic: 10ms], login: [read: 1, call: identity]}}
-  identity: {threads: 200, does: [wait: 50ms]}
-faults: [{kind: grayService, service: identity, delay: 20s, at: 20s, for: 20s}]
+  site: {threads: 30, does: {browse: [logic: 10ms], login: [read: 1, call: avatars]}}
+  avatars: {threads: 200, does: [wait: 50ms]}
+faults: [{kind: grayService, service: avatars, delay: 20s, at: 20s, for: 20s}]
 budgets: [{id: all, figure: availability, min: 99.9%}]
 `);
-  expect(cures[0]).toMatchObject({ goals: [], set: ["services.site.calls.identity.timeout=400ms"] });
-  expect(cures[1]?.condition).toMatch("site may answer without identity");
+  expect(cures[0]).toMatchObject({ goals: [], set: ["services.site.calls.avatars.timeout=400ms"] });
+  expect(cures[1]?.condition).toMatch("site may answer without avatars");
 });
 
 test("A change that slowed all servers down is tried on one server first.", async () => {

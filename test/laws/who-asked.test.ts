@@ -83,7 +83,7 @@ services: {office: {servers: 1, threads: 2, cores: 2, queue: 2, does: [logic: 10
     const result = await run(scenarioOf(OFFICE, [budgets(fast)]));
     const { text, value } = goalWords(result, 0);
     expect(plainText(text)).toBe("99 in 100 visit requests answered within 1 s");
-    expect(plainText(value)).toMatch(/^[34]\d in 100$/);
+    expect(plainText(value)).toMatch(/^[34]\d in 100 in time$/);
   });
 
   test("on the mean is missed, too, if most requests are rejected", async () => {

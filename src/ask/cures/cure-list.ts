@@ -115,7 +115,12 @@ export class CureList {
     if (this.gainsByAnsweringLess(outcome, goals)) return false;
     const cure = cureRecord(this.result, own, outcome, { ...how, goals });
     found.push({ ...more, cure, outcome, place });
-    const without = (goals: readonly string[]) => goals.filter((goal) => !this.isKept(outcome, goal));
+    // A change that ends slow answers leaves the unanswered requests of another fault to another change.
+    const isOutageLeft =
+      2 * outcome.people("unanswered") > own.people("unanswered") &&
+      missed.some((goal) => own.isOf("availability", goal) && !goals.includes(goal));
+    const without = (goals: readonly string[]) =>
+      goals.filter((goal) => !this.isKept(outcome, goal) || (goal === MOST_ANSWERED_GOAL && isOutageLeft));
     this.unmet = without(this.unmet);
     if (how.condition !== undefined) return true;
     this.open = without(this.open);

@@ -1,5 +1,6 @@
 import { greatest, groups, sort, sum } from "d3-array";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
+import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { twoDigits } from "../limit/edge.ts";
 import { withoutFaults } from "../suspects.ts";
@@ -42,10 +43,21 @@ export async function eachAlone(
   );
 }
 
+/** The middle of the run, unless a job runs then. The traffic of this moment goes on for good, and a job would not. */
+function ordinaryMoment({ traffic, requests = {} }: Scenario, fromMs: number, toMs: number): number {
+  const jobs = curvesOf(traffic).flatMap(([name, { background }]) =>
+    requests[name]?.core === false ? background : [],
+  );
+  const momentAt = (share: number) => Math.round(fromMs + share * (toMs - fromMs));
+  const isFree = (ms: number) => jobs.every(({ from, to }) => ms < from || ms >= to);
+  return [1 / 2, 1 / 4, 3 / 4].map(momentAt).find(isFree) ?? momentAt(1 / 2);
+}
+
 /** For a scenario without trouble: a silence of each part that others call. */
 export function silences(trials: Trials, scenario: Scenario, runs: TroubleRuns["runs"]): TroubleRuns[] {
   const { services, partners } = estimateLoad(scenario);
   const { fromMs, toMs } = trials.setup.window;
+  const atMs = ordinaryMoment(scenario, fromMs, toMs);
   const called = (kind: string, key: string, parts: typeof services | typeof partners) =>
     [...parts].map(([name, { loads }]) => ({
       fault: `{kind: ${kind}, ${key}: ${name}`,
@@ -56,7 +68,7 @@ export function silences(trials: Trials, scenario: Scenario, runs: TroubleRuns["
     .sort((a, b) => b.calls - a.calls)
     .slice(0, PARTS_MAX);
   return parts.flatMap(({ fault }) => {
-    const sets = [`faults=[${fault}, silent: 100%, at: ${Math.round((fromMs + toMs) / 2)}ms, for: 30s}]`];
+    const sets = [`faults=[${fault}, silent: 100%, at: ${atMs}ms, for: 30s}]`];
     if (!trials.isValid(sets)) return [];
     return disturbancesOf(trials.scenarioAt(sets) as Scenario, fromMs, toMs).map(
       (disturbance) => new TroubleRuns(trials, disturbance, sets, runs),

@@ -35,9 +35,12 @@ export type Need =
 /** A request that spends a larger share of its time on a single call does nothing else. */
 const ALL = 0.9;
 
+/** Usual names of databases. */
+const DATABASE = /(?:^|[-_])(?:db|database|pg|postgres(?:ql)?|mysql)(?:$|[-_])/i;
+
 /** The work of a database does not say which of its transactions change data. */
 export const isDatabase = (name: string, { services = {}, faults }: Scenario): boolean =>
-  services[name]?.is === "database" ||
+  (services[name]?.is ?? (DATABASE.test(name) && "database")) === "database" ||
   services[name]?.maxConnections !== undefined ||
   faults.some((fault) => fault.kind === "lockTable" && fault.service === name);
 

@@ -17,8 +17,8 @@ export interface SettingFix {
   readonly lostCore?: number;
 }
 
-/** A harmless change without a condition, and its distance from the limits of the missed goals, as a share of the distance without it. */
-export interface PartialFix extends Pick<SettingChange, "what" | "sets"> {
+/** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
+export interface PartialFix extends Pick<SettingChange, "what" | "sets" | "condition"> {
   readonly distance: number;
 }
 
@@ -49,6 +49,8 @@ export async function settingFixes(
   const distanceOf = (outcome: TrialOutcome) => sum(missed, (goal) => Math.max(0, outcome.distanceOf(goal)));
   const ways: SettingFix[] = [];
   const harmless: SettingChange[] = [];
+  /** Changes that spare requests, but do a harm that another change may make up for. */
+  const mixed: SettingChange[] = [];
   const isCured = () =>
     ways.some((way) => way.goals.length > 0 && missed.every((goal) => way.goals.includes(goal)));
   for (const change of all) {
@@ -77,16 +79,22 @@ export async function settingFixes(
     const isHarmless = isUnconditional && !isRegression(as, outcome);
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
-    if (isHarmless) partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
+    if (!isRegression(as, outcome))
+      partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
+    if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
   }
-  const left = goals.filter((goal) => !ways.some((way) => way.goals.includes(goal)));
   const isNearlyEnough = ways.some(
     (way) => conditionsOf(way).length === 0 && (way.lost ?? 0) <= NEARLY * as.people("unanswered"),
   );
-  if (left.length > 0 && harmless.length > 1 && !isCured() && !isNearlyEnough) {
-    const together = await fewest(harmless, left, async (groups) =>
+  const withMixed = [...harmless, ...mixed].filter(
+    (change, i, some) => !some.slice(0, i).some((other) => sharesPath(other, change)),
+  );
+  for (const some of withMixed.length > harmless.length ? [harmless, withMixed] : [harmless]) {
+    const left = goals.filter((goal) => !ways.some((way) => way.goals.includes(goal)));
+    if (left.length === 0 || some.length < 2 || isCured() || isNearlyEnough) continue;
+    const together = await fewest(some, left, async (groups) =>
       (await tried(groups)).map((outcome) => new Set(keptIn(outcome))),
     );
     ways.push(...together.map(({ changes, goals: kept }) => ({ ...wayOf(changes), goals: kept })));

@@ -5,7 +5,7 @@ import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, constant, msg, type Sentence, sumAt, times, withText } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
-import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
+import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
@@ -101,15 +101,16 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
 function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
   const isFull = full.value >= FULL;
   const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
-  // A backlog that still grows at the end may not be late yet.
-  const isGrowing = result.goals?.some(({ unsettled }) => unsettled?.split(" ").includes(load.name)) === true;
   // Consumers get slower when the part that they call gets busier.
   const called = scenarioValue(result, "queues", load.name, "calls");
   const ifCalled = typeof called === "string" ? msg` if ${{ name: called }} keeps up` : [];
+  const spilled = result.books?.[load.name]?.spilled ? "; the queue spilled messages to disks" : "";
   if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
-    return isFull || isGrowing
+    return isFull || isGrowing(result, { load })
       ? [withText(full, () => "fell behind")]
-      : msg`at ${share} of the load that it can handle in time${ifCalled}${lateQueues(result).some(({ queue }) => queue === load.name) ? `, but messages were ${result.books?.[load.name]?.late === 0 ? "lost" : "late"} for another reason` : ""}`;
+      : lateQueues(result).some(({ queue }) => queue === load.name)
+        ? msg`${share} of its capacity used, yet messages were ${result.books?.[load.name]?.late === 0 ? "lost" : "late"}`
+        : msg`at ${share} of the load that it can handle in time${ifCalled}${spilled}`;
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
   const lasts = withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
   return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial ? " for at least" : " for") : ", averaged over"} ${lasts}`;

@@ -1,4 +1,4 @@
-import { countText } from "../number-text.ts";
+import { countText, durationText } from "../number-text.ts";
 import { plainLine } from "../terminal-text.ts";
 import { timetableLines } from "./alert-lines.ts";
 import type { AskResult } from "./asked.ts";
@@ -10,9 +10,11 @@ export function askResultLines(asked: AskResult): string[] {
   const isTold = (set: readonly string[]) =>
     asked.question !== "why" ||
     asked.findings?.some((finding) => finding.set?.join() === set.join()) !== false;
-  const changed = tries.filter(({ set }) => set.length > 0 && isTold(set));
+  const changed = tries.filter(({ set, what }) => set.length > 0 && isTold(set) && !isOnTheWay(asked, what));
   return [
-    ...[headline, ...(alerts === undefined ? details : timetableLines(alerts, details))].map(plainLine),
+    ...[headline, ...(alerts === undefined ? details : timetableLines(alerts, details))]
+      .map(plainLine)
+      .flatMap(asList),
     ...(changed.length === 0 ? [] : ["", "To reproduce:"]),
     ...changed.flatMap(({ what, command }) =>
       changed.length === 1 ? [`  ${command}`] : [`  # ${plainLine(what)}`, `  ${command}`],
@@ -21,4 +23,16 @@ export function askResultLines(asked: AskResult): string[] {
     "",
     `${runs} runs, ${countText(events)} events`,
   ];
+}
+
+/** Whether a duration was tried only on the way to the limit, so that no sentence names it. */
+const isOnTheWay = ({ duration }: AskResult, what: string): boolean =>
+  duration !== undefined &&
+  what.startsWith("for ") &&
+  ![duration.longestMs, duration.missedMs].some((ms) => ms !== null && what === `for ${durationText(ms)}`);
+
+/** Several changes that were tried get a line each. */
+function asList(line: string): string[] {
+  const changes = /^Tried: (.+)\.$/.exec(line)?.[1]?.split("; ") ?? [];
+  return changes.length < 3 ? [line] : ["Tried:", ...changes.map((change) => `  - ${change}`)];
 }

@@ -228,7 +228,12 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         other.isList &&
         other.goals.length > 0 &&
         other.weight > cause.weight &&
-        isWithin(cause.without, other.without),
+        isWithin(cause.without, other.without) &&
+        // Beside a part that is called a cause, "not enough" would belittle this part.
+        !causes.some(
+          (part) =>
+            part.goals.length > 0 && part.weight < cause.weight && isWithin(part.without, other.without),
+        ),
     );
     if (isPart && cause.goals.length === 0) return { ...cause, isPart };
     if (!decisive.includes(cause)) return cause;

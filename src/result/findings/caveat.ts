@@ -4,8 +4,10 @@ import { requestNoun } from "../first/words.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { msg, type Sentence } from "../message.ts";
-import { scenarioValue } from "../resolved.ts";
+import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
+import { hasPackets } from "../steps.ts";
+import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { cutOffText } from "./cut-off.ts";
 import { idleFaultText } from "./idle-fault.ts";
@@ -33,7 +35,11 @@ function lenientCheckText(result: Result): Sentence | undefined {
 export function caveatOfCheck(result: Result): Sentence | undefined {
   const most = mostReduced(result);
   const isMostlyDegraded = most !== undefined && most.share.value > LOSS_SHARES.most;
-  const atEnd = blockedThreadsText(result) ?? saturatedAtEndText(result);
+  const judged = scenarioList(result, "budgets").flatMap(({ queue, of, book }) =>
+    String(queue ?? of ?? book),
+  );
+  const lost = hasPackets(result) ? undefined : undeliveredText(result, judged);
+  const atEnd = blockedThreadsText(result) ?? saturatedAtEndText(result) ?? lost;
   return (
     caveatText(result) ??
     (atEnd && msg`at the end, ${atEnd}`) ??

@@ -1,5 +1,6 @@
 import { least } from "d3-array";
 import { amountText } from "../bill.ts";
+import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import {
@@ -30,6 +31,8 @@ import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 /** "ten times as many", if the shortage has named the same size. */
 export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
   const [, few, size] = /^too (few|little) (.+)$/.exec(plainText(what)) ?? [];
+  if (plainText(more) === `ten times ${plainText(what)}` && plainText(what).includes(" limit "))
+    return ["ten times that limit"];
   const [, inServers] = /^\w+ in the (servers of .+)$/.exec(size ?? "") ?? [];
   if (plainText(more) === `ten times the ${inServers}`) return ["ten times as many servers"];
   return plainText(more) === `ten times the ${size}`
@@ -195,7 +198,7 @@ export function contextText({ goals = [] }: Result, { partner, missed }: Finding
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined ? [] : [msg`This cause does so much harm only together with ${partner}.`]),
+    ...(partner === undefined ? [] : [msg`This cause does little or no harm without ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -427,6 +430,14 @@ function stillLostText(result: Result, { effect, measure, only, after }: Compari
     : [];
 }
 
+/** Why a goal on latency is still missed, although hardly any answer is slow. */
+function byLossesText({ goals = [] }: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {
+  const goal = goals.find(({ id }) => id === changed.limit?.id && missed.includes(id));
+  return goal?.text.includes(NO_ANSWER_COUNTS) && changed.after.value < TENTH * changed.before.value
+    ? [["Unanswered requests count as too slow."]]
+    : [];
+}
+
 /** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
 export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
   const { changed, goals } = finding;
@@ -449,9 +460,10 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
       " ",
     );
-  const verdicts = verdict(
-    verdictText("remedy", changed, goals, finding.missed, finding.undecided, finding.broken),
-  );
+  const verdicts = [
+    ...verdict(verdictText("remedy", changed, goals, finding.missed, finding.undecided, finding.broken)),
+    ...byLossesText(result, finding),
+  ];
   // A change that sheds requests on purpose is told by their kind.
   const harms =
     changed.effect === "worse" && changed.worse.length > 0

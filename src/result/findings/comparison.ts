@@ -236,6 +236,8 @@ function compare(
   const stillLost = missing.find(
     (one) =>
       one !== moreLost &&
+      // If hardly any message was only late, the count would be said twice.
+      one.before.value < (1 - WORTH_SAYING) * (before.late?.value ?? 0) &&
       one.after.value >= REPORTED_MIN * result.scale.k &&
       savedBy(one) < MINOR * one.before.value,
   )?.after;

@@ -143,8 +143,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
       const part = { name: partLabel(result, finding.part) };
-      const hasRemedy = result.cures?.some(({ standby }) => standby === undefined);
-      return msg`${hasRemedy ? "No change that was tried is enough" : "No fix was found"}. Consider a standby for ${part} (not simulated).`;
+      return msg`No sufficient fix was found. Consider a standby for ${part} (not simulated).`;
     }
   }
 }
@@ -260,7 +259,7 @@ function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sente
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   if (measured.good !== undefined)
     return msg` The last second with under ${withText(measured.good, (share) => figureText(share, "share"))} of the requests answered${measured.isOfFull ? " in full" : ""} came ${text(measured.value)} after the trouble began, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
-  return msg` The figure of ${{ name: goalsText([measured.id]) }} was ${text(measured.value)}, and its limit is ${text(measured.limit)}.${measured.countsLosses ? " Unanswered requests count as too slow." : ""}`;
+  return msg` The ${measured.what} was ${text(measured.value)}, and the limit of ${{ name: goalsText([measured.id]) }} is ${text(measured.limit)}.${measured.countsLosses ? " Unanswered requests count as too slow." : ""}`;
 }
 
 /** Follows "missed" if a finer scale may decide differently. */

@@ -104,6 +104,8 @@ export type Finding = {
       /** A missed goal whose figure no other finding counts. */
       readonly measured?: {
         readonly id: string;
+        /** The figure as a noun: "utilisation of web". */
+        readonly what: Sentence;
         readonly unit: Goal["unit"];
         readonly value: SourcedNumber;
         readonly limit: SourcedNumber;

@@ -2,6 +2,7 @@ import { min } from "d3-array";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { causes, goalsLeft } from "./causes.ts";
+import { isMinor as isMinorCause } from "./comparison.ts";
 import { comparisonOf, type Finding, type Moment, QUESTIONS, type Question } from "./finding.ts";
 import { harms } from "./harms.ts";
 import { moments } from "./moments/moments.ts";
@@ -20,9 +21,7 @@ import { remedies } from "./remedies.ts";
  */
 export const findingsOf = (result: Result, questions: readonly Question[] = QUESTIONS): Finding[] =>
   questions.flatMap((question) =>
-    SOURCES[question](result).sort(
-      (a, b) => UNPROVEN.indexOf(a.kind) - UNPROVEN.indexOf(b.kind) || b.weight - a.weight,
-    ),
+    SOURCES[question](result).sort((a, b) => rankOf(a) - rankOf(b) || b.weight - a.weight),
   );
 
 /** The findings on the course of the run, in order of time. */
@@ -42,6 +41,13 @@ const FIRST_MAX = { what: 2, why: 3, sure: 1, when: Number.POSITIVE_INFINITY };
 
 /** Kinds that come after proven causes, whatever their count. */
 const UNPROVEN: readonly Finding["kind"][] = ["during", "harmless"];
+
+/** Main causes come before minor causes. A size weighs only what other causes leave, which may be less than a minor cause weighs. */
+function rankOf(finding: Finding): number {
+  if (finding.kind === "cause") return isMinorCause(finding.without, finding.goals) ? -2 : -3;
+  return finding.kind === "tooSmall" ? -3 : UNPROVEN.indexOf(finding.kind);
+}
+
 /** Kinds that say little beside another finding on the same question. */
 const MINOR: readonly Finding["kind"][] = ["reduced", ...UNPROVEN];
 
@@ -59,7 +65,9 @@ export function firstFindings(
     const [first, ...others] = some.filter(({ kind }) => kind !== "goals");
     // What the first cause leaves may still miss a goal.
     const left = first && (goalsLeft(result, some) ? comparisonOf(first)?.after.value : undefined);
-    const small = SMALL * Math.min(first?.weight ?? 0, left || Number.POSITIVE_INFINITY);
+    // A small cause may be why an outage does not end.
+    const isOutlasted = first?.kind === "cause" && first.overMs !== undefined && first.faults.length === 0;
+    const small = isOutlasted ? 0 : SMALL * Math.min(first?.weight ?? 0, left || Number.POSITIVE_INFINITY);
     // "All requests were answered" must not stand alone if many answers lack something. The gala leaves out features by design.
     const isDegradedNews = ({ kind, weight }: Finding) =>
       kind === "reduced" && (weight > 0 || (first?.kind === "answered" && !hasPackets(result)));

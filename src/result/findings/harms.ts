@@ -2,7 +2,7 @@ import { LOST_COUNTS, NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { budgetNumber } from "../first/goal-scope.ts";
-import { budgetIdOf, budgetOf, isClaim } from "../first/goal-words.ts";
+import { budgetIdOf, budgetOf, figureNoun, isClaim } from "../first/goal-words.ts";
 import { mostReduced, muchReduced } from "../first/left-out.ts";
 import { peakOf } from "../first/peak.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
@@ -245,6 +245,7 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
   return {
     measured: {
       id: goal.id,
+      what: figureNoun(result, goal, place),
       unit: goal.unit,
       value,
       limit,

@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { pairs, sum } from "d3-array";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
@@ -142,7 +142,7 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
     result.series.steps[step].full,
     result.series.steps[step].degraded,
   ]);
-  const all = spellsOf(lostByWindow, byWindow(answers));
+  const all = inTwoOutages(spellsOf(lostByWindow, byWindow(answers)));
   const isOnAndOff = all.length > SPELLS_MAX;
   const [[from], [, to]] = [all[0], all.at(-1)] as [Spell, Spell];
   const start = (window: number) => startOf(result, "stepWindowMs", window);
@@ -193,6 +193,21 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: toldShare([spell], kinds) };
     }),
   };
+}
+
+/** A calm time separates two outages if it is this many times as long as any other calm time. */
+const LONG_CALM = 3;
+
+/** Joins spells on either side of a long calm time. "On and off" across that time would describe neither outage. */
+function inTwoOutages(spells: readonly Spell[]): readonly Spell[] {
+  const gaps = pairs(spells, ([, from], [to]) => ({ from, to, windows: to - from }));
+  const [longest, next] = gaps.sort((a, b) => b.windows - a.windows);
+  if (longest === undefined || next === undefined || longest.windows < LONG_CALM * next.windows)
+    return spells;
+  return [
+    [spells[0]?.[0] ?? 0, longest.from],
+    [longest.to, spells.at(-1)?.[1] ?? 0],
+  ];
 }
 
 /** A spell from the first to the last loss of some kinds of requests. */

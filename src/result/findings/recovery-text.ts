@@ -84,7 +84,10 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       ? ""
       : `Chance decides whether ${back + down === "" ? `the system recovers from ${unsure} of ${trouble}` : `it recovers from ${unsure}`}.`,
     finding.isWide ? "Chance decides in between." : "",
-    afterMs === undefined ? "" : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
+    // A queue that throws its backlog away recovers soon.
+    afterMs === undefined || lostMessages
+      ? ""
+      : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
     lostMessages && back !== ""
       ? `But in a run with ${back}, ${roundedCountText(lostMessages)} messages were lost or given up.`
       : "",

@@ -58,7 +58,9 @@ function found(result: Result): Finding[] {
     const unit = result.costs?.unit;
     return [
       {
-        ...{ question: "help", kind: "remedy", weight, changed, isForThisOnly: fitsOnlyThis },
+        ...{ question: "help", kind: "remedy", weight, changed },
+        // The condition may say as much.
+        isForThisOnly: fitsOnlyThis && !condition?.includes("gets no worse"),
         what: what === undefined ? sizesText(more) : [{ name: what }],
         isGenerous:
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),

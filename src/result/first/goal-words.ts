@@ -295,6 +295,26 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   }),
 };
 
+const FIGURE_NOUNS: Readonly<Record<string, (goal: GoalContext) => Sentence>> = {
+  meanLatency: (of) => msg`mean latency of ${stepWords(of)}`,
+  goodput: (of) => msg`rate of answers to ${requestsOf(of)}`,
+  amplification: () => ["number of attempts for each request"],
+  utilisation: (of) => msg`highest utilisation of ${partsOf(of)}`,
+  lag: () => ["longest replication lag"],
+  staleAge: () => ["age of stale data"],
+  staleReads: () => ["share of stale reads"],
+  queueAge: (of) => msg`age of the oldest message of ${queueWord(of, "queue")}`,
+};
+
+/** The figure of a goal as a noun, after "the". */
+export const figureNoun = (result: Result, goal: Goal, place: number): Sentence =>
+  FIGURE_NOUNS[figureOfGoal(result, goal)]?.({
+    result,
+    goal,
+    place,
+    budget: budgetOf(result, goal) ?? {},
+  }) ?? ["figure"];
+
 /** A recovery to this share of the requests needs no number. */
 const NEARLY_ALL = 0.999;
 
@@ -354,7 +374,7 @@ const isItem = ({ result, budget }: GoalContext): boolean =>
 function inTimeOf({ result, goal, place, budget }: GoalContext): Sentence | undefined {
   if (goal.inTime === undefined || typeof budget.quantile !== "number") return undefined;
   const whole = wholeOf(1 - budget.quantile);
-  return [withText(sumAt(result, "goals", place, "inTime"), (share) => partsText(share, whole))];
+  return msg`${withText(sumAt(result, "goals", place, "inTime"), (share) => partsText(share, whole))} in time`;
 }
 
 /** The parts that a budget names, or their family. */

@@ -31,6 +31,10 @@ const CROWDED = 0.8;
 export const hasLittleHeadroom = (part: Headroom): boolean =>
   hasNoHeadroom(part) || part.full.value >= CROWDED;
 
+/** Whether a part's backlog still grows at the end. Its messages may not be late yet. */
+export const isGrowing = ({ goals = [] }: Result, { load }: Pick<Headroom, "load">): boolean =>
+  goals.some(({ unsettled }) => unsettled?.split(" ").includes(load.name));
+
 /** Factor by which a part's load could grow; 1 if it is saturated. */
 export const headroomFactor = (part: Headroom): number => (hasNoHeadroom(part) ? 1 : 1 / part.full.value);
 
@@ -170,6 +174,9 @@ function ofBusiestConsumer(result: Result, { name }: PartLoad, mean: NonNullable
 /** A steady load can grow only until the consumers are busy all the time, whatever lag is allowed. */
 function fullestQueue(result: Result, load: PartLoad, stretches: readonly Span[]): FullestSpan {
   const backlog = highestBacklog(result, load, stretches);
+  // Consumers whose calls fail get nothing done, although no message waits for them.
+  const isIdle = [...load.full, ...(load.late ?? [])].every((share) => (share ?? 0) < FULL);
+  if (isIdle && (backlog?.full.value ?? 0) >= FULL) return busiest(result, load, stretches);
   const end = lastPartWindow(result) + 1;
   // The gala's rushes are short, so a time between faults shows no steady load.
   const [span] = stretches

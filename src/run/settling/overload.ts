@@ -111,8 +111,9 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   if (part === undefined || load === undefined) return undefined;
   const { rateRps: leastRps, heldMs } = load;
   const capacityRps = (1000 * part.places) / heldMs;
-  const { depthMax, calls = "" } = queuesByName(scenario.queues).get(queue) ?? {};
-  if (depthMax !== undefined || isHelped(queue, scenario)) return undefined;
+  const { depthMax, whenFull, calls = "" } = queuesByName(scenario.queues).get(queue) ?? {};
+  // Messages that are spilled to disks wait as they would in a queue without a limit.
+  if ((depthMax !== undefined && whenFull !== "spill") || isHelped(queue, scenario)) return undefined;
   const behind = traverseCalls([serviceOf(calls)], callGraphOf(scenario)).met;
   const service = servicesAsked(scenario, flow).find(
     (one) =>

@@ -257,9 +257,12 @@ const KINDS = {
     OLDER.loseCallCache,
     {
       service: reference("service", whatIf("The service that caches answers of other services")),
-      share: positive(share, whatIf("Share of the cache that is lost, and comes back empty")).prefault(
-        "100%",
-      ),
+      share: positive(
+        share,
+        whatIf(
+          "Share of the cache that is down during the fault, and comes back empty; a flush has `for: 1s`",
+        ),
+      ).prefault("100%"),
     },
   ),
   slowReplicas: kind([], (fault) => `replicas ${fault.factor} times as slow`, OLDER.slowReplicas, {

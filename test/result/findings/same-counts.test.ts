@@ -146,6 +146,6 @@ partners: {bank: {serviceTime: 500ms}}
 budgets: [{id: mean, figure: meanLatency, step: get, max: 400ms, clock: service}]
 `);
   expect(all).toContainEqual(
-    matching(/ The figure of the goal “mean” was 50\d ms, and its limit is 400 ms\.$/),
+    matching(/ The mean latency of \w+ requests was 50\d ms, and the limit of the goal “mean” is 400 ms\.$/),
   );
 });

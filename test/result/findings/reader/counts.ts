@@ -289,8 +289,8 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `The figure of the goal “(.+)” was (.+), and its limit is (.+)`,
-    (own, id, value, limit) => isFigure(own, id, value, limit),
+    "The .+ was (.+), and the limit of the goal “(.+)” is (.+)",
+    (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
   [
     "The last second with under .+ answered(?: in full)? came (.+) after the trouble began, and the goal “(.+)” allows (.+)",

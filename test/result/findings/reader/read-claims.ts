@@ -38,9 +38,7 @@ async function verdictsOn(
     return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
   if (text.startsWith("Chance decides")) return [await isMissedByChance(own, text, simulate)];
   const [, standby] =
-    /^(?:No fix was found|No change that was tried is enough)\. Consider a standby for (.+) \(not simulated\)\.$/.exec(
-      text,
-    ) ?? [];
+    /^No sufficient fix was found\. Consider a standby for (.+) \(not simulated\)\.$/.exec(text) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
   if (
     !/^(?:(?:Cause|Minor cause|Hardly a cause|Not a cause|What would help):|Even without|Leaving out only|Do not use) /.test(
