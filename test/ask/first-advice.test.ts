@@ -482,7 +482,8 @@ budgets:
   - {id: fresh, figure: queueAge, queue: readings, max: 1min}`);
   expect(cures[0]).toMatchObject({
     goals: ["charts", "fresh"],
-    set: [expect.stringContaining(".servers="), expect.stringContaining(".depthMax=")],
+    set: [expect.stringContaining(".depthMax="), expect.stringContaining(".servers=")],
+    condition: expect.stringContaining("replicas or shards"),
   });
 });
 

@@ -104,7 +104,7 @@ test("If health checks took servers out, the cure is a limit on their share, or 
   expect([spared.headline, ...spared.told]).toEqual([
     expect.stringMatching(/^What would help: health checks that a busy server of web still passes\./),
     "No fix was found for the goal “core”.",
-    expect.stringMatching(/^Tried: health checks that a busy server of web still passes; /),
+    expect.stringMatching(/^Tried: health checks that take out at most 30 % /),
   ]);
 });
 

@@ -198,7 +198,7 @@ export function contextText({ goals = [] }: Result, { partner, missed }: Finding
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined ? [] : [msg`This cause does little or no harm without ${partner}.`]),
+    ...(partner === undefined ? [] : [msg`This cause does so much harm only together with ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),

@@ -41,7 +41,7 @@ faults:
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
     matching(
-      /^Cause: second failed\. .* This cause does little or no harm without the failing partner first\./,
+      /^Cause: second failed\. .* This cause does so much harm only together with the failing partner first\./,
     ),
   );
 });

@@ -373,7 +373,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Unanswered requests count as too slow", ({ own }) => lostOf(own) > 0 || "all requests are answered"],
   [
-    "This cause does little or no harm without .+",
+    "This cause does so much harm only together with .+",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
