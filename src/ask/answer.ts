@@ -19,8 +19,9 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
   const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
   const records = [...found.filter(({ kind }) => !(isMissed && kind === "noneMissed")), ...doubts];
+  const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   for (const { id, min = 0 } of assumed)
-    records.push(...answerRecords({ kind: "assumedGoal", goal: id, min }));
+    records.push(...answerRecords({ kind: "assumedGoal", goal: id, min, isOfCore }));
   const [headline = "", ...told] = records.map(({ text }) => text);
   return {
     format: ASKED_FORMAT,

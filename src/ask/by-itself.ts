@@ -22,7 +22,7 @@ import { trialRecord } from "./answer-details.ts";
 import { SEEDS_MAX, windowOf } from "./base-run.ts";
 import { type Cures, cure } from "./cure.ts";
 import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
-import { missedByChanceIn } from "./doubts.ts";
+import { missedByChanceIn, withUnluckySeed } from "./doubts.ts";
 import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
@@ -56,6 +56,8 @@ const AFTER_COLLAPSE = 3;
 const IN_DOUBT = 6;
 /** Budget of events to try a run that meets its goals with other seeds: about two seconds of work. */
 const CHANCE_EVENTS = 3e6;
+const seedsForChance = ({ events }: Result): number =>
+  Math.min(SEEDS_MAX - 1, Math.floor(CHANCE_EVENTS / events));
 
 interface SearchSetup {
   /** Reads the scenario with overrides, and with its good budgets as goals. */
@@ -91,7 +93,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   const shown = firstFindings(own, ["why", "help"]).flatMap(
     (finding) => comparisonOf(finding)?.set.join(" ") ?? [],
   );
-  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + IN_DOUBT).slice(1));
+  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX).slice(1));
   const tried = async <One extends Rerun | Cure>(one: One, seeds: number, k = own.scale.k): Promise<One> => {
     if (usual === 0 || !shown.includes(one.set.join(" "))) return one;
     const before = await trials.runIfAffordable({ sets: [], k, seeds });
@@ -106,14 +108,23 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   );
   const seedsFor = ({ goals }: Cure) =>
     goals.some((goal) => shaky.includes(goal)) ? IN_DOUBT : hasCollapsed ? AFTER_COLLAPSE : usual;
-  const cures = own.cures && (await Promise.all(own.cures.map((cure) => tried(cure, seedsFor(cure)))));
+  // A fix is held to as many seeds as a run with that fix would be.
+  const confirmed = async (cure: Cure): Promise<Cure> => {
+    const found = await tried(cure, seedsFor(cure));
+    if (found === cure || cure.goals.length === 0) return found;
+    const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
+    return cure.caveat !== undefined || first?.mayBeLucky
+      ? withUnluckySeed(trials, found, seedsForChance(own))
+      : found;
+  };
+  const cures = own.cures && (await Promise.all(own.cures.map(confirmed)));
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };
 }
 
 /** Tries other seeds after a run that misses no goal, if retries or a warning suggest that the run was lucky. */
 export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick<Result, "missedByChance">> {
-  const { goals = [], events, scale } = own;
-  const seeds = Math.min(SEEDS_MAX - 1, Math.floor(CHANCE_EVENTS / events));
+  const { goals = [], scale } = own;
+  const seeds = seedsForChance(own);
   const isMet = goals.length > 0 && goals.every(({ isKept }) => isKept !== false);
   const mayTip = () => hasRetries(own) || caveatOfCheck(own) !== undefined;
   if (seeds < 2 || !isMet || judgementOf(own).doubt !== undefined || !mayTip()) return {};

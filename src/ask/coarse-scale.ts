@@ -82,7 +82,9 @@ export async function screenOf(trials: Trials, own: TrialOutcome): Promise<Scree
   const clear = [...own.goalsThatAre("missed"), ...own.goalsThatAre("kept")];
   for (let coarser = own.isQuick ? 1 : COARSER; ; coarser /= 2) {
     const k = coarser * own.trial.k;
-    const [as] = (await trials.run([{ sets: [], k, seeds: SEEDS }])) as [TrialOutcome];
+    const [as] = (coarser === 1 ? [own] : await trials.run([{ sets: [], k, seeds: SEEDS }])) as [
+      TrialOutcome,
+    ];
     const goals = clear.filter((goal) => as.stateOf(goal) === own.stateOf(goal));
     const unjudged = clear.filter((goal) => !goals.includes(goal));
     const isMissedUnseen = unjudged.some((goal) => own.stateOf(goal) === "missed");

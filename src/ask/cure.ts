@@ -24,7 +24,7 @@ import { mergeOverrides, pathOf } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, settings } from "./setting-ranges.ts";
-import { betterValueText, rangesData, tunedText } from "./setting-words.ts";
+import { betterValueText, rangesData, tunedChange } from "./setting-words.ts";
 import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
 import { MOST_ANSWERED_GOAL } from "./spared.ts";
 import { switchesThrown } from "./switches.ts";
@@ -76,7 +76,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
     { kind: "undecided", all: own.goalsThatAre("edge") },
-    { kind: "tried", all: tried.filter((what) => !cures.some(({ cure }) => cure.what === what)) },
+    {
+      kind: "tried",
+      all: tried.filter(
+        (what) =>
+          !cures.some(({ cure }) => cure.what === what || wordsOf(cure).startsWith(`${what} instead of `)),
+      ),
+    },
     { kind: "untried", all: untried },
   ];
   return {
@@ -173,6 +179,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     untried.push(what);
   }
   if (list.unmet.length > 0) await findNeededSizes(search);
+  if (!isQuick && own.isShort && untried.length === 0) await addCuresOfRun(search);
   const isHelpless = list.found.length === 0;
   await addUnconditional(search);
   await addBoth(search);
@@ -208,7 +215,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
       if (range.better === undefined) continue;
       if (await harmsQuietDay(search, range.better.sets, coarse))
         list.tried.add(`${betterValueText(range)} (${HARMFUL_OTHERWISE})`);
-      else list.add(range.better.outcome, { what: tunedText(range) });
+      else list.add(range.better.outcome, tunedChange(scenario, range));
     }
   }
 }
@@ -229,16 +236,40 @@ const partialFixes = ({ found, partial }: CureList): Change[] =>
     return { what: closest.what, condition: closest.condition, more: [], set: [...closest.sets] };
   });
 
+/** The cures of a quick search; none if it runs out of runs. */
+const quickCures = (trials: Trials): Promise<readonly Found[]> =>
+  cure(trials, trials.scenarioAt([]) as Scenario, true).then(
+    ({ cures }) => cures,
+    (error: unknown) => {
+      if (error instanceof RunLimitError) return [];
+      throw error;
+    },
+  );
+
+/** If goals are left, adds the fixes that `hongbao run` finds for them with its one seed. A longer search must not know less. */
+async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {
+  const isLeft = (goal: string) =>
+    list.missed.includes(goal) &&
+    list.unmet.includes(goal) &&
+    !list.found.some(({ outcome }) => outcome.stateOf(goal) === "edge");
+  if (!list.missed.some(isLeft)) return;
+  for (const { cure, place } of await quickCures(trials.on([], trials.setup.seeds.slice(0, 1)))) {
+    if (!cure.goals.some(isLeft)) continue;
+    const outcome = await trials.runIfAffordable({
+      sets: cure.set,
+      k: list.own.trial.k,
+      seeds: list.own.seedsAtLimit,
+    });
+    if (outcome !== undefined) list.add(outcome, cure, { place });
+  }
+}
+
 /** If goals are left, searches again on top of a change, because two troubles may need two fixes. */
 async function addOnTop(search: CureSearch, first: Change): Promise<void> {
   const { trials, list } = search;
   const isLeft = (goal: string) => list.missed.includes(goal) && list.unmet.includes(goal);
   if (!list.missed.some(isLeft)) return;
-  const onTop = trials.on(first.set);
-  const { cures } = await cure(onTop, onTop.scenarioAt([]) as Scenario, true).catch((error: unknown) => {
-    if (error instanceof RunLimitError) return { cures: [] };
-    throw error;
-  });
+  const cures = await quickCures(trials.on(first.set));
   const second = greatest(
     cures.filter(({ cure }) => cure.goals.some(isLeft)),
     ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),

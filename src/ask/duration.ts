@@ -28,7 +28,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const what = `fault whose duration could be varied${scenario.faults.some(({ kind }) => kind === "restartServers") ? ", apart from restarts, which this question leaves out" : ""}`;
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
-  const trouble = troubleWords({ kind: "faults", faults: [fault], atMs: fault.at }, scenario).one;
+  const trouble = troubleWords({ kind: "faults", faults: [fault], atMs: fault.at }, scenario);
   const keyOf = (i: number) => `faults.${segmentOf(scenario, i)}`;
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
@@ -55,7 +55,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const [longestMs, missedMs] = [limit.kept?.ms ?? null, limit.missed?.ms ?? null];
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
   const blocked =
-    longestMs === null ? [] : blockedIn(await trials.result(setsAt(longestMs)), longestMs, trouble);
+    longestMs === null ? [] : blockedIn(await trials.result(setsAt(longestMs)), longestMs, trouble.lasts);
   const isAllMet =
     (fault.for ?? 0) < (missedMs ?? Number.POSITIVE_INFINITY) &&
     anyway.length + limit.close.length + blocked.length === 0 &&
@@ -66,7 +66,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     findings: [
       ...blocked,
       ...(anyway.length > 0
-        ? [{ kind: "limit", fails: testedAt(`even without ${trouble}`, without) } as const]
+        ? [{ kind: "limit", fails: testedAt(`even without ${trouble.one}`, without) } as const]
         : []),
       ...(anyway.length > 0 && !isAlone && longestMs === null
         ? []

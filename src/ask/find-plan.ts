@@ -1,6 +1,8 @@
+import { greatest } from "d3-array";
 import { requestFindings } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
+import type { Span } from "../result/span.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
@@ -11,6 +13,7 @@ import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
 import { faultsUnderSuspicion, type Suspect } from "./suspects.ts";
 import { beginOf, beginOfFault, switchesOf, switchOverrides, type Thrown, troubleOf } from "./switches.ts";
+import { trafficPartsOf } from "./traffic-suspects.ts";
 import type { Trials } from "./trials.ts";
 
 /** A switch is worth using if it reduces a harm by at least this share. */
@@ -88,15 +91,19 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     if (effectOf(first[place] as TrialOutcome, outcome).does === "helps") onlyLater.add(one);
     [first[place], moments[place]] = [outcome, troubleMs];
   }
-  for (const [i, one] of available.entries()) await tryThrownBack(one, i);
+  for (const [i, one] of available.entries()) await tryThrownBack(one, i, endOf(faults));
   const troubles = disturbancesOf(scenario, fromMs, toMs);
   if (faults.length !== 1 && own.isShort && trials.hasRunsToSpare)
     for (const one of idle) await tryDuringEachTrouble(one, available.indexOf(one));
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
-  const rushMs = lastRushMs(scenario, await trials.result());
-  for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForRush(one, i, rushMs);
+  const rush = lastRush(scenario, await trials.result());
+  for (const [i, one] of available.entries()) {
+    if (rush === undefined || idle.includes(one)) continue;
+    await waitForRush(one, i, rush.fromMs);
+    if (!backs.has(one)) await tryThrownBack(one, i, rush.toMs);
+  }
   // The coarse scale identifies switches without effect; the others are tried at the scenario's own scale.
   const seen = available.map((_, i) => effectOf(as, first[i] as TrialOutcome).does);
   const active = available.filter((_, i) => seen[i] !== "nothing");
@@ -170,15 +177,16 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     harmless,
   };
 
-  /** A switch that does harm while it stays on may help, or help more, if it is thrown back when the faults end. */
-  async function tryThrownBack(one: Switch, place: number): Promise<void> {
-    const backMs = endOf(faults);
+  /** A switch that does harm while it stays on may help, or help more, if it is thrown back when the trouble ends. */
+  async function tryThrownBack(one: Switch, place: number, backMs: number): Promise<void> {
     const sets = switchOverrides(scenario, { switch: one, atMs: moments[place] ?? beginsMs, backMs });
     const leftOn = first[place] as TrialOutcome;
     const isInTime = backMs < toMs && backMs > (moments[place] ?? beginsMs);
     if (leftOn.isSameAs(as) || one.for !== undefined || !isInTime || !trials.isValid(sets)) return;
     const [outcome] = (await coarsely([sets], SEEDS)) as [TrialOutcome];
-    const rivals = effectOf(as, leftOn).does === "helps" ? [as, leftOn] : [as];
+    const isMilder =
+      isAsGood(leftOn, outcome) && outcome.totalOf("degraded") < (1 - WORTH) * leftOn.totalOf("degraded");
+    const rivals = effectOf(as, leftOn).does === "helps" && !isMilder ? [as, leftOn] : [as];
     if (rivals.some((rival) => effectOf(rival, outcome).does !== "helps")) return;
     first[place] = outcome;
     backs.set(one, backMs);
@@ -222,16 +230,14 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     if (does !== "harms" && spoiled.length === 0) [first[place], moments[place]] = [outcome, atMs];
   }
 
-  /** Moves a switch to the last rush before the losses, if it loses fewer requests then: a switch that sheds load does so from the start. */
+  /** Moves a switch to the last rush before the losses, unless it helps less then: a switch that sheds load does so from the start. */
   async function waitForRush(one: Switch, place: number, atMs: number): Promise<void> {
     if (atMs <= (moments[place] ?? atMs)) return;
     const [early, [late]] = [
       first[place] as TrialOutcome,
       (await coarsely([setsAt(one, atMs)], SEEDS)) as [TrialOutcome],
     ];
-    const isAsGood = early.goalsThatAre("kept").every((goal) => late.stateOf(goal) === "kept");
-    if (isAsGood && reducedHarms(early, late, WORTH).includes("unanswered"))
-      [first[place], moments[place]] = [late, atMs];
+    if (isAsGood(early, late)) [first[place], moments[place]] = [late, atMs];
   }
 
   async function suspectsAgainst(candidate: Switch): Promise<Suspect[]> {
@@ -247,6 +253,10 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     );
   }
 }
+
+const isAsGood = (before: TrialOutcome, after: TrialOutcome): boolean =>
+  before.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
+  reducedHarms(after, before).length === 0;
 
 const NOTHING = { does: "nothing", saved: [], spoiled: [] } as const;
 
@@ -309,10 +319,15 @@ async function oneByOne(
   }));
 }
 
-/** The start of the last rush before the first losses, in whole seconds; 0 without one [ms]. */
-function lastRushMs(scenario: Scenario, result: Result): number {
+/** The last rush that begins before the first losses, in whole seconds. */
+function lastRush(scenario: Scenario, result: Result): Span | undefined {
   const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
-  const rushes = curvesOf(scenario.traffic).flatMap(([, { rounds }]) => rounds.map(({ at }) => at));
-  const before = rushes.filter((at) => at <= (lost?.spells[0]?.fromMs.value ?? 0));
-  return 1000 * Math.floor(Math.max(0, ...before) / 1000);
+  const rushes = curvesOf(scenario.traffic)
+    .flatMap(([, curve]) => trafficPartsOf(curve))
+    .filter(
+      ({ fromMs }) =>
+        fromMs > result.clock.fromMs && fromMs <= (lost?.spells[0]?.fromMs.value ?? result.clock.toMs),
+    );
+  const last = greatest(rushes, ({ fromMs }) => fromMs);
+  return last && { fromMs: 1000 * Math.floor(last.fromMs / 1000), toMs: 1000 * Math.ceil(last.toMs / 1000) };
 }

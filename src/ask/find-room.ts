@@ -32,6 +32,9 @@ const CLOSE = 0.03;
 /** If several goals are missed above the limit, the two loads are brought closer this many times at most, to find those that are missed first. */
 const HALVINGS = 2;
 
+/** Factor between the loads at which harm without a goal is looked for. */
+const UNCOVERED_STEP = 1.25;
+
 /** Up to this load, the limit itself may be why seeds disagree at the current one. */
 const AMPLE = 1.15;
 
@@ -49,8 +52,8 @@ export interface Room {
   readonly close: readonly string[];
   /** A load below the limit that misses goals nevertheless, as with a scaling rule that stops too many servers. */
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
-  /** Harm without a goal at a load that meets the goals, as clauses: "most answers are degraded". */
-  readonly uncovered?: readonly string[];
+  /** Harm without a goal at a load that meets the goals, as clauses ("most answers are degraded"), and the lowest tested load with it. */
+  readonly uncovered?: { readonly load: number; readonly harms: readonly string[] };
   /** Harm without a goal at the current load, if that load meets the goals. */
   readonly uncoveredNow: readonly string[];
   /** The loads that the answer names, as they were run. */
@@ -136,8 +139,16 @@ export async function roomOf(
   const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
   const outcomeAt = async (x: number, seeds: number) =>
     (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
+  const uncoveredBelow = async (load: number): Promise<NonNullable<Room["uncovered"]>> => {
+    const harms = uncoveredHarm(scenario, await outcomeAt(load, 1)).filter(
+      (harm) => !uncoveredNow.some((now) => now.endsWith(harm.replace(/^(most|over a tenth)/, ""))),
+    );
+    const next = twoDigits(load / UNCOVERED_STEP);
+    const lower = harms.length > 0 && next > 1 ? await uncoveredBelow(next) : undefined;
+    return lower !== undefined && lower.harms.length >= harms.length ? lower : { load, harms };
+  };
   const confirming: TrialOutcome[] = [];
-  const goalsNot = async (state: GoalState, goals: readonly string[], x: number, seeds: number) => {
+  const goalsOtherThan = async (state: GoalState, goals: readonly string[], x: number, seeds: number) => {
     const outcome = await outcomeAt(x, seeds);
     confirming.push(outcome);
     return goals.filter((goal) => ![state, "unseen"].includes(outcome.stateOf(goal)));
@@ -145,7 +156,7 @@ export async function roomOf(
   const easier = judged.filter((goal) => figureOf(goal, scenario) !== "goodput");
   // Headroom promises the current load, too, which only one seed may have run.
   const hasHeadroom = found === "all hold" || (typeof found !== "string" && found.good > AMPLE);
-  const unclearNow = hasHeadroom ? await goalsNot("kept", easier, 1, own.seedsAtLimit) : [];
+  const unclearNow = hasHeadroom ? await goalsOtherThan("kept", easier, 1, own.seedsAtLimit) : [];
   if (unclearNow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearNow]);
   if (typeof found === "string") {
     const first = tested.broken(1 / MOST).map(({ id }) => id);
@@ -155,7 +166,7 @@ export async function roomOf(
         limit: undefined,
         beyond: "most",
         shown: [{ load: MOST, outcome: await outcomeAt(MOST, 1) }],
-        uncovered: uncoveredHarm(scenario, await outcomeAt(MOST, 1)),
+        uncovered: await uncoveredBelow(MOST),
       };
     const [least] = await trials.run([trialAt(1 / MOST, asked, SEEDS)]);
     return { ...known, first, least, limit: undefined, beyond: "least" };
@@ -181,8 +192,8 @@ export async function roomOf(
     unclearBelow,
     unclear,
   } = await testedLimit({ ...near, low: Math.max(1 / MOST, near.low) }, found.bad, {
-    unmet: (x) => goalsNot("kept", easier, x, seedsBelow),
-    unmissed: (x) => goalsNot("missed", brokenFirst, x, seedsAbove),
+    unmet: (x) => goalsOtherThan("kept", easier, x, seedsBelow),
+    unmissed: (x) => goalsOtherThan("missed", brokenFirst, x, seedsAbove),
   });
   if (unclearBelow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearBelow]);
   // A miss just above the current load would leave open what the user's own run has shown.
@@ -204,7 +215,7 @@ export async function roomOf(
   const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];
   return {
     ...{ ...known, limit, first: brokenFirst, unclear: unclearAbove, why, beyond: undefined },
-    uncovered: uncoveredHarm(scenario, await outcomeAt(limit.safe, 1)),
+    uncovered: await uncoveredBelow(limit.safe),
     shown: [
       { load: limit.safe, outcome: await outcomeAt(limit.safe, 1) },
       { load: limit.unsafe, outcome: above },

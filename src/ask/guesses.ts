@@ -5,7 +5,7 @@ import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.
 import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
 import { lossesOf } from "./losses.ts";
-import type { TrialOutcome } from "./outcome.ts";
+import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { type Overrides, pathOf } from "./overrides.ts";
 import type { Trials } from "./trials.ts";
 
@@ -164,6 +164,9 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   }
 
   const seen = tried.filter(({ outcome }) => changesGoals(outcome)).map(({ one }) => one);
+  const turned = tried.filter(({ outcome }) =>
+    screen.goals.some((goal) => outcome.stateOf(goal) === "kept" && screen.as.stateOf(goal) !== "kept"),
+  );
   const sure = await coarsely(seen, SEEDS);
   let open = await nearest(seen.filter((_, i) => changesGoals(sure[i] as TrialOutcome)));
   const turning: DecisiveGuess[] = [];
@@ -181,7 +184,9 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   return {
     ...{ own, screen },
     quiet: [...new Set(guessed.map(({ dial }) => dial))].flatMap((dial) =>
-      untried.has(dial) || seen.some((one) => one.dial === dial) ? [] : [dial.path],
+      untried.has(dial) || [...seen, ...turned.map(({ one }) => one)].some((one) => one.dial === dial)
+        ? []
+        : [dial.path],
     ),
     unsure: [...new Set(seen.flatMap(({ dial }) => (told.includes(dial) ? [] : [dial.path])))],
     all: new Set(guessed.map(({ dial }) => dial)).size,
@@ -246,9 +251,12 @@ function decisiveGuess(candidate: Candidate, outcome: TrialOutcome, goals: reado
 
 /** Goals whose outcome changed clearly between met and missed. */
 function changedGoals(outcome: TrialOutcome, before: TrialOutcome, goals: readonly string[]): string[] {
+  // Requests that fail are not slow, and publish no late messages.
+  const losesMore = reducedHarms(outcome, before).includes("unanswered");
   return goals.filter((goal) => {
     const now = outcome.stateOf(goal);
-    return (now === "kept" || now === "missed") && now !== before.stateOf(goal);
+    const isMet = now === "kept" && !outcome.isClose(goal) && !losesMore;
+    return (isMet || now === "missed") && now !== before.stateOf(goal);
   });
 }
 

@@ -51,7 +51,7 @@ export function undersizedParameters(
  */
 export function onlyBuffers(
   scenario: Scenario,
-  { key, name = "" }: SizeParameter,
+  { key, name = "" }: Pick<SizeParameter, "key" | "name">,
   sizes = ["threads"],
 ): boolean {
   const isAmong = sizes.some((size) => key === `services.${name}.${size}`);

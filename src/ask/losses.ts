@@ -41,15 +41,17 @@ export function lossesOfOne(
   return goals.length === 1 ? lossesOf(...args).filter(({ goal }) => goal === goals[0]) : [];
 }
 
-/**
- * Runs the unchanged scenario with several seeds: the first completely, the others as far as the missed goals need. A goal that
- * `hongbao run` calls missed counts as missed whatever other seeds show, because that run is what the user asks about.
- */
+/** Runs the unchanged scenario with several seeds: the first completely, the others as far as the missed goals need. */
 export async function ownOutcome(trials: Trials, scenario: Scenario): Promise<TrialOutcome> {
   const { k } = trials.setup.window;
   const [first] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
   const until = lossesOfOne(first.goalsThatAre("missed"), scenario, first);
   const [own] = (await trials.run([{ sets: [], k, seeds: SEEDS, until }])) as [TrialOutcome];
+  return withMissesOfRun(own, scenario);
+}
+
+/** A goal that `hongbao run` calls missed counts as missed whatever other seeds show, because that run is what the user asks about. */
+export function withMissesOfRun(own: TrialOutcome, scenario: Scenario): TrialOutcome {
   const { missedInRun } = own;
   const readings = [...own.readings].map(
     ([goal, all]) =>

@@ -116,7 +116,7 @@ export class TrialOutcome {
   get caveat(): string | undefined {
     const { caveat, budgets = [] } = this.replications[0] ?? {};
     const { id = "", alone } = budgets.find((figure) => figure.alone !== undefined) ?? {};
-    const ofOneKind = alone && `the ${alone.step} requests alone miss ${goalsText([id])}`;
+    const ofOneKind = alone && `judged alone, the ${alone.step} requests would miss ${goalsText([id])}`;
     return [ofOneKind, caveat].filter((text) => text !== undefined).join("; ") || undefined;
   }
 
@@ -149,6 +149,11 @@ export class TrialOutcome {
     return [...this.readings.values()].some(
       (all) => all.some(({ log }) => log < -FAR) && all.some((one) => hasFigure(one) && one.log > FAR),
     );
+  }
+
+  /** Whether retries or a warning suggest that a few other seeds fare far worse than these. */
+  get mayBeLucky(): boolean {
+    return seedsToConfirm(this, [this]) === SEEDS_MAX || (this.caveat !== undefined && this.isQuick);
   }
 
   /** Distance of a goal from its limit with the first seed, as a logarithm; below 0 it is met. */

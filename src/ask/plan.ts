@@ -71,7 +71,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
   const [best] = rowsThat("helps");
   const isWorseTogether =
-    best && together && reducedHarms(together, best.outcome, WORTH).includes("unanswered");
+    best &&
+    together &&
+    rowsThat("helps").length > 1 &&
+    reducedHarms(together, best.outcome, WORTH).includes("unanswered");
   const all =
     together && cureRecord(result, own, together, { what: combinedText(scenario, combined), goals });
   const isBest = rowsThat("helps").every(({ saved }) => saved.length < goals.length);

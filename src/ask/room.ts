@@ -1,7 +1,10 @@
-import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
+import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { findingsOf as findingsOfRun } from "../result/findings/findings.ts";
 import type { Tested } from "../result/findings/limit-text.ts";
+import { plainText } from "../result/message.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
+import { OWN_RUN } from "./doubts.ts";
 import { MOST, type Room, roomOf } from "./find-room.ts";
 import type { Bracket } from "./limit/bracket.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
@@ -30,8 +33,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     findings: [
       ...withFaults,
       // Threads that a fault has blocked for good may be why no load is safe.
-      ...findingsOn("what", await trials.result()).filter(
-        (one) => one.kind === "ofRun" && one.finding.kind === "unfinished",
+      ...findingsOfRun(await trials.result(), ["what"]).flatMap((one) =>
+        one.kind === "unfinished"
+          ? [{ kind: "caveat", run: OWN_RUN, caveat: `at the end, ${plainText(one.what)}` } as const]
+          : [],
       ),
       ...(without === undefined
         ? []
@@ -60,13 +65,16 @@ const triesOf = (room: Room | undefined, loadText: LoadText, given: string): Ans
   );
 
 /** The warning of the run at the highest load. Near a limit, nobody needs a warning of a saturated part. */
-const caveatOf = ({ beyond, uncovered, shown }: Room): string | undefined =>
-  beyond === "most" && !uncovered?.length ? shown?.[0]?.outcome.caveat : undefined;
+const caveatOf = (room: Room): string | undefined =>
+  room.beyond === "most" && !hasUncoveredHarm(room) ? room.shown?.[0]?.outcome.caveat : undefined;
+
+const hasUncoveredHarm = ({ uncovered, uncoveredNow }: Room): boolean =>
+  uncoveredNow.length + (uncovered?.harms.length ?? 0) > 0;
 
 function toneOf(room: Room): AnswerDetails["tone"] {
   const { never, byChance, close, limit, beyond } = room;
   if (never.length + missedNow(room).length > 0) return "bad";
-  if (byChance.length + close.length + (room.uncovered?.length ?? 0) > 0 || caveatOf(room)) return "warn";
+  if (byChance.length + close.length > 0 || hasUncoveredHarm(room) || caveatOf(room)) return "warn";
   if (limit === undefined) return beyond === "most" ? "good" : "bad";
   return isAtOwn(limit) ? "warn" : limit.at >= 1 ? "good" : "bad";
 }
@@ -100,7 +108,11 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
     ...(room.tippingRuns === undefined ? [] : [{ kind: "tipping", runs: room.tippingRuns } as const]),
     ...(caveat === undefined ? [] : [{ kind: "caveat", run: "the run at that load", caveat } as const]),
     { kind: "uncovered", all: room.uncoveredNow, tried: "even at the current load" },
-    { kind: "uncovered", all: (room.uncovered ?? []).filter((harm) => !room.uncoveredNow.includes(harm)) },
+    {
+      kind: "uncovered",
+      all: room.uncovered?.harms ?? [],
+      tried: `even ${loadText(room.uncovered?.load ?? 1)}`,
+    },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
     { kind: "needingLoad", all: room.needingLoad },
     { kind: "noLimit", all: missedNow(room) },

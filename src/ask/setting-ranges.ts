@@ -6,8 +6,9 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
 import { harmsQuietDay } from "./cures/quiet-day.ts";
+import { onlyBuffers } from "./lacking.ts";
 import { findEdge } from "./limit/edge.ts";
-import { lossesOf } from "./losses.ts";
+import { lossesOf, withMissesOfRun } from "./losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
 import type { Trials } from "./trials.ts";
@@ -22,6 +23,8 @@ const FAR = [4, 32];
 const NEARER = 0.9;
 /** While a goal is missed, a value in a range loses at most this many times as many requests as the current one. */
 const WORSE = 1.5;
+/** Factor between the lower end of a range without an upper end and the advised value. */
+const ABOVE_END = 1.5;
 /** How often an end is moved inwards if it is not confirmed, each time twice as far. */
 const STEPS_MAX = 5;
 
@@ -38,11 +41,14 @@ export interface Range {
   readonly isGood: boolean;
   /** A run with a value from the middle of the range, if the current value is outside. */
   readonly better: Value | undefined;
+  /** Whether the better value is above the current one. */
+  readonly isRaised: boolean;
   /** Whether a circuit breaker never opens with the better value. */
   readonly isSwitchedOff?: boolean;
 }
 
 interface Value {
+  readonly factor: number;
   readonly text: string;
   readonly sets: Overrides;
   readonly outcome: TrialOutcome;
@@ -57,8 +63,8 @@ interface Settings {
   readonly free: readonly NumberParameter[];
 }
 
-/** Retries by users and services. More of them multiply an overload, so they are never an improvement. */
-const isRetry = ({ path }: NumberParameter): boolean =>
+/** Retries by users and services. More of them, or shorter pauses between them, multiply an overload, so they are never an improvement. */
+export const isRetry = ({ path }: NumberParameter): boolean =>
   /^(client|network|requests\..+|services\..+)\.(callR|r)etries$/.test(path);
 
 /** Settings to consider; default: all. */
@@ -75,14 +81,22 @@ export async function settings(
   { isSetting = () => true, saving }: Wanted = {},
 ): Promise<Settings> {
   const { k: asked } = trials.setup.window;
-  const [own] = (await trials.run([{ sets: [], k: asked, seeds: SEEDS }])) as [TrialOutcome];
+  const [unchanged] = (await trials.run([{ sets: [], k: asked, seeds: SEEDS }])) as [TrialOutcome];
+  const own = withMissesOfRun(unchanged, scenario);
   const screen = await screenOf(trials, own);
   const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
   // In an overload that lasts to the end, a longer queue only holds requests until the traffic stops.
   const isLasting = requestFindings(await trials.result()).some(
     (one) => one.kind === "unanswered" && one.isOpenEnded,
   );
-  const mustNotGrow = (dial: NumberParameter) => isRetry(dial) || (isLasting && dial.path.endsWith(".queue"));
+  const isAdvisable = (dial: NumberParameter, factor: number) => {
+    const { path } = dial;
+    if (factor <= 1) return factor === 1 || !/\.(retryPause|backoff)\b/.test(path);
+    const isBuffer = path.endsWith(".queue")
+      ? isLasting
+      : onlyBuffers(scenario, { key: path, name: path.split(".")[1] ?? "" });
+    return !isRetry(dial) && !isBuffer;
+  };
   const all = numberParametersOf(scenario).filter((dial) => SETTINGS.includes(dial.role) && isSetting(dial));
   const dials = saving === undefined || own.isQuick ? all : await settingsNearGoals(saving);
 
@@ -108,7 +122,7 @@ export async function settings(
   await tryAll(FACTORS.slice(1, -1), effective);
 
   const advisable = (dial: NumberParameter, byFactor: ReadonlyMap<number, TrialOutcome> = new Map()) =>
-    [...byFactor].flatMap(([factor, outcome]) => (factor > 1 && mustNotGrow(dial) ? [] : [outcome]));
+    [...byFactor].flatMap(([factor, outcome]) => (isAdvisable(dial, factor) ? [outcome] : []));
   const goalsKeptIn = (outcome: TrialOutcome) =>
     screen.goals.filter((goal) => outcome.stateOf(goal) === "kept");
   // If a goal is at its limit, chance would decide the ends of its range.
@@ -174,11 +188,16 @@ export async function settings(
       !outcome.losesMoreMessages(outcome.trial.k === screen.k ? screen.as : own) &&
       !brokenGoals(own, outcome).some((goal) => !isDecided(goal) && !outcome.isClose(goal));
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));
-    if (good === undefined || good.length === factors.length) return undefined;
+    // A short time-out may meet a goal on latency at too high a price, and a long one a goal on availability.
+    const gained = wanted.filter((goal) => screen.as.stateOf(goal) !== "kept");
+    const otherRange = () =>
+      gained.length === 0 ? undefined : rangeOf(dial, byFactor, [...unconfirmed, ...gained]);
+    if (good === undefined) return otherRange();
+    if (good.length === factors.length) return undefined;
     const [first, last] = [factors[good.from] as number, factors[good.from + good.length - 1] as number];
-    if (first > 1 && mustNotGrow(dial)) return undefined;
-    const middle = Math.sqrt(first * last);
     const isIn = first <= 1 && last >= 1;
+    if (!isIn && !isAdvisable(dial, first)) return undefined;
+    const middle = Math.sqrt(first * last);
     // More answers may miss a goal on latency. A range that excludes such values would be bad advice.
     const isFarBetter = (factor: number) =>
       (factor < first || factor > last) &&
@@ -186,14 +205,14 @@ export async function settings(
       reducedHarms(screen.as, byFactor.get(factor) as TrialOutcome, 1 / 4).includes("unanswered");
     if (isIn && Number.isFinite(lostMax) && factors.some(isFarBetter)) return undefined;
     // Only settings that meet a wanted goal with another value are of interest.
-    if (saving?.every((goal) => isIn || !wanted.includes(goal))) return undefined;
+    if (saving?.every((goal) => isIn || !wanted.includes(goal))) return otherRange();
     const better = isIn ? undefined : await valueAt(dial, middle);
     // Other seeds may confirm only some of the goals.
     const unmet = wanted.filter((goal) => better !== undefined && better.outcome.stateOf(goal) !== "kept");
     if (unmet.length > 0) return rangeOf(dial, byFactor, [...unconfirmed, ...unmet]);
     // Meeting goals by answering fewer requests is no improvement.
     if (better && (!isGood(better.outcome) || reducedHarms(better.outcome, own).includes("unanswered")))
-      return undefined;
+      return otherRange();
     const isHeld = async (factor: number) => {
       const sets = setsAt(dial, factor) ?? [];
       const [outcome] = (await trials.run([{ sets, k: screen.k, seeds: 1, until }])) as [TrialOutcome];
@@ -226,8 +245,14 @@ export async function settings(
     const to =
       (await endOf(1, last, factors[good.from + good.length])) ??
       (isIn && isRetry(dial) ? await valueAt(dial, 1) : undefined);
-    const isSwitchedOff = better !== undefined && (await staysClosed(dial, better));
-    return { dial, from, to, isGood: isIn, better, isSwitchedOff };
+    // A range without an upper end has no middle.
+    const modest =
+      first > 1 && from !== undefined && to === undefined && ABOVE_END * from.factor < middle
+        ? await valueAt(dial, ABOVE_END * from.factor)
+        : undefined;
+    const advised = modest !== undefined && isGood(modest.outcome) ? modest : better;
+    const isSwitchedOff = advised !== undefined && (await staysClosed(dial, advised));
+    return { dial, from, to, isGood: isIn, isRaised: first > 1, better: advised, isSwitchedOff };
   }
 
   async function staysClosed({ path }: NumberParameter, { sets }: Value): Promise<boolean> {
@@ -242,7 +267,7 @@ export async function settings(
   async function valueAt(dial: NumberParameter, factor: number): Promise<Value> {
     const sets = setsAt(dial, factor) ?? [];
     const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
-    return { text: dial.times(factor)?.text ?? dial.text, sets, outcome };
+    return { factor, text: dial.times(factor)?.text ?? dial.text, sets, outcome };
   }
 }
 

@@ -1,4 +1,7 @@
+import type { Cure } from "../result/cures.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import type { Range } from "./setting-ranges.ts";
+import { conditionOf } from "./sizing.ts";
 
 /** The value that was tried, in words: "a queue of 110 before each server of web instead of 20" */
 export function betterValueText({ dial: { path, text }, better }: Range): string {
@@ -10,8 +13,17 @@ export function betterValueText({ dial: { path, text }, better }: Range): string
   return `${what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry")} instead of ${text}`;
 }
 
+/** The better value of a setting as a cure describes it. */
+export function tunedChange(scenario: Scenario, range: Range): Pick<Cure, "what" | "condition"> {
+  const { path } = range.dial;
+  const condition = range.isRaised
+    ? conditionOf(scenario, { key: path, name: path.split(".")[1] ?? "" })
+    : undefined;
+  return { what: tunedText(range), ...(condition && { condition }) };
+}
+
 /** The value that was tried, and the values that meet its goals. A range with an open end is left out, because extreme values do other harm. */
-export function tunedText(range: Range): string {
+function tunedText(range: Range): string {
   const { from, to } = range;
   if (range.isSwitchedOff)
     return `${betterValueText(range)} (it then never opens in this run, as if there were none)`;
@@ -58,6 +70,8 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   [/^requests\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for ${name} requests`],
   [/^requests\.([^.]+)\.retries$/, (amount, name) => `${amount} retries of ${name} requests`],
   [/^partners\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for calls to ${name}`],
+  [/^partners\.([^.]+)\.connections$/, (amount, name) => `${amount} connections to ${name}`],
+  [/^services\.([^.]+)\.maxConnections$/, (amount, name) => `a limit of ${amount} connections at ${name}`],
   [/^client\.retryPause$/, (amount) => `a pause of ${amount} before clients retry`],
   [/^client\.retries$/, (amount) => `${amount} retries by clients`],
   [/^client\.timeout\.(\w+)$/, (amount, name) => `a time-out of ${amount} of clients on ${name}`],

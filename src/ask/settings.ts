@@ -4,11 +4,11 @@ import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts
 import { cure, remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
 import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
-import { inHarderTrouble } from "./cures/rank.ts";
+import { stressTested } from "./cures/rank.ts";
 import { pathOf } from "./overrides.ts";
 import { rejectionOf } from "./setting-changes/regression.ts";
-import { settings } from "./setting-ranges.ts";
-import { amountText, betterValueText, rangesData, tunedText } from "./setting-words.ts";
+import { isRetry, settings } from "./setting-ranges.ts";
+import { amountText, betterValueText, rangesData, tunedChange } from "./setting-words.ts";
 import type { Trials } from "./trials.ts";
 
 /** Settings that would meet missed goals, then the ranges in which the others meet all goals. */
@@ -26,21 +26,27 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (rejection === undefined)
       better.push(
-        await inHarderTrouble({ trials, scenario }, own, {
-          cure: cureRecord(result, own, outcome, { what: tunedText(range), goals }),
+        await stressTested({ trials, scenario }, own, {
+          cure: cureRecord(result, own, outcome, { ...tunedChange(scenario, range), goals }),
           outcome,
-          place: 0,
+          place: Number(range.isSwitchedOff === true),
         }),
       );
     else rejected.push(`${betterValueText(range)} (${rejection})`);
   }
   const unmetBy = (cures: readonly Found[]) =>
     missed.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
-  const cures = [...(await settingCures(trials, scenario, unmetBy(better))), ...better];
+  // A value with a condition, or one that switches a safeguard off, is a last resort.
+  const plain = better.filter(({ cure, place }) => cure.condition === undefined && place === 0);
+  const combined = await settingCures(trials, scenario, unmetBy(plain));
+  const cures = [...new Set([...combined, ...plain, ...better])].sort(
+    (a, b) => b.cure.goals.length - a.cure.goals.length,
+  );
   const left = unmetBy(cures);
+  const isUntold = (goal: string) => !cures.some(({ cure }) => cure.goals.includes(goal));
   const close = own.marginalGoals;
   const advised = cures.flatMap(({ cure }) => cure.set.map(pathOf));
-  const good = ranges.filter(({ isGood }) => isGood);
+  const good = ranges.filter(({ isGood, dial }) => isGood && !advised.includes(dial.path));
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
     { kind: "unmet", all: left, tried: "single setting" },
@@ -48,7 +54,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ...good.map((range): AnswerFinding => {
       const { path, text } = range.dial;
       const amount = amountText(range);
-      const holds = `if ${path} ${amount === text ? `stays at ${text}` : `is ${amount} (now ${text})`}`;
+      if (amount === text)
+        return { kind: isRetry(range.dial) ? "neededRetries" : "noLeeway", all: [`${path} (now ${text})`] };
+      const holds = `if ${path} is ${amount} (now ${text})`;
       const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
       // Goals that are left out end a range, too, so the others would seem to end there.
       return missed.length + close.length === 0
@@ -64,8 +72,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
           : free.map(({ path }) => path).filter((path) => !advised.includes(path)),
     },
     { kind: "eachAlone", all: good.length > 1 ? good.map(({ dial }) => dial.path) : [] },
-    { kind: "unjudged", all: screen.unjudged },
-    { kind: "close", all: close },
+    { kind: "unjudged", all: screen.unjudged.filter(isUntold) },
+    { kind: "close", all: close.filter(isUntold) },
   ];
   return {
     tone: missed.length === 0 ? "good" : cures.length > 0 ? "warn" : "bad",

@@ -58,15 +58,16 @@ export function lastResorts(scenario: Scenario, result: Result): (size: SizePara
 }
 
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */
-export function conditionOf(scenario: Scenario, { key, name = "" }: SizeParameter) {
+export function conditionOf(scenario: Scenario, { key, name = "" }: Pick<SizeParameter, "key" | "name">) {
   const service = scenario.services?.[name];
   if (key === `services.${name}.servers` && service?.servers === 1 && isDatabase(name, scenario))
     return `the work of ${name} can be spread over replicas or shards`;
-  if (/^partners\..+\.connections$/.test(key)) return `${name} can take as many`;
+  if (/^(partners\..+\.c|services\..+\.maxC)onnections$/.test(key)) return `${name} can take as many`;
   if (key === `partners.${name}.limit`) return `${name} agrees`;
-  return key.endsWith(".threads") && service?.cores === undefined && callsOfService(service).length === 0
-    ? `${name} has CPU time to spare`
-    : undefined;
+  if (!key.endsWith(".threads")) return undefined;
+  if (service?.cores === undefined && callsOfService(service).length === 0)
+    return `${name} has CPU time to spare`;
+  return isDatabase(name, scenario) ? `${name} has the memory for as many connections` : undefined;
 }
 
 /** A size that may grow less than others: it needs less, or a limit allows no more. */
@@ -297,7 +298,11 @@ export class Sizing {
             least.factor,
             goals.length > 0 ? seeds : SEEDS,
           );
-          if (outcome === undefined || outcome.losesMoreMessages(this.own)) break;
+          if (
+            outcome === undefined ||
+            [this.own, least.outcome].some((other) => outcome.losesMoreMessages(other))
+          )
+            break;
           // If some seeds collapse and others do not, their ranges overlap, however far the means are apart.
           const lost = [outcome, least.outcome].map((one) => one.people("unanswered")) as [number, number];
           if (isClearlyMore((1 - NO_WORSE) * lost[0], lost[1], outcome.trial.k)) break;

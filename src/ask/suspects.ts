@@ -2,7 +2,7 @@ import { timeOfDay } from "../result/clock-text.ts";
 import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
-import { bottlenecks } from "../result/parts/bottlenecks.ts";
+import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts";
 import type { Result } from "../result/result.ts";
 import { sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
@@ -13,7 +13,6 @@ import { faultNoun, namedFault } from "./edge/words.ts";
 import { limitsExceededBy, resizeOverrides, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
-import { connectionRefusers } from "./setting-changes/connections.ts";
 import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
@@ -165,7 +164,7 @@ export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Susp
 
 /** Limits on open connections, because of which some servers had none. */
 export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  connectionRefusers(scenario, result).map((to) => {
+  connectionRefusers(result).map((to) => {
     const { maxConnections = 0 } = scenario.services?.[to] ?? {};
     const name = `the limit of ${wholeText(maxConnections)} connections to ${to}`;
     return { faults: [], incidents: [], name, sets: [roomyLimit(scenario, to)] };

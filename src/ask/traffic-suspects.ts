@@ -19,7 +19,7 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
   const { fromMs, toMs } = clock;
   const curves = curvesSeen(scenario, totals);
   return curves.flatMap(([name, curve]) => {
-    const parts = partsOf(curve).filter((part) => part.fromMs < toMs && part.toMs > fromMs);
+    const parts = trafficPartsOf(curve).filter((part) => part.fromMs < toMs && part.toMs > fromMs);
     const isUsual = (part: TrafficPart) => part.fromMs <= fromMs;
     const usualAt = (atMs: number) =>
       sum(parts, (part) => (isUsual(part) && part.toMs > atMs ? part.rate : 0));
@@ -36,7 +36,8 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
         const factor = (below + part.rate) / usual;
         if (factor <= 1) return [];
         const times = factor < 100 ? factorText(factor, 2) : roundedCountText(factor);
-        const burst = `the ${part.toMs < toMs ? "burst" : "rise"} to ${times} times the usual “${name}” traffic (${which})`;
+        const isHighBefore = bursts.some((other) => other.toMs === part.fromMs && other.rate >= part.rate);
+        const burst = `the ${isHighBefore ? "period with" : part.toMs < toMs ? "burst to" : "rise to"} ${times} times the usual “${name}” traffic (${which})`;
         // Without a step that replaces the usual traffic, that traffic goes on.
         const without = pathsOf(part).replace(/\.rate=.+/, `.rate=${rate.print(usual - below)}`);
         return { ...suspectOf(burst, [without]), isBurst: true };
@@ -51,7 +52,7 @@ export function jobsIn(
   { clock, totals }: Result,
 ): { readonly name: string; readonly parts: readonly TrafficPart[] }[] {
   return curvesSeen(scenario, totals).flatMap(([name, curve]) => {
-    const parts = partsOf(curve);
+    const parts = trafficPartsOf(curve);
     const isJob =
       scenario.requests?.[name]?.core === false &&
       parts.length > 0 &&
@@ -64,7 +65,7 @@ export function jobsIn(
 export const withOnlyTraffic = ({ traffic }: Scenario, kept: string): string[] =>
   curvesOf(traffic).flatMap(([name, curve]) => (name === kept ? [] : withoutTraffic(name, curve)));
 
-const withoutTraffic = (name: string, curve: TrafficCurve, parts = partsOf(curve)): string[] => [
+const withoutTraffic = (name: string, curve: TrafficCurve, parts = trafficPartsOf(curve)): string[] => [
   ...parts.map(({ path }) => `traffic.${name}.${path}`),
   ...(curve.closed === undefined ? [] : [`traffic.${name}.closed=null`]),
 ];
@@ -89,7 +90,7 @@ interface TrafficPart {
   readonly called?: string;
 }
 
-const partsOf = ({ background, rounds }: TrafficCurve): TrafficPart[] => [
+export const trafficPartsOf = ({ background, rounds }: TrafficCurve): TrafficPart[] => [
   ...background.map(({ from, to, rate }, i) => ({
     ...{ fromMs: from, toMs: to, rate, path: `background.${i}.rate=0/s` },
   })),

@@ -80,9 +80,12 @@ export class Trials<Of extends Window = Required<Window>> {
     this.options = options;
   }
 
-  /** Trials of the scenario with these overrides. Their runs count with these. */
-  on(sets: Overrides): Trials<Of> {
-    const others = new Trials({ ...this.setup, sets: mergeOverrides(this.setup.sets, sets) }, this.options);
+  /** Trials of the scenario with these overrides, and perhaps other seeds. Their runs count with these. */
+  on(sets: Overrides, seeds = this.setup.seeds): Trials<Of> {
+    const others = new Trials(
+      { ...this.setup, seeds, sets: mergeOverrides(this.setup.sets, sets) },
+      this.options,
+    );
     others.eventsOf = this.eventsOf;
     return others;
   }

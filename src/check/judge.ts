@@ -162,7 +162,7 @@ function missedAlone(figures: readonly Figure[]): string | null {
   if (step === undefined || 2 * runs <= figures.length) return null;
   const values = figures.flatMap(({ alone }) => (alone?.step === step ? [alone.value] : []));
   const worst = figures[0]?.better === "less" ? Math.max(...values) : Math.min(...values);
-  return `the ${step} requests alone miss it in ${runs < figures.length ? "at least " : ""}${runs} of ${figures.length} runs, at worst with ${percentText(worst)}: judge: eachStep gives each kind its own verdict`;
+  return `judged alone, the ${step} requests miss it in ${runs < figures.length ? "at least " : ""}${runs} of ${figures.length} runs, at worst with ${percentText(worst)}. For a verdict on each kind, add “judge: eachStep”`;
 }
 
 const countOf = (all: readonly string[], text: string): number =>
@@ -202,7 +202,7 @@ function noteOnOldReleases(
   const wasMissed =
     value !== undefined && ((max !== undefined && value > max) || (min !== undefined && value < min));
   if (wasMissed) return null;
-  return `${percentText(unheard / all)} of the requests got no answer before their users gave up or the run ended; releases before 0.7 left these out`;
+  return `${percentText(unheard / all)} of the requests got no answer before their users gave up or the run ended, and count against this budget`;
 }
 
 interface Decided {

@@ -128,9 +128,9 @@ export function checkedScenario(
         ),
   );
   const onlyIf = conditionOf(replications, verdicts);
-  const warned = verdicts.every(({ verdict }) => verdict === "pass")
-    ? replications.find(({ caveat }) => caveat !== undefined)
-    : undefined;
+  const [warned, ...alsoWarned] = verdicts.every(({ verdict }) => verdict === "pass")
+    ? replications.filter(({ caveat }) => caveat !== undefined)
+    : [];
   const set = flags.filter((_, i) => flags[i - 1] === "--set");
   return {
     file,
@@ -148,7 +148,9 @@ export function checkedScenario(
     ...(onlyIf === undefined
       ? {}
       : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
-    ...(warned && { caveat: `But with seed ${warned.seed}, ${warned.caveat}.` }),
+    ...(warned && {
+      caveat: `But with seed ${warned.seed}, ${warned.caveat}.${alsoWarned.length > 0 ? ` Of the ${replications.length} runs, ${1 + alsoWarned.length} have a warning.` : ""}`,
+    }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,
       place: places[verdict.budget] ?? { file, line: null, column: null },

@@ -25,6 +25,8 @@ export const cureSchema = z.strictObject({
   unconfirmedGoals: z.array(z.string()).optional(),
   /** Why a longer run with it would fare worse: "messages of jobs wait longer and longer, ...". */
   unsettled: z.string().optional(),
+  /** Why the goals that it meets say less than they seem to: "at the end, web was saturated, ...". */
+  caveat: z.string().optional(),
   /** The changes, as `--set` takes them. */
   set: z.array(z.string()),
   /** Number of requests that still get no answer. */

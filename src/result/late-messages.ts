@@ -46,34 +46,40 @@ export const lateMessageCount = (result: Result): SourcedNumber =>
 /** Late messages matter from this share of a queue's messages on. */
 const MANY = 0.01;
 
+/** The queues whose late or lost messages a goal counts. */
+export const queuesWithGoal = (result: Result): string[] =>
+  scenarioList(result, "budgets")
+    .filter(
+      (budget) =>
+        budgetFigure(budget.figure)?.ofLateness === true && textMember(budget, "severity") !== "off",
+    )
+    .flatMap(
+      (budget) =>
+        ["of", "queue", "book"].map((key) => textMember(budget, key)).find((name) => name !== "") ?? [],
+    );
+
 /** Whether there is late work that no goal limits. */
 export function hasLateWithoutGoal(result: Result): boolean {
-  const limited = new Set(
-    scenarioList(result, "budgets")
-      .filter(
-        (budget) =>
-          budgetFigure(budget.figure)?.ofLateness === true && textMember(budget, "severity") !== "off",
-      )
-      .map((budget) =>
-        ["of", "queue", "book"].map((key) => textMember(budget, key)).find((name) => name !== ""),
-      ),
-  );
+  const limited = queuesWithGoal(result);
   const isMany = (late: SourcedNumber, queue: string) =>
-    !limited.has(queue) && late.value > MANY * (result.books?.[queue]?.owed ?? 0);
+    !limited.includes(queue) && late.value > MANY * (result.books?.[queue]?.owed ?? 0);
   return hasPackets(result)
     ? hasLateCredits(result) && isMany(lateCredits(result), "wallet")
     : lateQueues(result).some(({ queue, late }) => isMany(late, queue));
 }
 
-/** Whether requests missed a goal, while messages met theirs. Then unanswered requests are reported first, however many messages were late. */
-export function isLatenessAllowed({ goals = [] }: Result): boolean {
+/** Whether requests missed a goal, while messages met theirs, or have none and all arrived. Then requests are reported first, however many messages were late. */
+export function isLatenessAllowed(result: Result): boolean {
+  const { goals = [] } = result;
   const ofMessages = goals.filter(({ figure }) => figure === "queueAge");
   return (
-    ofMessages.length > 0 &&
+    (ofMessages.length > 0 || (!hasPackets(result) && sumAt(result, "books", "*", "missing").value === 0)) &&
     ofMessages.every(({ isKept }) => isKept === true) &&
     goals.every(
       ({ figure, isKept }) => isKept !== false || budgetFigure(figure ?? "")?.tells !== undefined,
     ) &&
-    goals.some(({ figure, isKept }) => figure === "availability" && isKept === false)
+    goals.some(
+      ({ figure, isKept }) => (figure === "availability" || figure === "latency") && isKept === false,
+    )
   );
 }

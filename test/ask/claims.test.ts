@@ -66,8 +66,8 @@ test.each([
   [
     "a recovery that does not happen",
     "edge",
-    /^The system never fully recovers .+/,
-    "The system recovers from 20 s of the silent partner provider.",
+    /^The system never fully recovers\. .+/,
+    "The system recovers if provider does not answer for 20 s.",
     /at the end, and /,
   ],
   [

@@ -29,8 +29,8 @@ const share = (isMet: boolean) => ({ core: isMet ? 1 : 0.9 });
 test("A duration is not promised with “up to” if a shorter fault misses a goal.", async () => {
   const { all, tone } = await madeUp("duration", (one) => share(lastsMs(one) === 0 || lastsMs(one) > 8000));
   expect(all.slice(0, 2)).toEqual([
-    "All goals are met with 50 s of the slow partner bank, the longest that fits into the run.",
-    "With only 6.3 s of the slow partner bank, the goal “core” is missed.",
+    "All goals are met if bank is slow for 50 s, the longest time that fits into the run.",
+    "If bank is slow for only 6.3 s, the goal “core” is missed.",
   ]);
   expect(tone).toBe("warn");
 });
@@ -70,7 +70,7 @@ services:
 faults: [{kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 10s}]`,
     "edge",
   );
-  expect(all[0]).toMatch(/^The system does not recover from 1 s of the silent partner bank\./);
+  expect(all[0]).toMatch(/^The system does not recover if bank does not answer for 1 s\./);
 }, 300_000);
 
 /** The sentences of an answer about a real system, none of which its runs refute. */
@@ -157,7 +157,7 @@ test("Recovery is tried with the traffic that follows the fault, if that is high
 traffic: {get: {background: [{from: 0s, to: 25s, rate: 8/s}, {from: 25s, to: 90s, rate: 30/s}]}}
 faults: [{kind: grayService, service: web, slower: 10, at: 10s, for: 20s}]`,
   );
-  expect(all.join(" ")).toMatch(/The system recovers from .*, but not from /);
+  expect(all.join(" ")).toMatch(/The system recovers if .*, but not if /);
   expect(all).toContain(
     "Recovery was tried at a steady 30 requests a second. The scenario has between 8 and 30.",
   );

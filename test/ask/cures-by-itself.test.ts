@@ -100,7 +100,14 @@ budgets: [{id: answered, ${goal}}]
 test("If no larger size helps, the cure is a prepared switch, thrown when the first fault begins.", async () => {
   expect(
     await curesOfShop("figure: latency, step: page, clock: service, quantile: 90%, max: 100ms"),
-  ).toMatchObject([{ goals: ["answered"], what: 'the switch "no ratings", thrown at 12:00:10', more: [] }]);
+  ).toMatchObject([
+    { goals: [], what: "a time-out of 160 ms for calls from web to ratings" },
+    {
+      goals: ["answered"],
+      what: 'the switch "no ratings", thrown at 12:00:10, and a time-out of 160 ms for calls from web to ratings',
+      more: [],
+    },
+  ]);
 });
 
 test("A time-out that is enough comes without a larger size.", async () => {

@@ -32,19 +32,17 @@ const headline = async (...args: Parameters<typeof answer>): Promise<string> =>
 
 test("One sentence says how long a table may be locked, to within a tenth.", async () => {
   expect(await headline(3000)).toMatch(
-    /^All goals are met with up to (2\.[89]|3) s of the locked table \(db\)\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^All goals are met if a table of db is locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
-  expect(await headline(70)).toMatch(
-    /with up to (6[4-9]|70) ms of .* With 7\d ms, the goal “core” is missed/,
-  );
+  expect(await headline(70)).toMatch(/for up to (6[4-9]|70) ms\. With 7\d ms, the goal “core” is missed/);
 });
 
 test("A fault that harms nothing may last to the end of the run, and one that always harms may not occur.", async () => {
   expect(await headline(1e9)).toBe(
-    "All goals are met with up to 40 s of the locked table (db), the longest that fits into the run.",
+    "All goals are met if a table of db is locked for up to 40 s, the longest time that fits into the run.",
   );
   expect(await headline(-1)).toMatch(
-    /^Even with [\d.]+ ms of the locked table \(db\), the goal “core” is missed\.$/,
+    /^Even if a table of db is locked for only [\d.]+ ms, the goal “core” is missed\.$/,
   );
 });
 
@@ -55,9 +53,9 @@ test("A goal on which seeds disagree is not called missed.", async () => {
 });
 
 test.each([
-  ["", /of the slow service db\./],
-  ["servers: 1, ", /of the slow server of db\./],
-  ["servers: 2, ", /of the slow servers of db\./],
+  ["", /if db is slow/],
+  ["servers: 1, ", /if a server of db is slow/],
+  ["servers: 2, ", /if a part of db is slow/],
 ])("The answer tells a slow server from a slow service: %s", async (servers, words) => {
   const fault = `{kind: grayService, service: db, ${servers}delay: 2s, at: 20s, for: 5s}`;
   expect(await headline(3000, fault)).toMatch(words);
@@ -88,7 +86,7 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
   const { headline, told, tries } = await asked("duration", { trials, scenario });
   expect(headline).toBe("Even without the locked table (db), the goal “core” is missed.");
   expect(told[0]).toMatch(
-    /^Without the other faults, all goals are met with up to (2\.[89]|3) s of the locked table \(db\)\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^Without the other faults, all goals are met if a table of db is locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
   expect(tries.slice(1).every(({ set }) => set.includes("faults.loseServers.off=true"))).toBe(true);
 });

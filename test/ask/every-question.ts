@@ -46,6 +46,7 @@ export function questioned(text: string) {
   const simulate = simulator(read);
   const isValid = (set: readonly string[]) => trials.isValid(set);
   return {
+    trials,
     ask: (question: Question) => asked(question, { trials, scenario }),
     /** The sentences that runs refute. */
     refuted: async (answer: Answer) => falseAnswers({ answer, own: await simulate([]), simulate, isValid }),

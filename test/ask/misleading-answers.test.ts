@@ -23,7 +23,7 @@ faults: [{kind: grayPartner, name: down, partner: bank, failures: 100%, at: 20s,
 budgets: [{id: then, figure: availability, when: {during: down}, min: 99%}]`),
       question,
     );
-    expect(first).toBe(`Even with ${shortest} of the fault “down” (bank), the goal “then” is missed.`);
+    expect(first).toBe(`Even if the fault “down” (bank) lasts only ${shortest}, the goal “then” is missed.`);
   },
 );
 
@@ -41,7 +41,7 @@ switches: [{name: no ads, set: services.web.does.ads.share, to: 0%}]
 budgets: [{id: up, figure: availability, min: 99%}]`),
     "plan",
   );
-  expect(first).toMatch(/^What would help: the switch "no ads", thrown at 12:00:30\./);
+  expect(first).toMatch(/^What would help: the switch "no ads", thrown at 12:00:30 and back at 12:00:50\./);
 });
 
 const RUSHES = (rounds: string) =>

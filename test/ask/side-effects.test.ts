@@ -128,7 +128,7 @@ budgets: [{id: up, figure: availability, min: 95%}]`),
   );
   const answer = await ask("edge");
   expect(answer.told).toContainEqual(
-    matching(/with 10 s of the failing partner tax as in the file, the goal “up” is missed/),
+    matching(/if tax fails for 10 s as in the file, the goal “up” is missed/),
   );
   expect(await refuted(answer)).toEqual([]);
 });

@@ -41,8 +41,8 @@ faults:
 budgets: [{id: up, figure: availability, min: 95%}]`),
     "plan",
   );
-  expect(lines).toContain("Harmless if the other faults do not happen: the slow partner cms.");
-  expect(lines).toContainEqual(matching(/the pay requests alone miss the goal “up”/));
+  expect(lines).toContain("No switch is needed if the only fault is the slow partner cms.");
+  expect(lines).toContainEqual(matching(/judged alone, the pay requests would miss the goal “up”/));
 });
 
 test.each(["why", "cure"] as const)(

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
+import { TENTH } from "../../result/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
@@ -113,6 +114,9 @@ export class CureList {
     if (isTold || isRegression(own, outcome, refuses)) return false;
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (this.gainsByAnsweringLess(outcome, goals)) return false;
+    // A backlog that still grows has only put its late messages off until after the run.
+    const isOnlyLate = lossOf(own) === "late" && own.totalOf("missing") === 0;
+    if (goals.length === 0 && isOnlyLate && outcome.unsettled !== undefined) return false;
     const cure = cureRecord(this.result, own, outcome, { ...how, goals });
     found.push({ ...more, cure, outcome, place });
     // A change that ends slow answers leaves the unanswered requests of another fault to another change.
@@ -134,7 +138,11 @@ export class CureList {
     const { own } = this;
     const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
     if (added("unanswered") <= 0) return false;
-    if (goals.length === 0 && added("unanswered") > -added("late")) return true;
+    // An unanswered request is worse than a late message.
+    const savedMessages = own.totalOf("missing") - outcome.totalOf("missing");
+    const isCostly =
+      added("unanswered") >= Math.max(REPORTED_MIN * own.trial.k, savedMessages, TENTH * -added("late"));
+    if (goals.length === 0 && (isCostly || added("unanswered") > -added("late"))) return true;
     const isOutage =
       own.people("unanswered") > LOSS_SHARES.many * own.people("asked") ||
       this.missed.some((goal) => own.isOf("availability", goal));
@@ -171,7 +179,7 @@ export function cureRecord(
   } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
-  const { unsettled } = outcome;
+  const { unsettled, caveat } = outcome;
   const unansweredBy = byStep(unanswered);
   const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
   const unconfirmedGoals = own
@@ -194,6 +202,7 @@ export function cureRecord(
       missed: outcome.missedInRun,
     },
     ...(unsettled !== undefined && { unsettled }),
+    ...(caveat !== undefined && how.goals.length > 0 && { caveat }),
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(tooSlow && { tooSlow }),

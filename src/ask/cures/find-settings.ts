@@ -1,17 +1,21 @@
 import type { Result } from "../../result/result.ts";
 import { billOf } from "../../scenario/bill.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { finestFor } from "../coarse-scale.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { type Overrides, pathOf } from "../overrides.ts";
+import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import {
   changesText,
   conditionsOf,
   leastFirst,
+  type SettingFix,
   setsIfLonger,
   settingFixes,
+  wayOf,
 } from "../setting-changes/fixes.ts";
 import { MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch } from "./cure-list.ts";
@@ -46,7 +50,8 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
       return way.goals.every((goal) => list.isKept(outcome, goal));
     };
-    const variants = isQuick ? [way] : await leastFirst(way, isEnough);
+    const fitted = isQuick ? [way] : await leastFirst(way, isEnough);
+    const variants = [...(await withTimeouts(search, fitted, k)), ...fitted];
     for (const variant of variants) {
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
@@ -74,6 +79,20 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       if (list.add(outcome, how, found, refuses)) break;
     }
   }
+}
+
+/** Fixes that leave threads blocked for good, with the time-outs that they lack. */
+async function withTimeouts(
+  { trials }: CureSearch,
+  fixes: readonly SettingFix[],
+  k: number,
+): Promise<SettingFix[]> {
+  const { sets = [] } = fixes.at(-1) ?? {};
+  const timeouts = missingTimeouts(trials.scenarioAt(sets) as Scenario);
+  const outcome = timeouts.length === 0 ? undefined : await trials.runIfAffordable({ sets, k, seeds: 1 });
+  return outcome?.caveat === undefined
+    ? []
+    : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
 }
 
 /** Moves changes to the end that concern only the parts of faults with less harm than another one. */

@@ -29,7 +29,7 @@ import {
   Sizing,
   sizeOf,
 } from "../sizing.ts";
-import { lossOf } from "../spared.ts";
+import { lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 import { NEARLY_PAID } from "./rank.ts";
@@ -186,7 +186,10 @@ async function addCheapest(
     list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
   for (const [place, untrimmed] of ranked.entries()) {
+    // Without a goal, the smallest size would be one that still loses half of the messages.
+    const isForLosses = isWaiting(untrimmed) && untrimmed.goals.every((goal) => goal === MOST_ANSWERED_GOAL);
     const least =
+      (isForLosses ? await size.unfitted({ ...untrimmed, factor: triedFactor }) : undefined) ??
       (await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH)) ??
       (isQuick
         ? undefined

@@ -1,8 +1,9 @@
 import { sum } from "d3-array";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
+import { withUnluckySeed } from "../doubts.ts";
 import { harderTrouble } from "../harder-trouble.ts";
-import type { TrialOutcome } from "../outcome.ts";
+import { reducedHarms, type TrialOutcome } from "../outcome.ts";
 import { mergeOverrides } from "../overrides.ts";
 import { NEARLY } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
@@ -45,12 +46,25 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
   const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.people("unanswered"));
   const inOrder = (a: Found, b: Found) => worthOf(b) - worthOf(a) || lostBy(a) - lostBy(b);
   const placeOf = placesOf(found);
-  const cures = [...found].sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b));
-  for (const [i, cure] of cures.slice(0, PROVEN).entries())
-    cures[i] = await inHarderTrouble(search, own, cure);
+  const cures = found
+    .filter((one) => !found.some((other) => makesNeedless(other, one)))
+    .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b));
+  for (const [i, cure] of cures.slice(0, PROVEN).entries()) cures[i] = await stressTested(search, own, cure);
   const fitsOnlyThis = ({ cure }: Found) => Number(cure.fitsOnlyThis === true);
   return cures.sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
 }
+
+/** Whether a setting without a condition does all that more servers do. */
+const makesNeedless = (setting: Found, { cure, outcome, way }: Found): boolean =>
+  way?.levers.some(({ size }) => size.price !== undefined) === true &&
+  setting.cure.more.length === 0 &&
+  setting.cure.condition === undefined &&
+  setting.cure.caveat === undefined &&
+  setting.cure.goals.length > 0 &&
+  cure.goals.every((goal) => setting.cure.goals.includes(goal)) &&
+  // Beside a complete fix, its alternatives are worth knowing.
+  outcome.goalsThatAre("kept").length < outcome.readings.size &&
+  reducedHarms(setting.outcome, outcome).length === 0;
 
 /** Returns the place of a cure in the order in which changes are tried. Larger sizes that cost nothing come before changes that users feel. */
 function placesOf(found: readonly Found[]): (cure: Found) => number {
@@ -78,8 +92,20 @@ function avoidableLosses({ scenario, list }: CureSearch): (outcome: TrialOutcome
     : (outcome) => outcome.people("unanswered");
 }
 
+/** Tries a cure in a harder trouble, and with many seeds if its runs may have been lucky. */
+export async function stressTested(
+  search: Pick<CureSearch, "trials" | "scenario">,
+  own: TrialOutcome,
+  found: Found,
+): Promise<Found> {
+  const { trials } = search;
+  const { cure, outcome } = await inHarderTrouble(search, own, found);
+  const isDoubted = trials.hasRunsToSpare && cure.goals.length > 0 && outcome.mayBeLucky;
+  return { ...found, cure: isDoubted ? await withUnluckySeed(trials, cure) : cure };
+}
+
 /** Tries a cure in a trouble that lasts longer, and delays more. */
-export async function inHarderTrouble(
+async function inHarderTrouble(
   { trials, scenario }: Pick<CureSearch, "trials" | "scenario">,
   own: TrialOutcome,
   found: Found,
@@ -92,5 +118,11 @@ export async function inHarderTrouble(
   if (after === undefined) return found;
   const lost = after.people("unanswered") / harder.longer;
   const isWorse = lost > WORSE_MIN * outcome.people("unanswered") + SPARED * own.people("unanswered");
-  return isWorse ? { ...found, cure: { ...cure, fitsOnlyThis: true } } : found;
+  if (!isWorse) return found;
+  // A harder trouble does more harm without the cure, too.
+  const before = await trials.runIfAffordable({ sets: harder.sets, k: own.trial.k, seeds: 1 });
+  const shareLeft = (cured: TrialOutcome, uncured: TrialOutcome) =>
+    cured.people("unanswered") / Math.max(1, uncured.people("unanswered"));
+  const helpsAsMuch = before !== undefined && shareLeft(after, before) < shareLeft(outcome, own) + SPARED;
+  return helpsAsMuch ? found : { ...found, cure: { ...cure, fitsOnlyThis: true } };
 }

@@ -2,10 +2,10 @@ import { groups } from "d3-array";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
 import { type AnswerFinding, blockedIn } from "../../result/findings/answer-text.ts";
-import { listText } from "../../result/listed.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { billOf } from "../../scenario/bill.ts";
 import { activeFaults } from "../../scenario/names.ts";
+import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
 import { SEEDS } from "../base-run.ts";
@@ -55,6 +55,8 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
   const all = mergeOverrides(trials.setup.sets, sets ?? []).flatMap((set) => ["--set", set]);
   const check = sets === undefined ? null : aboutFile(commandOf([]), "check", commandText(all));
   const findings = findingsOf(found, scenario, await missedByOthers(found));
+  const hasSteps = curvesOf(scenario.traffic).some(([, { background }]) => background.length > 1);
+  if (found.isAssumed && hasSteps) findings.push({ kind: "fixedBurst" });
   return {
     tone: toneOf(found),
     findings,
@@ -95,13 +97,13 @@ function findingsOf(
   byOthers: readonly AnswerFinding[],
 ): AnswerFinding[] {
   const { limit, goal, well, otherLoad, lengths, blocked, isAssumed, remedies, changes = [] } = found;
-  const trouble = found.words.one;
+  const { one: trouble, lasts } = found.words;
   const without = isAssumed || isAlone(found) ? "any fault" : trouble;
   if (limit === undefined || goal === undefined)
     return [{ kind: "overload", trouble: without, rps: found.ownRps, wellAt: well.holds }];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
   const recovery = (lastsMs: number, change: string): AnswerFinding => ({
-    ...{ kind: "recovery", trouble, change },
+    ...{ kind: "recovery", lasts, change },
     tried: [
       { lastsMs, isBack: true },
       ...(lastsMs < lengths.longest ? [{ lastsMs: lengths.longest, isBack: false }] : []),
@@ -116,16 +118,19 @@ function findingsOf(
   // Of a rush, only the height is changed.
   const traffic = kind === "rush" ? "the extra traffic" : "the current load";
   const atLoad = (load: number) =>
-    recovery(lengths.longest, `${load < 1 ? `${percentText(load, 2)} of` : `${load} times`} ${traffic}`);
+    recovery(
+      lengths.longest,
+      `${load < 1 ? `${percentText(load, 2)} of` : load === 2 ? "twice" : `${load} times`} ${traffic}`,
+    );
   const between = [peakRateOf(scenario, atMs, atMs), peakRateOf(scenario, atMs, scenario.run.to)] as const;
   const unit = billOf(scenario)?.unit ?? "";
   const isWide = below !== null && above !== null && isBelowSure && isAboveSure && above > WIDE * below;
   const ofRecovery = blocked
-    ? blockedIn(blocked, below ?? 0, trouble, isAboveSure ? above : null)
+    ? blockedIn(blocked, below ?? 0, lasts, isAboveSure ? above : null)
     : [
         {
           kind: "recovery",
-          trouble,
+          lasts,
           tried,
           isWide,
           lostMessages: found.lostMessages,
@@ -142,7 +147,9 @@ function findingsOf(
     ...(isHidden ? ofRecovery : []),
     ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
       ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
-      : lastingFindings(trouble, goal, given.join(" and "))),
+      : lastingFindings(found.words, goal, given.join(" and ")).filter(
+          ({ kind }) => kind !== "caveat" || !blocked,
+        )),
     ...(isAssumed
       ? [{ kind: "assumedFault", trouble, isInstead: activeFaults(scenario).length > 0 } as const]
       : []),
@@ -150,7 +157,9 @@ function findingsOf(
     ...(kind === "faults" && between[1] > HIGHER * between[0]
       ? [{ kind: "heldTraffic", rps: found.ownRps, between } as const]
       : []),
-    ...(otherLoad === undefined ? [] : [{ ...atLoad(otherLoad.load), ...ifSlow(otherLoad.afterMs) }]),
+    ...(otherLoad === undefined || found.lostMessages
+      ? []
+      : [{ ...atLoad(otherLoad.load), ...ifSlow(otherLoad.afterMs) }]),
     ...remedies.map(({ what, condition, cost, recoversMs, afterMs, sets }) => ({
       ...recovery(
         recoversMs,
@@ -179,7 +188,7 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
         .filter((id) => goal?.without.stateOf(id) === "kept");
     const missed =
       (await missedWith(1)).length > 0 ? await missedWith(other.trials.hasRunsToSpare ? SEEDS : 1) : [];
-    const fails = { at: `with ${durationText(lastsMs)} of ${other.words.one} as in the file`, missed };
+    const fails = { at: `if ${other.words.lasts} ${durationText(lastsMs)} as in the file`, missed };
     if (missed.length > 0) found.push({ kind: "limit", given: "without the other faults", fails });
   }
   return found;
@@ -192,11 +201,9 @@ function otherFaults({ others }: EdgeFound): AnswerFinding[] {
   ) as [TroubleRuns[], TroubleRuns[]];
   const found = (some: readonly TroubleRuns[], lastsMs: number, isBack: boolean): AnswerFinding => ({
     kind: "recovery",
-    trouble: listText(
-      some.map(({ words }) => words.one),
-      some.length,
-      "or",
-    ),
+    ...(some.length === 1 && some[0]
+      ? { lasts: some[0].words.lasts }
+      : { lasts: "one of these faults lasts", faults: some.map(({ words }) => words.one) }),
     tried: [{ lastsMs, isBack }],
   });
   return [
@@ -232,7 +239,7 @@ function dataOf(found: EdgeFound, check: string | null): NonNullable<AskResult["
   const { disturbance, words, ownRps, lengths, k, well, safe, limit, blocked, goal, remedies } = found;
   return {
     trouble: {
-      ...words,
+      ...{ one: words.one, happens: words.happens },
       kind: disturbance.kind,
       lastsMs: disturbance.lastsMs,
       isBack: isOwnBack(found),

@@ -5,6 +5,7 @@ import type { Result } from "../../result/result.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
+import { harmsQuietDay } from "../cures/quiet-day.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
 import { type LastingLimit, lastingLimit } from "../limit/lasting.ts";
 import { brokenGoals, type TrialOutcome } from "../outcome.ts";
@@ -174,7 +175,10 @@ async function helpfulRemedies(
   const remedies: EdgeFound["remedies"][number][] = [];
   for (const remedy of all.filter((_, i) => isHelpful[i])) {
     const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
-    if (alike.length >= (remedy.isFree ? FREE : PAID) || (await breaksGoal(trials, remedy))) continue;
+    // A change that contains an advised one adds only risks.
+    const isRedundant = remedies.some(({ sets }) => sets.every((set) => remedy.sets.includes(set)));
+    if (isRedundant || alike.length >= (remedy.isFree ? FREE : PAID) || (await isHarmful(trials, remedy)))
+      continue;
     const lastsMs = (await runs.recovers(1, longest, remedy.sets)) ? longest : recoversMs;
     const { how, afterMs } = await runs.checked(1, lastsMs, remedy.sets);
     if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
@@ -182,9 +186,10 @@ async function helpfulRemedies(
   return { remedies, changes: all.map(({ what }) => what) };
 }
 
-/** Whether a remedy misses a goal that the scenario meets. */
-async function breaksGoal(trials: Trials, { sets }: Remedy): Promise<boolean> {
+/** Whether a remedy misses a goal that the scenario meets, or does harm without the trouble. */
+async function isHarmful(trials: Trials, { sets }: Remedy): Promise<boolean> {
   const { k } = trials.setup.window;
   const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
-  return before !== undefined && after !== undefined && brokenGoals(before, after).length > 0;
+  if (before !== undefined && after !== undefined && brokenGoals(before, after).length > 0) return true;
+  return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, sets, k);
 }

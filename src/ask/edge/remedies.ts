@@ -4,6 +4,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { resizeOverrides, undersizedParameters } from "../lacking.ts";
 import type { Overrides } from "../overrides.ts";
 import { settingChanges } from "../setting-changes/changes.ts";
+import { conditionOf } from "../sizing.ts";
 
 /** A change that may move the limit of recovery. */
 export interface Remedy {
@@ -39,6 +40,7 @@ export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
     return [
       {
         what: `twice the ${lever.what}`,
+        condition: conditionOf(scenario, lever),
         sets: resizeOverrides(scenario, lever, to),
         isFree: false,
         cost: extraCost(scenario, lever, to),

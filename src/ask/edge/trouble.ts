@@ -163,9 +163,9 @@ export function runOf(
     });
   }
   changed.faults = stretchedFaults(disturbance, atMs, lastsMs);
-  // Earlier actions of operators stay in force.
+  // Earlier actions of operators stay in force, unless they have an end.
   changed.actions = changed.actions
-    .filter(({ at }) => at <= disturbance.atMs)
+    .filter((action) => action.at <= disturbance.atMs && action.for === undefined)
     .map((action) => ({ ...action, at: Math.min(action.at, fromMs) }));
   changed.budgets = [];
   return { scenario: changed, fromMs, toMs, trouble: { atMs, overMs, steadyMs } };

@@ -6,12 +6,17 @@ import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts"
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import type { Disturbance } from "./trouble.ts";
 
-/** Words for a disturbance. */
-export interface TroubleWords {
-  /** Text that fits after "8 s of": "the slow service db". */
+interface FaultWords {
+  /** A noun: "the slow service db". */
   readonly one: string;
   /** Text that fits after "how long": "db is slow". */
   readonly happens: string;
+}
+
+/** Words for a disturbance. */
+export interface TroubleWords extends FaultWords {
+  /** Text that fits between "if" and a duration: "db is slow for", "the rush lasts". */
+  readonly lasts: string;
 }
 
 const HOW: Readonly<Record<string, string>> = { slow: "is slow", silent: "does not answer" };
@@ -24,7 +29,7 @@ export function troubleWords(
   const [first] = faults;
   if (kind === "rush" || first === undefined) {
     const one = `the rush${isOneOfSeveral ? ` at ${timeOfDay(scenario.run.from, atMs)}` : ""}`;
-    return { one, happens: `${one} lasts` };
+    return { one, happens: `${one} lasts`, lasts: `${one} lasts` };
   }
   const isOne = faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
   const words = isOne
@@ -34,13 +39,22 @@ export function troubleWords(
     (other) => other.at !== first.at && (!isOne || namedFault(other).one === namedFault(first).one),
   );
   const isOwn = scenario.faults.includes(first);
-  return (isOwn || !isOne) && isRepeated
-    ? { ...words, one: `${words.one} at ${timeOfDay(scenario.run.from, first.at)}` }
-    : words;
+  const at = (isOwn || !isOne) && isRepeated ? ` at ${timeOfDay(scenario.run.from, first.at)}` : "";
+  const one = `${words.one}${at}`;
+  // A restart or a crash is no state that could last.
+  const isState =
+    faults.length === 1 &&
+    first.name === undefined &&
+    !["restartServers", "crashReplica"].includes(first.kind);
+  return {
+    ...words,
+    one,
+    lasts: isState ? `${words.happens}${at} for` : `${one} ${isOne ? "lasts" : "last"}`,
+  };
 }
 
 /** Words for a fault, or for several alike, with the parts that they hit: "the loss of servers (stock)", "the fault “failover” (db)". */
-export function namedFault(first: Fault, all: readonly Fault[] = [first]): TroubleWords {
+export function namedFault(first: Fault, all: readonly Fault[] = [first]): FaultWords {
   const isNamed = first.name !== undefined && all.every(({ name }) => name === first.name);
   const words = { ...faultNoun(first), ...(isNamed && { one: `the fault “${first.name}”` }) };
   const parts = [...new Set(all.map((fault) => faultTarget(fault).part))].filter(
@@ -49,7 +63,7 @@ export function namedFault(first: Fault, all: readonly Fault[] = [first]): Troub
   return parts.length === 0 ? words : { ...words, one: `${words.one} (${listText(parts)})` };
 }
 
-export function faultNoun(fault: Fault): TroubleWords {
+export function faultNoun(fault: Fault): FaultWords {
   const { part } = faultTarget(fault);
   const words = faultWords({ kind: fault.kind, text: faultText(fault), words: wordsOf(fault) });
   const [how = ""] = words.one.split(" ");

@@ -2,6 +2,7 @@ import type { AnswerFinding } from "../../result/findings/answer-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
 import { SEEDS, SEEDS_MAX } from "../base-run.ts";
+import type { TroubleWords } from "../edge/words.ts";
 import { seedsToConfirm, type TrialOutcome } from "../outcome.ts";
 import { findEdge, twoDigits } from "./edge.ts";
 
@@ -126,18 +127,18 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
 const powers = (most: number): number[] =>
   Array.from({ length: Math.ceil(Math.log2(most)) }, (_, i) => Math.min(most, 2 ** (i + 1)));
 
-/**
- * The limit in words, then the goals that it says nothing about.
- *
- * @param trouble text that fits after "8 s of"
- */
-export function lastingFindings(trouble: string, limit: LastingLimit, given?: string): AnswerFinding[] {
+/** The limit in words, then the goals that it says nothing about. */
+export function lastingFindings(
+  { one, lasts }: TroubleWords,
+  limit: LastingLimit,
+  given?: string,
+): AnswerFinding[] {
   const { kept, missed, shorter, close, longestMs } = limit;
   const time = ({ ms }: Lasting) => durationText(ms, 2);
   const common = { kind: "limit", ...(given && { given }) } as const;
   const failing = (at: string, { outcome }: Lasting) => testedAt(at, outcome, unmetIn(outcome, close));
   if (kept === undefined)
-    return missed ? [{ ...common, fails: failing(`even with ${time(missed)} of ${trouble}`, missed) }] : [];
+    return missed ? [{ ...common, fails: failing(`even if ${lasts} only ${time(missed)}`, missed) }] : [];
   const { caveat } = kept.outcome;
   // The limit of a goal that chance decides would read as the limit of the goals that are met.
   const isOfCloseGoals =
@@ -145,18 +146,23 @@ export function lastingFindings(trouble: string, limit: LastingLimit, given?: st
     missed !== undefined &&
     unmetIn(missed.outcome, close).every((goal) => close.includes(goal));
   const end = kept.ms < twoDigits(longestMs) ? "that was tried" : "that fits into the run";
-  const at = `with ${shorter ? "" : "up to "}${time(kept)} of ${trouble}${missed ? "" : `, the longest ${end}`}`;
+  const at = `if ${lasts} ${shorter ? "" : "up to "}${time(kept)}${missed ? "" : `, the longest time ${end}`}`;
   return [
     {
       ...{ ...common, holds: { ...heldAt(at, [kept.outcome], close), ...(isOfCloseGoals && { met: [] }) } },
       ...(missed && { fails: failing(`with ${time(missed)}`, missed) }),
     },
     ...(caveat === undefined ? [] : [{ kind: "caveat", run: `the run with ${time(kept)}`, caveat } as const]),
+    {
+      kind: "narrow",
+      all: kept.outcome.closeGoals.filter((goal) => !close.includes(goal)),
+      tried: `with ${time(kept)}`,
+    },
     ...(limit.isTipping ? [{ kind: "tipping", runs: kept.outcome.replications.length } as const] : []),
-    ...(shorter ? [{ ...common, fails: failing(`with only ${time(shorter)} of ${trouble}`, shorter) }] : []),
+    ...(shorter ? [{ ...common, fails: failing(`if ${lasts} only ${time(shorter)}`, shorter) }] : []),
     { kind: "unseen", all: kept.outcome.goalsThatAre("unseen") },
     ...(close.length === 0
       ? []
-      : [{ ...common, fails: { at: `even without ${trouble}`, missed: [], undecided: close } }]),
+      : [{ ...common, fails: { at: `even without ${one}`, missed: [], undecided: close } }]),
   ];
 }

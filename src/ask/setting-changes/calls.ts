@@ -66,7 +66,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
   );
   const again = Object.entries(services).flatMap(([name, { calls }]) =>
     Object.entries(calls).flatMap(([to, of]) =>
-      (of?.retries ?? 0) > 0 ? [`services.${name}.calls.${to}.retries=0`] : [],
+      (of?.retries ?? 0) > 0 ? [{ to, set: `services.${name}.calls.${to}.retries=0` }] : [],
     ),
   );
   const longer = (calls: ReturnType<typeof shortTimeouts>) =>
@@ -79,7 +79,14 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
     ...breakers,
     ...pauses,
     ...longer(shortTimeouts(scenario, result)),
-    ...(again.length === 0 ? [] : [{ what: "no retries between services", sets: again }]),
+    ...(again.length === 0
+      ? []
+      : [
+          {
+            what: `no retries of calls to ${listText([...new Set(again.map(({ to }) => to))])}`,
+            sets: again.map(({ set }) => set),
+          },
+        ]),
     // Waiting longer holds more threads in a worse fault.
     ...longer(timeoutsBelowDelay(scenario)).map((change) => ({
       ...change,

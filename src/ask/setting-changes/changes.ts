@@ -1,5 +1,6 @@
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { missingTimeouts } from "./blocking-calls.ts";
 import { callChanges } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 import { connectionChanges } from "./connections.ts";
@@ -28,6 +29,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...scalingAndHealthChanges(scenario, result),
     ...warmUpChanges(scenario),
     ...lostCallChanges(scenario, result),
+    ...missingTimeouts(scenario),
     ...connectionChanges(scenario, result),
     ...callsOfSpares(scenario, result),
     ...databaseFailover(scenario, result),

@@ -1,3 +1,4 @@
+import { isDatabaseName } from "../../result/database-name.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../../scenario/flow/operations.ts";
 import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
@@ -35,17 +36,15 @@ export type Need =
 /** A request that spends a larger share of its time on a single call does nothing else. */
 const ALL = 0.9;
 
-/** Usual names of databases. */
-const DATABASE = /(?:^|[-_])(?:db|database|pg|postgres(?:ql)?|mysql)(?:$|[-_])/i;
-
 /** The work of a database does not say which of its transactions change data. */
 export const isDatabase = (name: string, { services = {}, faults }: Scenario): boolean =>
-  (services[name]?.is ?? (DATABASE.test(name) && "database")) === "database" ||
+  (services[name]?.is ?? (isDatabaseName(name) && "database")) === "database" ||
   services[name]?.maxConnections !== undefined ||
   faults.some((fault) => fault.kind === "lockTable" && fault.service === name);
 
-/** Usual names of services that decide who may do what. An answer without such a service would let everybody in. */
-const ACCESS_CONTROL = /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission)/i;
+/** Usual names of services that decide who may do what, or keep money. An answer without such a service would let everybody in, or book nothing. */
+const INDISPENSABLE =
+  /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission|keycloak|okta|cognito|sso\b|ldap|ledger|payment|billing|wallet)/i;
 
 export function needOf(from: string, to: string, scenario: Scenario): Need {
   const { requests = {}, services = {} } = scenario;
@@ -55,7 +54,7 @@ export function needOf(from: string, to: string, scenario: Scenario): Need {
   const work = calls.map((call) => ({ call: call.to }));
   // A fallback is called instead of other work, which it does for the request.
   if (work.length === 0 || isEssential(work, scenario) || isDatabase(to, scenario)) return "always";
-  if (ACCESS_CONTROL.test(to)) return "always";
+  if (INDISPENSABLE.test(to)) return "always";
   const shares = Object.values(requests).map(({ does }) => shareOfOnlyCall(does, from, to, scenario));
   const most = Math.max(0, ...shares);
   return most > ALL ? "always" : most > 0 ? "someAnswer" : "perhaps";

@@ -76,11 +76,11 @@ export async function settingFixes(
       ...{ ...wayOf([change]), goals: kept },
       ...{ lost: outcome.people("unanswered"), lostCore: outcome.lostCore },
     };
-    const isHarmless = isUnconditional && !isRegression(as, outcome);
+    const isWorse = isRegression(as, outcome);
+    const isHarmless = isUnconditional && !isWorse;
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
-    if (!isRegression(as, outcome))
-      partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
+    if (!isWorse) partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
     if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
@@ -157,7 +157,7 @@ const setsOf = (changes: readonly SettingChange[]): Overrides =>
 export const setsIfLonger = ({ changes }: SettingFix): Overrides =>
   setsOf(changes.map((change) => ({ ...change, sets: change.setsIfLonger ?? change.sets })));
 
-const wayOf = (changes: readonly SettingChange[]) => ({ changes, sets: setsOf(changes) });
+export const wayOf = (changes: readonly SettingChange[]) => ({ changes, sets: setsOf(changes) });
 
 /** Precision of the smallest sufficient number, as a share of the range. */
 const CLOSE = 1 / 16;

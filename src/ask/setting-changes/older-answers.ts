@@ -7,6 +7,7 @@ import { share } from "../../scenario/units/unit.ts";
 import { answerableShare } from "../lacking.ts";
 import { blockingCalls } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
+import { isDatabase } from "./essential-work.ts";
 import { partsHit } from "./trouble.ts";
 
 /** Number of popular answers that a cache keeps, and the largest share of the calls that may ask for them. */
@@ -21,6 +22,9 @@ export function olderAnswers(scenario: Scenario, result: Result): SettingChange[
     const some = calls.filter(({ terms }) => terms?.cache === undefined);
     if (services[to] === undefined || partsInTrouble.has(to) || some.length === 0) return [];
     if (some.some(({ from }) => callsChangeData(from, to, services))) return [];
+    // A cache answers every kind of work, and some transactions of a database change data.
+    const { does } = services[to];
+    if (isDatabase(to, scenario) && !Array.isArray(does) && Object.keys(does).length > 1) return [];
     // Only the users' requests tell how many calls a cache saves, so the share that is needed is a condition.
     const saved = Number((1 - (answerableShare(scenario, [to]) ?? 1)).toFixed(2));
     if (saved === 0 || saved > POPULAR_MAX) return [];

@@ -3,7 +3,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
-import { serverCount } from "../../scenario/services/work.ts";
+import { partsMet, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
 import { type BlockingCalls, blockingCalls, timeoutFor } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -109,8 +109,10 @@ function oneRetry(scenario: Scenario, to: string, calls: readonly BlockingCalls[
   return [
     {
       what: `${timeout === undefined ? "" : `a time-out of ${timeout.text} and `}one retry for calls to ${to}`,
-      // A partner may have done the work whose answer was lost.
-      ...(scenario.partners?.[to] !== undefined && { condition: `${to} recognises a repeated call` }),
+      // A partner may have done the work whose answer was lost, also behind the called service.
+      ...([to, ...partsMet([to], scenario.services)].some(
+        (part) => scenario.partners?.[part] !== undefined,
+      ) && { condition: `${to} recognises a repeated call` }),
       sets: [
         ...limits.flatMap(({ sets }) => sets),
         ...some.map(({ from }) => `services.${from}.calls.${to}.retries=1`),

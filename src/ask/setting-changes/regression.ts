@@ -31,7 +31,13 @@ function regressionOf(
   if (isWorseFirst || reducedHarms(after, before).includes("unanswered"))
     return "leaves more requests unanswered";
   const late = after.people("late") - before.people("late");
-  if (late > Math.max(REPORTED_MIN * k, LATE * spared) && !before.losesMoreMessages(after))
+  // Late messages that miss no goal do not stand in the way of a change that ends an outage.
+  const endsOutage =
+    after.goalsThatAre("missed").every((goal) => !after.isOf("queueAge", goal)) &&
+    before
+      .goalsThatAre("missed")
+      .some((goal) => before.isOf("availability", goal) && after.stateOf(goal) === "kept");
+  if (late > Math.max(REPORTED_MIN * k, LATE * spared) && !before.losesMoreMessages(after) && !endsOutage)
     return "makes more messages late";
   // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
   const waiting = after.people("waited") - before.people("waited");
@@ -44,7 +50,9 @@ function regressionOf(
 export function rejectionOf(...runs: Parameters<typeof regressionOf>): string | undefined {
   const [before, after] = runs;
   const harm = regressionOf(...runs);
-  const met = before.goalsThatAre("missed").filter((goal) => after.stateOf(goal) === "kept");
+  const met = before
+    .goalsThatAre("missed")
+    .filter((goal) => after.stateOf(goal) === "kept" && !after.isClose(goal));
   if (harm === undefined || met.length > 0) return harm && `meets ${goalsText(met)}, but ${harm}`;
   return after.people("unanswered") < before.people("unanswered") ? `helps, but ${harm}` : harm;
 }

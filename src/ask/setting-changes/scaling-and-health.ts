@@ -10,8 +10,14 @@ import { lostServers, partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit } from "./trouble.ts";
 
-/** Largest share of servers that health checks may remove. */
-const OUT_MAX = 0.3;
+/** Largest shares of servers that health checks may remove. The advice is the first share that covers the servers which faults take. */
+const OUT_MAX = [0.3, 0.5];
+
+/** The largest share of a service's servers that a single fault takes away. */
+function lostShare(scenario: Scenario, name: string, service: ServiceSpec): number {
+  const ofCampus = activeFaults(scenario).some(({ kind }) => kind === "loseIdc") ? 1 / 2 : 0;
+  return Math.max(ofCampus, lostServers(scenario, name) / serverCount(service, scenario));
+}
 
 /** Time between two health checks that many load balancers use. */
 const CHECKED_MS = 2000;
@@ -39,6 +45,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
       if (service === undefined) return [];
       const { outMax, answeredBy } = service.health;
       const key = `services.${name}.health`;
+      const most = OUT_MAX.find((allowed) => allowed >= lostShare(scenario, name, service)) ?? 1;
       return [
         ...(answeredBy === "threads"
           ? [
@@ -48,11 +55,11 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
               },
             ]
           : []),
-        ...(outMax > OUT_MAX
+        ...(outMax > most || outMax < lostShare(scenario, name, service)
           ? [
               {
-                what: `health checks that take out at most ${percentText(OUT_MAX)} of the servers of ${name}`,
-                sets: [`${key}.outMax=${share.print(OUT_MAX)}`],
+                what: `health checks that ${outMax > most ? "take out at most" : "may take out"} ${percentText(most)} of the servers of ${name}${outMax > most ? "" : ` instead of ${percentText(outMax)}`}`,
+                sets: [`${key}.outMax=${share.print(most)}`],
               },
             ]
           : []),

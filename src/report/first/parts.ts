@@ -5,6 +5,7 @@ import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, constant, msg, type Sentence, sumAt, times, withText } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
+import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
@@ -44,17 +45,16 @@ export function parts(view: View): Markup | null {
   const open = usedWithoutLimit(result).slice(0, ROWS_MAX);
   if (first === undefined && open.length === 0) return null;
   const full = found.filter(hasNoHeadroom);
-  const names = (of: readonly Headroom[]) => ({
-    name: listText(of.map((room) => nameOf(result, room).name)),
-  });
+  const refusers = connectionRefusers(result);
+  const fullNames = [...new Set([...refusers, ...full.map((room) => nameOf(result, room).name)])];
   const heading =
     first === undefined
       ? ["What was used"]
-      : full.length === 0
+      : fullNames.length === 0
         ? // Requests may fail, and messages be late, although no part is full.
-          msg`${judgementOf(result).tone === "bad" || judgementOf(result).doubt !== undefined ? "The busiest part" : "The next to fill up"}: ${names([first])}`
-        : full.length <= NAMED_MAX
-          ? msg`Full at times: ${names(full)}`
+          msg`${judgementOf(result).tone === "bad" || judgementOf(result).doubt !== undefined ? "The busiest part" : "The next to fill up"}: ${{ name: nameOf(result, first).name }}`
+        : fullNames.length <= NAMED_MAX
+          ? msg`Full at times: ${{ name: listText(fullNames) }}`
           : ["Several parts were full at times"];
   const limits = full.length > 0 ? defaultLimits(result) : [];
   const row = (room: Headroom) => {
@@ -67,8 +67,14 @@ export function parts(view: View): Markup | null {
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
 <p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
-${tableMarkup({ caption: "", columns: [], rows: [...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
+${tableMarkup({ caption: "", columns: [], rows: [...refusers.map(refuserRow), ...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
+
+const refuserRow = (name: string): PageCell[] => [
+  html`<bdi>${name}</bdi><small>open connections</small>`,
+  barOf(1, "full", true),
+  "all in use, so some servers got none",
+];
 
 /** A part without a limit in the scenario has no bar, because its utilisation is unknown. */
 const openRow = ({ who, used }: ReturnType<typeof usedWithoutLimit>[number]): PageCell[] => [

@@ -1,3 +1,4 @@
+import { isDatabaseName } from "../../result/database-name.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import {
   BUILT_IN_DATABASE,
@@ -9,7 +10,6 @@ import {
 import { placesBeside, placesOf, type SimulatedPlaces } from "./places.ts";
 
 const STORAGE_WORK = new Set(["read", "write", "take", "keep"]);
-const DATABASE_NAME = /(?:^|[-_ ])(?:db|database|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|sql)(?:[-_ ]|$)/i;
 
 const memberOf = (record: unknown, name: string): JsonRecord => {
   const value = isJsonRecord(record) && Object.hasOwn(record, name) ? record[name] : undefined;
@@ -22,7 +22,7 @@ const entriesOf = (record: unknown, name: string): [string, JsonRecord][] =>
 
 /** A service is what its key `is` says; else a database if it has a limit that only databases have, or the name of a database. */
 const serviceKind = (name: string, { is, maxConnections }: JsonRecord): MapPartKind =>
-  kindIn(is) ?? (maxConnections !== undefined || DATABASE_NAME.test(name) ? "database" : "service");
+  kindIn(is) ?? (maxConnections !== undefined || isDatabaseName(name) ? "database" : "service");
 
 const kindIn = (is: unknown): MapPartKind | undefined =>
   (["service", "database", "queue"] as const).find((kind) => kind === is);

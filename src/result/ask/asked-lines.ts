@@ -26,9 +26,10 @@ export function askResultLines(asked: AskResult): string[] {
 }
 
 /** Whether a duration was tried only on the way to the limit, so that no sentence names it. */
-const isOnTheWay = ({ duration }: AskResult, what: string): boolean =>
+const isOnTheWay = ({ duration, headline, told }: AskResult, what: string): boolean =>
   duration !== undefined &&
   what.startsWith("for ") &&
+  ![headline, ...told].some((text) => text.includes(what.replace("for ", "only "))) &&
   ![duration.longestMs, duration.missedMs].some((ms) => ms !== null && what === `for ${durationText(ms)}`);
 
 /** Several changes that were tried get a line each. */

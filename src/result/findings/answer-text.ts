@@ -24,7 +24,7 @@ export type AnswerFinding =
   | SwitchFinding
   | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
   | { readonly kind: "noneMissed" }
-  /** Threads that were still blocked long after a trouble: "8 s of the silent partner tax". */
+  /** Threads that were still blocked long after a trouble: "tax does not answer for 8 s". */
   | {
       readonly kind: "blocked";
       readonly after: string;
@@ -44,7 +44,7 @@ export type AnswerFinding =
   /** A goal on the whole run, which hides short failures. */
   | { readonly kind: "wholeRun"; readonly goal: string; readonly runMs: number }
   /** A goal that the scenario lacks. */
-  | { readonly kind: "assumedGoal"; readonly goal: string; readonly min: number }
+  | { readonly kind: "assumedGoal"; readonly goal: string; readonly min: number; readonly isOfCore: boolean }
   | Listed;
 
 /** Goals, values or changes of which the same is true. None give no sentence. */
@@ -67,9 +67,9 @@ const LISTED = {
   /** Goals that are missed now, and that no lower load meets with all seeds. */
   noLimit: (all) => `Less load did not meet ${goals(all)} in every run, so no limit was found.`,
   /** Harm that no goal limits. */
-  uncovered: (all, at = "near that load") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
+  uncovered: (all, at = "") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
   /** Switches that get in each other's way. */
-  notTogether: (all) => `Do not combine ${names(all)}: together they help less than the first alone.`,
+  notTogether: (all) => `Do not combine ${names(all)}: together they help less than ${all[0]} alone.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
   byChance: (all) => `Only a few requests decide ${goals(all)}, so finding a limit takes a longer run.`,
   /** Goals on a rate of answers, in a search for a lower load. */
@@ -98,9 +98,15 @@ const LISTED = {
   /** Switches for the servers of an autoscaled service. */
   undone: (all) => `A scaling rule may undo ${names(all)}. Try a higher minimum of servers instead.`,
   /** Faults that miss no goal without the others. */
-  harmless: (all) => `Harmless if the other faults do not happen: ${names(all)}.`,
+  harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still do harm. */
-  noFix: (all) => `Tried in vain, each from an eighth to 8 times its value: ${names(all)}.`,
+  noFix: (all) => `These settings meet no missed goal, from an eighth to 8 times their value: ${names(all)}.`,
+  /** Settings whose range has only the current value. */
+  noLeeway: (all) => `No other value of ${names(all)} was found to be safe.`,
+  neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
+  /** Goals that all seeds meet, close to their limits. */
+  narrow: (all, at = "") =>
+    `${capitalised(at)}, the margin is so small that a single run may leave ${goals(all)} undecided.`,
   /** Goals with too few requests for a figure. */
   unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */
@@ -153,11 +159,11 @@ export function growingIn({ goals = [] }: Result, missed: readonly string[]): An
 export function blockedIn(
   result: Result,
   lastsMs: number,
-  trouble: string,
+  lasts: string,
   downMs: number | null = null,
 ): AnswerFinding[] {
   const threads = blockedThreadsText(result);
-  const after = `${durationText(lastsMs, 2)} of ${trouble}`;
+  const after = `${lasts} ${durationText(lastsMs, 2)}`;
   return threads === undefined ? [] : [{ kind: "blocked", after, threads: plainText(threads), downMs }];
 }
 
@@ -186,6 +192,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "overload":
     case "staysDown":
     case "heldTraffic":
+    case "fixedBurst":
     case "oneAtATime":
     case "assumedFault":
       return recoveryText(finding);
@@ -193,7 +200,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "inTime":
       return switchTexts(finding);
     case "blocked":
-      return `The system never fully recovers from ${finding.after}: long afterwards, ${finding.threads}. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
+      return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
       return "No goal is clearly missed.";
     case "caveat":
@@ -209,7 +216,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "wholeRun":
       return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
     case "assumedGoal":
-      return `The scenario has no goal for its requests, so the goal “${finding.goal}” was added: at least ${percentText(finding.min)} get an answer.`;
+      return `The scenario has no goal for its requests, so the goal “${finding.goal}” was added: at least ${percentText(finding.min)}${finding.isOfCore ? " of the core requests" : ""} get an answer.`;
     default:
       return finding.all.length === 0 ? [] : LISTED[finding.kind](finding.all, finding.tried);
   }

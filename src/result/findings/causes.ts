@@ -188,6 +188,7 @@ function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried
   const sizes = all.filter(
     ({ comparison, goals }) =>
       main.length === 0 ||
+      (goals.length > 0 && isQuota(comparison)) ||
       goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
       (!isMinor(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
   );
@@ -196,10 +197,13 @@ function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried
   if (best === undefined) return [];
   const { rerun, comparison, goals } = best;
   const share = most > 0 ? Math.min(1, Math.max(0, leftBy(comparison)) / savedBy(comparison)) : 1;
-  const weight = share * weightOf(comparison);
+  const weight = Math.max(share, isQuota(comparison) ? ALIKE : 0) * weightOf(comparison);
   const shortage = shortageOf(result, rerun, rerun.what ?? "");
   return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
 }
+
+/** A reader cannot guess that a burst ran into the quota of a partner, so the quota is a cause, too. */
+const isQuota = ({ set }: Comparison): boolean => set.every((change) => /^partners\..+\.limit=/.test(change));
 
 /** What was too small, by the sizes that a rerun enlarges. */
 function shortageOf(result: Result, { set }: Rerun, more: string): { what: Sentence; more: Sentence } {

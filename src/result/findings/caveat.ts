@@ -1,14 +1,17 @@
 import { failuresOf, optionalCalls } from "../first/gone-without.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { requestNoun } from "../first/words.ts";
+import { queuesWithGoal } from "../late-messages.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
-import { msg, type Sentence } from "../message.ts";
-import { scenarioList, scenarioValue } from "../resolved.ts";
+import { msg, type Sentence, sumAt } from "../message.ts";
+import { repeatedMessages } from "../people-of.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
+import { partOf } from "./count-text.ts";
 import { cutOffText } from "./cut-off.ts";
 import { idleFaultText } from "./idle-fault.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
@@ -27,23 +30,40 @@ function lenientCheckText(result: Result): Sentence | undefined {
   );
   return (
     found &&
-    msg`this assumes that the health checks of ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
+    msg`${LENIENT_CHECKS} ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
   );
+}
+
+/** The beginnings of the caveats on degraded answers. */
+export const [MOSTLY_DEGRADED, LENIENT_CHECKS] = [
+  "most answers to",
+  "this assumes that the health checks of",
+];
+
+/** Many messages of one of the scenario's own queues that were handled twice. */
+function repeatsText(result: Result): Sentence | undefined {
+  const [queue] =
+    Object.entries(hasPackets(result) ? {} : (result.books ?? {})).find(
+      ([name, { owed }]) =>
+        repeatedMessages(result, name).value >=
+        Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * owed),
+    ) ?? [];
+  if (queue === undefined) return undefined;
+  const part = { count: repeatedMessages(result, queue), of: sumAt(result, "books", queue, "owed") };
+  return msg`${partOf(result, part)} messages of ${{ name: queue }} were handled twice`;
 }
 
 /** The caveat of a check, which prints no other findings of a run. */
 export function caveatOfCheck(result: Result): Sentence | undefined {
   const most = mostReduced(result);
   const isMostlyDegraded = most !== undefined && most.share.value > LOSS_SHARES.most;
-  const judged = scenarioList(result, "budgets").flatMap(({ queue, of, book }) =>
-    String(queue ?? of ?? book),
-  );
-  const lost = hasPackets(result) ? undefined : undeliveredText(result, judged);
+  const lost = hasPackets(result) ? undefined : undeliveredText(result, queuesWithGoal(result));
   const atEnd = blockedThreadsText(result) ?? saturatedAtEndText(result) ?? lost;
   return (
     caveatText(result) ??
     (atEnd && msg`at the end, ${atEnd}`) ??
-    (isMostlyDegraded ? msg`most answers to ${requestNoun(result, most.step)} were degraded` : undefined)
+    repeatsText(result) ??
+    (isMostlyDegraded ? msg`${MOSTLY_DEGRADED} ${requestNoun(result, most.step)} were degraded` : undefined)
   );
 }
 

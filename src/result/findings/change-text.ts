@@ -22,7 +22,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { type Comparison, isMinor, isRefuted, savedBy } from "./comparison.ts";
+import { type Comparison, isMinor, isRefuted } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import type { Change } from "./run-pair.ts";
@@ -198,7 +198,7 @@ export function contextText({ goals = [] }: Result, { partner, missed }: Finding
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined ? [] : [msg`This cause does so much harm only together with ${partner}.`]),
+    ...(partner === undefined ? [] : [msg`It took both this cause and ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -228,26 +228,17 @@ export function doubtText(comparison: Comparison): Sentence[] {
   const { doubt } = comparison;
   if (doubt === undefined) return [];
   const { before, after } = doubt;
-  const difference = count(after.value > before.value ? minus(after, before) : minus(before, after));
   const isHarmless =
     !isRefuted(comparison) &&
     comparison.measure !== "answered" &&
     before.value <= TENTH * comparison.before.value;
   if (isHarmless)
     return [
-      [
-        "With other random numbers, there was hardly any harm to begin with, so chance decides whether it happens.",
-      ],
+      msg`With other random numbers, there were far fewer ${COUNTED[comparison.measure]} to begin with.`,
     ];
   const [is, was] = pairOf(after, before);
-  const counts = msg`${is} ${inNumber(after, [COUNTED[comparison.measure]])} instead of ${was}`;
-  const effect =
-    difference.value <= TENTH * Math.abs(savedBy(comparison))
-      ? ["it made hardly any difference"]
-      : msg`the effect was smaller: ${counts}`;
-  if (isRefuted(comparison) && difference.value > TENTH * Math.abs(savedBy(comparison)))
-    return [msg`With other random numbers, it had the opposite effect: ${counts}.`];
-  return [msg`With other random numbers, ${effect}.`];
+  const counts = msg`${is} ${inNumber(after, [COUNTED[comparison.measure]])} ${after.value === before.value ? "either way" : msg`instead of ${was}`}`;
+  return [msg`With other random numbers, the counts differ: ${counts}.`];
 }
 
 /** A harm that grows, or that is new. */
@@ -317,6 +308,7 @@ export function conditionsText(
     broken,
     degraded,
     unsettled,
+    caveat,
   }: FindingOf<"remedy">,
 ): Sentence[] {
   return [
@@ -332,8 +324,9 @@ export function conditionsText(
     ...(unsettled === undefined
       ? []
       : [
-          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + broken.length > 0 ? "Besides," : "However,"} ${{ name: unsettled }}.`,
+          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "With this change," : "However,"} ${{ name: unsettled }}.`,
         ]),
+    ...(caveat === undefined ? [] : [msg`A warning from the run with this change: ${{ name: caveat }}.`]),
     ...(cost === undefined
       ? []
       : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
@@ -351,11 +344,12 @@ export function conditionsText(
     ...(isGenerous &&
     !changed.unconfirmedGoals?.length &&
     !goals.some((goal) => changed.closeGoals.includes(goal)) &&
-    ((goals.length > 0 && missed.length + undecided.length === 0) || changed.after.value === 0)
+    missed.length + undecided.length === 0 &&
+    (goals.length > 0 || changed.after.value === 0)
       ? [["A smaller increase may be enough."]]
       : []),
-    // A shorter fault is the change itself.
-    ...(isForThisOnly && !changed.set.some((set) => /^faults\.[^.]+\.for=/.test(set))
+    // The change may be to shorten the trouble, or to leave it out.
+    ...(isForThisOnly && !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
       ? [["It helps less if the trouble is longer or worse."]]
       : []),
   ];

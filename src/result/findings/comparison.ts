@@ -257,7 +257,10 @@ function compare(
   const lostOrLate = Math.max(unanswered.before.value, before.late?.value ?? 0);
   const isSlowFirst =
     (faster[0]?.limit.weight ?? 0) >
-    Math.max(lossWeight(result) * unanswered.before.value, before.late?.value ?? 0);
+    Math.max(
+      lossWeight(result) * unanswered.before.value,
+      isLatenessAllowed(result) ? 0 : (before.late?.value ?? 0),
+    );
   const gainsIn = (measure: "twice" | "degraded") =>
     isOf(before[measure], after[measure], measure).filter(
       ({ effect }) => effect === "better" && requests.effect !== "worse",

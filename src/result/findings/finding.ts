@@ -218,6 +218,8 @@ export type Finding = {
       readonly degraded?: SourcedNumber;
       /** Why a longer run with it would fare worse. */
       readonly unsettled?: string;
+      /** Why the goals that it meets say less than they seem to. */
+      readonly caveat?: string;
       /** Additional cost by the scenario's prices. */
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */

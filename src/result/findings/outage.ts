@@ -142,14 +142,18 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
     result.series.steps[step].full,
     result.series.steps[step].degraded,
   ]);
-  const all = inTwoOutages(spellsOf(lostByWindow, byWindow(answers)));
+  const all = inTwoOutages(spellsOf(lostByWindow, byWindow(answers))).map(
+    ([from, to], i, spells): Spell => [startOfStall(result, steps, from, spells[i - 1]?.[1] ?? 0), to],
+  );
   const isOnAndOff = all.length > SPELLS_MAX;
   const [[from], [, to]] = [all[0], all.at(-1)] as [Spell, Spell];
   const start = (window: number) => startOf(result, "stepWindowMs", window);
   const trafficEnd = sumAt(result, "clock", "toMs");
   // The last moments of the traffic may have fewer losses by chance.
   const last = windowAt(result, trafficEnd.value) - 1;
-  const isLostAtLast = start(to).value >= trafficEnd.value - LAST_MS && (lostByWindow[last] ?? 0) > 0;
+  const isLostAtLast =
+    start(to).value >= trafficEnd.value - LAST_MS &&
+    ((lostByWindow[last] ?? 0) > 0 || lostShare(result, all.slice(-1), steps).value < STILL_BAD);
   const isStillBad = () =>
     (lostByWindow[last] ?? 0) > 0 &&
     lostShare(result, [[to, last + 1]], steps).value >=
@@ -193,6 +197,21 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: toldShare([spell], kinds) };
     }),
   };
+}
+
+/** A shorter time without answers before the first failure is not told [ms]. */
+const STALL_MS = 3000;
+
+/** The window from which on hardly any request got an answer. Requests fail only when their clients give up, which may be much later. */
+function startOfStall(result: Result, steps: readonly Step[], from: number, earliest: number): number {
+  const countIn = (name: "offered" | "full" | "degraded", span: Spell) =>
+    sum(steps, (step) => sum(result.series.steps[step][name].slice(...span)));
+  const isStalled = (span: Spell) =>
+    countIn("full", span) + countIn("degraded", span) < TENTH * countIn("offered", span);
+  let first = from;
+  while (first > earliest && isStalled([first - 1, first])) first--;
+  const isLong = (from - first) * result.series.stepWindowMs >= STALL_MS;
+  return isLong && countIn("offered", [first, from]) >= REPORTED_MIN * result.scale.k ? first : from;
 }
 
 /** A calm time separates two outages if it is this many times as long as any other calm time. */

@@ -7,7 +7,10 @@ export type RecoveryFinding =
   | {
       /** Durations of a fault or rush, and whether the system recovered from them; null if runs disagree. */
       readonly kind: "recovery";
-      readonly trouble: string;
+      /** Text that fits between "if" and a duration: "db is slow for". */
+      readonly lasts: string;
+      /** Several faults with the same outcome. */
+      readonly faults?: readonly string[];
       readonly tried: readonly { readonly lastsMs: number; readonly isBack: boolean | null }[];
       /** Whether seeds disagreed between these durations. */
       readonly isWide?: boolean;
@@ -32,6 +35,8 @@ export type RecoveryFinding =
   | { readonly kind: "heldTraffic"; readonly rps: number; readonly between: readonly [number, number] }
   /** The scenario has several faults, and each run has only one of them. */
   | { readonly kind: "oneAtATime" }
+  /** The scenario has a burst that is no round. */
+  | { readonly kind: "fixedBurst" }
   /** A fault that the scenario lacks. */
   | { readonly kind: "assumedFault"; readonly trouble: string; readonly isInstead: boolean };
 
@@ -44,12 +49,14 @@ export function recoveryText(finding: RecoveryFinding): string {
         finding.wellAt === null
           ? ""
           : ` At ${percentText(finding.wellAt, 2)} of that load, it keeps up, and answers at least 19 in 20 requests.`;
-      return `If the current load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
+      return `If a load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
     }
     case "staysDown":
       return `The system does not recover in the scenario’s own run. If its last traffic goes on, requests still fail ${durationText(finding.forMs)} later. Ask “why” and “cure”, if need be about a longer run.`;
     case "heldTraffic":
       return `Recovery was tried at a steady ${countText(finding.rps, 2)} requests a second. The scenario has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")}.`;
+    case "fixedBurst":
+      return "Not varied: the steps of `background` traffic. To find out how long a burst may last, write it under `rounds`.";
     case "oneAtATime":
       return "Faults were tried one at a time. Together they may do more harm.";
     case "assumedFault":
@@ -60,9 +67,10 @@ export function recoveryText(finding: RecoveryFinding): string {
 /** A recovery that takes longer is no good news [ms]. */
 const SOON_MS = 120_000;
 
-/** "The system recovers from 8 s of the slow service db, but not from 12 s." */
+/** "The system recovers if db is slow for 8 s, but not if that lasts 12 s." */
 function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>): string {
-  const { trouble, tried, change, afterMs, lostMessages } = finding;
+  const { lasts, faults, tried, change, afterMs, lostMessages } = finding;
+  const list = faults === undefined ? "" : `: ${listText(faults, faults.length, "or")}`;
   const those = (state: boolean | null) =>
     listText(
       tried.flatMap(({ lastsMs, isBack }) => (isBack === state ? [durationText(lastsMs, 2)] : [])),
@@ -78,14 +86,14 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
   const sentences = [
     back === ""
       ? ""
-      : `${recovers} ${even}from ${back} of ${trouble}${down === "" ? "" : `, but not from ${down}`}.`,
-    back === "" && down !== "" ? `The system does not recover from ${down} of ${trouble}.` : "",
+      : `${recovers} ${even}if ${lasts} ${back}${down === "" ? list : `, but not if that lasts ${down}`}.`,
+    back === "" && down !== "" ? `The system does not recover if ${lasts} ${down}${list}.` : "",
     unsure === ""
       ? ""
-      : `Chance decides whether ${back + down === "" ? `the system recovers from ${unsure} of ${trouble}` : `it recovers from ${unsure}`}.`,
+      : `Chance decides whether the system recovers if ${back + down === "" ? lasts : "that lasts"} ${unsure}.`,
     finding.isWide ? "Chance decides in between." : "",
     // A queue that throws its backlog away recovers soon.
-    afterMs === undefined || lostMessages
+    afterMs === undefined || (lostMessages && afterMs <= SOON_MS)
       ? ""
       : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
     lostMessages && back !== ""

@@ -1,11 +1,13 @@
 import { aboutFile, changedCommand } from "../command-text.ts";
 import type { Cure } from "../cures.ts";
+import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { sumAt } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { LENIENT_CHECKS, MOSTLY_DEGRADED } from "./caveat.ts";
 import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
@@ -55,6 +57,18 @@ function found(result: Result): Finding[] {
       return [];
     const degraded = sumAt(result, "cures", at, "degraded");
     const moreDegraded = degraded.value - sumAt(result, "totals", "*", "answered", "degraded").value;
+    const isDegrading =
+      moreDegraded >
+      Math.min(
+        LOSS_SHARES.some * sumAt(result, "cures", at, "askedBy", "*").value,
+        Math.max(REPORTED_MIN * result.scale.k, savedInAll / 2),
+      );
+    const { caveat } = cure;
+    // Degraded answers and growing waits have sentences of their own.
+    const isWarned =
+      caveat !== undefined &&
+      cure.unsettled === undefined &&
+      !(isDegrading && [MOSTLY_DEGRADED, LENIENT_CHECKS].some((start) => caveat.startsWith(start)));
     const unit = result.costs?.unit;
     return [
       {
@@ -65,9 +79,8 @@ function found(result: Result): Finding[] {
         isGenerous:
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
-        ...(moreDegraded > LOSS_SHARES.some * sumAt(result, "cures", at, "askedBy", "*").value && {
-          degraded,
-        }),
+        ...(isDegrading && { degraded }),
+        ...(isWarned && { caveat }),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
         undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
           isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],

@@ -113,7 +113,7 @@ const EXPECTED_MIN = 20;
 /** A gap without losses is busy if it should have had this share of the spell's losses. A busy gap splits a spell at half the usual length. */
 const BUSY_GAP = 0.2;
 
-/** Divides a spell at its longest time without any loss, if that is a good part of it. */
+/** Divides a spell at its longest time without any loss, if that is a good part of it, and both halves likewise. */
 function split(
   [from, to]: Spell,
   lost: readonly number[],
@@ -127,10 +127,7 @@ function split(
   const expected = share * sumIn(answered, gap);
   const calm = expected >= BUSY_GAP * sumIn(lost, [from, to]) ? CALM / 2 : CALM;
   return expected >= EXPECTED_MIN && gap[1] - gap[0] >= calm * (to - from)
-    ? [
-        [from, gap[0]],
-        [gap[1], to],
-      ]
+    ? [...split([from, gap[0]], lost, share, answered), ...split([gap[1], to], lost, share, answered)]
     : [[from, to]];
 }
 

@@ -100,3 +100,12 @@ export function saturatedBottlenecks(
     return kind.metric === "limitUtilisation" || !full.some(({ load }) => behind.includes(load.name));
   });
 }
+
+/** Services that refused connections, so that some servers of a caller had none. */
+export const connectionRefusers = ({ timeline }: Result): string[] => [
+  ...new Set(
+    timeline.flatMap(({ kind, text }) =>
+      kind === "connections" ? (/^no connection to (\S+)/.exec(text)?.[1] ?? []) : [],
+    ),
+  ),
+];

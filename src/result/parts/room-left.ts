@@ -12,6 +12,7 @@ import {
 } from "../message.ts";
 import { countText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
+import { hasPackets } from "../steps.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart, headroomFactor } from "./headroom.ts";
 import { kindText } from "./kinds.ts";
 import type { PartLoad } from "./part-loads.ts";
@@ -49,8 +50,14 @@ export function smallestHeadroom(result: Result): RoomLeft {
     first?.load.kind.mayLag !== undefined && !result.incidents?.some(({ part }) => part === first.load.part);
   if (first !== undefined && !isOfQueue && headroomFactor(first) > MORE * headroomFactor(least))
     why.push(msg`without the faults, ${roomTold(first)} load`);
+  // Goals may allow late messages, so a queue sets no upper bound.
+  const isOfLateness = least.load.kind.mayLag !== undefined && !hasPackets(result);
   return {
-    short: hasNoHeadroom(least) ? ["None"] : msg`At most ${roomTold(least)} load`,
+    short: hasNoHeadroom(least)
+      ? ["None"]
+      : isOfLateness
+        ? msg`${roomTold(least)} load until messages are late`
+        : msg`At most ${roomTold(least)} load`,
     why: joined(why),
     isEstimate: true,
   };

@@ -90,7 +90,7 @@ budgets: [{id: finds, figure: availability, steps: [find], min: 99%}]
 test("A limit on the duration of a fault tells of threads that the fault blocks for good.", async () => {
   expect(await checkedAnswer(whole(leaking("at: 10s, for: 6s"), "90s"), "duration")).toContainEqual(
     matching(
-      /^The system never fully recovers from [\d.]+ s of the silent partner tags: .* of web were still blocked on tags\./,
+      /^The system never fully recovers\. In a run where tags does not answer for [\d.]+ s, .* of web were still blocked on tags long afterwards\./,
     ),
   );
 });
@@ -114,7 +114,7 @@ budgets: [{id: up, figure: availability, min: 99%}]
 `),
     "duration",
   );
-  expect(Number(/^All goals are met with up to ([\d.]+) s /.exec(first)?.[1])).toBeLessThanOrEqual(11);
+  expect(Number(/^All goals are met if .+ up to ([\d.]+) s/.exec(first)?.[1])).toBeLessThanOrEqual(11);
 });
 
 test("A queue that falls behind without the fault is no failure to recover, and has a cause.", async () => {

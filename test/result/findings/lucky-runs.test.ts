@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
+import { withUnluckySeed } from "../../../src/ask/doubts.ts";
 import { headline } from "../../../src/result/findings/headline.ts";
 import { judgementOf } from "../../../src/result/judgement.ts";
 import { plainText } from "../../../src/result/message.ts";
-import { steady } from "../../ask/small-system.ts";
+import { questioned } from "../../ask/every-question.ts";
+import { steady, system } from "../../ask/small-system.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";
 
 /** Each lost call blocks a thread for good. About 20 calls are lost. */
@@ -63,4 +65,17 @@ faults: [{kind: loseServers, service: ${name}, at: 10s, for: 30s}]
 budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(await withSlow("authors")).toContainEqual(matching(/answer without authors/));
   expect(await withSlow("auth")).not.toContainEqual(matching(/answer without auth/));
+});
+
+test("A fix whose run has a warning is tried with twenty seeds, and owns up to a seed that misses its goal.", async () => {
+  const text = system(leaking(6).replace("client: {retries: 0}", ""));
+  const { trials } = questioned(text);
+  const fix = (threads: number) => ({
+    goals: ["up"],
+    set: [`services.shop.threads=${threads}`],
+    unanswered: 0,
+    more: [],
+  });
+  expect((await withUnluckySeed(trials, fix(24))).others).toMatchObject([{ missed: ["up"] }]);
+  expect(await withUnluckySeed(trials, fix(60))).toEqual(fix(60));
 });

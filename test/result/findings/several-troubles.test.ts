@@ -27,9 +27,9 @@ faults:
   - {kind: grayPartner, partner: ads, delay: 10ms, at: 10s, for: 20s}
   - {kind: grayService, service: web, slower: 10, at: 50s, for: 1s}
 budgets: [{id: up, figure: availability, min: 99%}]`);
-  expect(all).toContainEqual(matching(/^Without the other faults.* s of the slow service web\./));
-  expect(all).toContainEqual(matching(/^The system recovers from .* of the slow service web, but not from /));
-  expect(all).toContain("The system recovers even from 5 min of the slow partner ads.");
+  expect(all).toContainEqual(matching(/^Without the other faults.* if web is slow for /));
+  expect(all).toContainEqual(matching(/^The system recovers if web is slow for .*, but not if that lasts /));
+  expect(all).toContain("The system recovers even if ads is slow for 5 min.");
   expect(all.at(-1)).toBe("Faults were tried one at a time. Together they may do more harm.");
 }, 300_000);
 
@@ -41,7 +41,7 @@ services:
   web: {servers: 1, threads: 60, does: [call: stock]}
   stock: {threads: 20, does: [wait: 20ms]}
 faults: [{kind: degradeCalls, from: web, to: stock, loss: 10%, at: 10s, for: 8s}]`);
-  expect(all).toContainEqual(matching(/^The system never fully recovers from .* the system stays down\.$/));
+  expect(all).toContainEqual(matching(/^The system never fully recovers\. .* the system stays down\.$/));
   expect(all).not.toContainEqual(matching(/^The system recovers /));
 }, 300_000);
 

@@ -53,3 +53,14 @@ test("With two requests a second, a stray loss minutes before or after an outage
 test("A series without any counts has one spell.", () => {
   expect(spellsOf([0, 0], [0, 0])).toEqual([[0, 2]]);
 });
+
+test("Three bursts of losses are three spells, although few requests come between them.", () => {
+  const isBurst = (second: number) => second % 60 < 5 && second >= 60;
+  const seconds = Array.from({ length: 200 }, (_, second) => second);
+  const [lost, answered] = [0, 2].map((usual) => seconds.map((second) => (isBurst(second) ? 100 : usual)));
+  expect(spellsOf(lost ?? [], answered ?? [])).toEqual([
+    [60, 65],
+    [120, 125],
+    [180, 185],
+  ]);
+});

@@ -40,9 +40,7 @@ faults:
   - {kind: grayPartner, partner: pages, failures: 100%, at: 5s, for: 45s}
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
-    matching(
-      /^Cause: second failed\. .* This cause does so much harm only together with the failing partner first\./,
-    ),
+    matching(/^Cause: second failed\. .* It took both this cause and the failing partner first\./),
   );
 });
 
@@ -117,7 +115,7 @@ services: {web: {servers: 1, threads: 4, queue: 100, does: [wait: 100ms]}}
 budgets: [{id: fast, figure: latency, step: get, quantile: 95%, max: 1s}]`);
   const answer = await ask("edge");
   expect(await refuted(answer)).toEqual([]);
-  expect(answer.headline).toMatch(/^All goals are met with up to [2-5](\.\d)? s of the rush at 12:01:00\./);
+  expect(answer.headline).toMatch(/^All goals are met if the rush at 12:01:00 lasts up to [2-5](\.\d)? s\./);
 }, 300_000);
 
 test("Met goals say that a harmful fault had only just begun.", async () => {
@@ -210,5 +208,30 @@ budgets: [{id: up, figure: availability, min: 99%}]
     matching(
       /^What would help: a time-out of 3\.9 s instead of 2 s for calls from shop to tax, provided that/,
     ),
+  );
+});
+
+test("An outage begins when answers stop, not when the first clients give up.", async () => {
+  const [first] = await sentencesOf(`
+client: {retries: 0}
+traffic: {buy: ${steady(30)}}
+requests: {buy: {does: [call: db/orders], timeout: 8s}}
+services: {db: {threads: 900, does: {orders: [wait: 2ms]}}}
+faults: [{kind: lockTable, service: db, work: orders, at: 10s, for: 17s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(first).toMatch(/^From 12:00:1[01] to 12:00:2[78], (1 in 2|3 in 5) buy requests went unanswered\./);
+});
+
+test("The slow answers that miss a goal come before late messages without a goal.", async () => {
+  const lines = await sentencesOf(`
+traffic: {order: ${steady(30)}, browse: ${steady(20)}}
+requests: {order: {does: [publish: jobs]}, browse: {does: [call: db]}}
+services: {db: {threads: 8, does: [wait: 100ms]}}
+queues: {jobs: {consumers: {all: 32}, calls: db}}
+faults: [{kind: stopConsumers, queue: jobs, at: 5s, for: 20s}]
+budgets: [{id: fast, figure: latency, step: browse, clock: service, quantile: 90%, max: 250ms}]`);
+  expect(lines[0]).toMatch(/ browse requests took over 250 ms/);
+  expect(lines).toContainEqual(
+    matching(/^Cause: the queue jobs stood still\. Without that, \w+ browse requests/),
   );
 });

@@ -1,3 +1,4 @@
+import { isWarningOf } from "./counts.ts";
 import {
   answeredOf,
   between,
@@ -332,6 +333,15 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     `(?:But|And) ${COUNT} requests would have got a degraded answer`,
     ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
   ],
+  [
+    "A warning from the run with this change: (.+)",
+    ({ changed }, warnings) => isWarningOf(changed, warnings),
+  ],
+  ["Their clients sent no others meanwhile, .+", () => true],
+  [
+    `(?:But|And) ${COUNT} messages would have been late`,
+    ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,
+  ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
@@ -344,7 +354,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["This ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
-    "With other random numbers, there was hardly any harm to begin with, so chance decides whether it happens",
+    "With other random numbers, there were far fewer .+ to begin with",
     async (compared) => {
       const all = await withOtherSeeds(compared);
       return (
@@ -353,33 +363,24 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "With other random numbers, it made hardly any difference",
-    async (compared) => {
-      const all = await withOtherSeeds(compared);
-      const count = measureIn(compared);
-      const effect = Math.abs(count(compared.own) - count(compared.changed));
-      const isSaid = ({ before, after }: (typeof all)[number]) => Math.abs(after - before) <= 0.11 * effect;
-      return all.some(isSaid) || JSON.stringify(all);
-    },
-  ],
-  [
-    `With other random numbers, (?:it had the opposite effect|the effect was smaller): ${COUNT} .+ instead of ${COUNT}`,
+    `With other random numbers, the counts differ: ${COUNT} .+ (?:either way|instead of ${COUNT})`,
     async (compared, now, was) => {
       const all = await withOtherSeeds(compared);
       return (
-        all.some(({ before, after }) => isNear(now, after) && isNear(was, before)) || JSON.stringify(all)
+        all.some(({ before, after }) => isNear(now, after) && isNear(was || now, before)) ||
+        JSON.stringify(all)
       );
     },
   ],
   ["Unanswered requests count as too slow", ({ own }) => lostOf(own) > 0 || "all requests are answered"],
   [
-    "This cause does so much harm only together with .+",
+    "It took both this cause and .+",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
       const { set = [] } =
         own.findings?.find(
-          ({ text, set }) => text.includes(" only together with ") && set?.join() !== compared.set.join(),
+          ({ text, set }) => text.includes("It took both ") && set?.join() !== compared.set.join(),
         ) ?? {};
       const left = [count(changed), count(await simulate(set))];
       return (
@@ -420,11 +421,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
   [
-    `(?:But|And) ${COUNT} messages would have been late`,
-    ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,
-  ],
-  [
-    "(?:However,|Besides,|Undecided, because) (.+)",
+    "(?:However,|With this change,|Undecided, because) (.+)",
     async ({ changed, set, simulate }, why) => {
       const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
       // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.

@@ -3,6 +3,7 @@ import {
   answeredOf,
   between,
   COUNT,
+  checked,
   DURATION,
   degradedOf,
   type Form,
@@ -72,9 +73,10 @@ function inTimes(own: Json, when: string, kinds?: string[], endMs = Number.POSIT
   const isLoose = spells.some(([from, to]) => {
     const until = Math.min(to, trafficEndOf(own));
     const tenth = Math.max(own.series.stepWindowMs, (until - from) / 10);
-    return (
-      between(own, from, from + tenth, kinds).lost === 0 || between(own, until - tenth, to, kinds).lost === 0
-    );
+    const first = between(own, from, from + tenth, kinds);
+    // Requests may wait for a while before the first of them fails.
+    const isEarly = first.lost === 0 && first.answered >= 0.1 * first.offered;
+    return isEarly || between(own, until - tenth, to, kinds).lost === 0;
   });
   // Requests may have waited until the outage was over.
   const offered = when.endsWith("the end") ? 0 : sum(counts.map((one) => one.offered));
@@ -382,3 +384,20 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
 ];
+
+/** Most warnings have the words of `hongbao run`. */
+export async function isWarningOf(run: Json, warnings: string): Promise<Verdict> {
+  const { totals } = run;
+  const [, step, rest = ""] =
+    /^(?:judged alone, the (\S+) requests would miss the goal “[^”]+”(?:; )?)?(.*?)(?:\. Their .+)?$/.exec(
+      warnings,
+    ) ?? [];
+  const kind = totals[step ?? ""];
+  if (step !== undefined && kind?.answered.full === kind?.offered) return "these requests are all answered";
+  if (rest.startsWith("most answers to "))
+    return (
+      Object.values(totals).some(({ answered }) => answered.degraded > answered.full) || "few are degraded"
+    );
+  if (rest.endsWith(" handled twice")) return checked(COUNTS, run, rest);
+  return rest === "" || checked(COUNTS, run, `But ${rest}`.replace("But at the end", "At the end"));
+}

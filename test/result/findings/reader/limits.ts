@@ -11,7 +11,7 @@ import {
   withoutFaults,
 } from "./answer-runs.ts";
 import { checked, DURATION, type Form, lostOf, msIn, type Verdict } from "./figures.ts";
-import { namesPart, troubleIn } from "./troubles.ts";
+import { LASTING, namesPart, troubleIn } from "./troubles.ts";
 
 /** "About" may be off by this factor. */
 const ABOUT = 1.1;
@@ -46,7 +46,6 @@ export function times(value: string, factor: number): string {
 
 /** "if KEY is 2s to 5s (now 3s)": both ends, and values between them. A range without an end is tried ten times as far. */
 function settingsIn(text: string): Changes[] | undefined {
-  if (/^if \S+ stays at /.test(text)) return [[]];
   const [, key, range = "", now = ""] = /^if (\S+) is (.+) \(now (\S+)\)$/.exec(text) ?? [];
   if (key === undefined) return undefined;
   const [first = "", word, last = first] = range.split(" ");
@@ -57,12 +56,12 @@ function settingsIn(text: string): Changes[] | undefined {
 
 /** The variants of the scenario for which a sentence promises met goals. */
 function heldVariants(asked: Asked, at: string): Changes[] | string {
-  const [, upTo, time, words = ""] =
-    new RegExp(`^with (up to )?${DURATION} of (.+?)(?:, the longest that .+)?$`).exec(at) ?? [];
+  const [, words = "", time] = new RegExp(`^${LASTING}(?:, the longest time that .+)?$`).exec(at) ?? [];
   if (time !== undefined) {
     const trouble = troubleIn(asked, words);
-    const shorter =
-      upTo === undefined ? [] : BELOW.map((share) => share * msIn(time)).filter((ms) => ms >= 1000);
+    const shorter = !at.includes(" up to ")
+      ? []
+      : BELOW.map((share) => share * msIn(time)).filter((ms) => ms >= 1000);
     return namesPart(trouble, words)
       ? [msIn(time), ...shorter].map((ms) => trouble.lasting(ms))
       : "it names no part";
@@ -78,8 +77,8 @@ function heldVariants(asked: Asked, at: string): Changes[] | string {
 
 /** The variant of the scenario that the beginning of a sentence names. */
 function failedVariant(asked: Asked, at: string, held: string): Changes | undefined {
-  const [, time, words = / of (.+)/.exec(held)?.[1] ?? ""] =
-    new RegExp(`^(?:even with|with only|with) ${DURATION}(?: of (.+))?$`).exec(at) ?? [];
+  const [, words = new RegExp(LASTING).exec(held)?.[1] ?? "", named, time = named] =
+    new RegExp(`^(?:(?:even )?${LASTING}(?: as in the file)?|with ${DURATION})$`).exec(at) ?? [];
   if (time !== undefined) return troubleIn(asked, words).lasting(msIn(time));
   if (at.startsWith("even without ")) return troubleIn(asked, at).lasting(0);
   if (at === "above that") return atLoad(ABOUT * (loadIn(held) ?? Number.NaN));

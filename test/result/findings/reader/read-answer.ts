@@ -2,6 +2,7 @@
  * Reads the sentences of an answer of `hongbao ask` back, as a user would: it sets the values that the words name, and runs the scenario with its own
  * seed and with new ones.
  */
+
 import {
   type Asked,
   type Changes,
@@ -14,6 +15,7 @@ import {
   verdictOn,
   withoutFaults,
 } from "./answer-runs.ts";
+import { isWarningOf } from "./counts.ts";
 import {
   COUNT,
   checked,
@@ -71,20 +73,6 @@ async function isClaimOfRun({ own, answer, simulate }: Asked, text: string, set:
   const findings = (answer.findings ?? []).map((one) => ({ text: one.text, set: one.set ?? [] }));
   const [wrong] = await falseClaims({ ...own, reruns, findings }, simulate, [{ text, set }]);
   return wrong?.slice(text.length + 2, -1) ?? true;
-}
-
-/** Most warnings have the words of `hongbao run`. */
-async function isWarningOfRun(asked: Asked, warnings: string): Promise<Verdict> {
-  const { totals } = asked.own;
-  const [, step, rest = ""] =
-    /^(?:the (\S+) requests alone miss the goal “[^”]+”(?:; )?)?(.*)$/.exec(warnings) ?? [];
-  const kind = totals[step ?? ""];
-  if (step !== undefined && kind?.answered.full === kind?.offered) return "these requests are all answered";
-  if (rest.startsWith("most answers to "))
-    return (
-      Object.values(totals).some(({ answered }) => answered.degraded > answered.full) || "few are degraded"
-    );
-  return rest === "" || isClaimOfRun(asked, `But ${rest}.`.replace("But at the end", "At the end"), []);
 }
 
 /** A switch that is thrown at the last time still meets its goals. */
@@ -158,7 +146,7 @@ const FORMS: readonly Form<Asked>[] = [
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["Less load did not meet (.+) in every run, so no limit was found", areMissed],
   [
-    "But (?:near that|even at the current) load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
+    "But even [^,]+ load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
     ({ own }, steps, queues) =>
       [steps, queues].every(
         (list, i) => list === "" || idsIn(list).ids.every((id) => id in ([own.totals, own.books][i] ?? {})),
@@ -196,7 +184,7 @@ const FORMS: readonly Form<Asked>[] = [
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR)),
   ],
   [
-    "Tried in vain, each from an eighth to 8 times its value: (.+)",
+    "These settings meet no missed goal, from an eighth to 8 times their value: (.+)",
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR), [false]),
   ],
   [
@@ -205,13 +193,13 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   ["Nothing gets much worse (.+)", isNoWorse],
   [
-    "Harmless if the other faults do not happen: (.+)",
+    "No switch is needed if the only fault is (.+)",
     (asked, names) => {
       const isNamed = ({ partner, service, queue }: Entry) =>
         names.includes(String(partner ?? service ?? queue));
       const named = faultsOf(asked).filter(isNamed);
       // Words may fit several faults of a part.
-      const sure = named.length === anyOf(names).length ? named : [];
+      const sure = named.length === names.split(/(?:,| or) (?=the )/).length ? named : [];
       return haveVerdict(
         asked,
         sure.map((fault) => withoutFaults(asked, fault)),
@@ -221,13 +209,13 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "If the current load of .+ went on, it would be too much for the system, even without (.+?)(?:\\. At (\\d+) % of that load, it keeps up, and answers at least 19 in 20 requests)?",
+    "If a load of .+ went on, it would be too much for the system, even without (.+?)(?:\\. At (\\d+) % of that load, it keeps up, and answers at least 19 in 20 requests)?",
     isOverloaded,
   ],
   ["The system does not recover in the scenario’s own run\\. .+ still fail (.+) later\\. Ask .+", failsLater],
   [
-    `The system never fully recovers from ${DURATION} of (.+): long afterwards, (?:about \\d+ %|nearly all) of the threads of (\\S+) were still blocked on (\\S+)\\. Each such fault takes more threads, unless these calls get a time-out(?:\\. If the fault lasts ${DURATION}, the system stays down)?`,
-    async (asked, time, words, from, to, down) => {
+    `The system never fully recovers\\. In a run where (.+) (?:for|lasts?) ${DURATION}, (?:about \\d+ %|nearly all) of the threads of (\\S+) were still blocked on (\\S+) long afterwards\\. Each such fault takes more threads, unless these calls get a time-out(?:\\. If the fault lasts ${DURATION}, the system stays down)?`,
+    async (asked, words, time, from, to, down) => {
       const set = troubleIn(asked, words).lasting(msIn(time));
       // A goal for the time after a fault may allow no fault of this length.
       const run = asked.isValid(set) ? await asked.simulate(set) : asked.own;
@@ -239,11 +227,21 @@ const FORMS: readonly Form<Asked>[] = [
       return down === "" || staysDown(asked, words, down);
     },
   ],
-  ["A warning from the scenario’s own run: (.+)", isWarningOfRun],
-  ["At the end, (.+)", (asked, what) => isClaimOfRun(asked, `At the end, ${what}.`, [])],
+  ["A warning from the scenario’s own run: (.+)", ({ own }, warnings) => isWarningOf(own, warnings)],
+  [
+    "A lower value of (\\S+) \\(now (\\d+)\\) does harm",
+    async ({ own, simulate }, key) => {
+      const run = await simulate([`${key}=0`]);
+      return (
+        lostOf(run) > lostOf(own) ||
+        goalsOf(run).some((goal) => verdictOn(run, goal) !== true) ||
+        "it does none"
+      );
+    },
+  ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|No other value of .+|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

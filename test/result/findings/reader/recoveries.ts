@@ -12,7 +12,7 @@ import {
   sum,
   type Verdict,
 } from "./figures.ts";
-import { curvesOf, troubleIn } from "./troubles.ts";
+import { curvesOf, LASTING, troubleIn } from "./troubles.ts";
 
 const MINUTE_MS = 60_000;
 /** The trouble begins here, and the system is watched for this long after it. */
@@ -122,20 +122,21 @@ const eachIn = (faults: string): string[] => faults.split(/(?:,| or) (?=the )/);
 
 const RECOVERIES: readonly Form<Recovered>[] = [
   [
-    `The system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from ${DURATION})?`,
-    (asked, back, words, down) =>
+    `The system recovers (?:even )?${LASTING}(?:, but not if that lasts ${DURATION})?(?:: (.+))?`,
+    (asked, words, back, down, list) =>
       allOf(
-        ...eachIn(words).map((one) => () => recovers(asked, one, back, [], asked.afterMs)),
+        ...eachIn(list || words).map((one) => () => recovers(asked, one, back, [], asked.afterMs)),
         () => down === "" || staysDown(asked, words, down),
       ),
   ],
   [
-    `The system does not recover from ${DURATION} of (.+)`,
-    (asked, time, words) => allOf(...eachIn(words).map((one) => () => staysDown(asked, one, time))),
+    `The system does not recover ${LASTING}(?:: (.+))?`,
+    (asked, words, time, list) =>
+      allOf(...eachIn(list || words).map((one) => () => staysDown(asked, one, time))),
   ],
   [
-    `With ${COUNT} (%|times) (?:of )?the current load, the system recovers (?:even )?from ${DURATION} of (.+)`,
-    (asked, load, unit, time, words) =>
+    `With ${COUNT} (%|times) (?:of )?the current load, the system recovers (?:even )?${LASTING}`,
+    (asked, load, unit, words, time) =>
       recovers(
         asked,
         words,
@@ -145,8 +146,8 @@ const RECOVERIES: readonly Form<Recovered>[] = [
       ),
   ],
   [
-    `With ${COUNT} (%|times) (?:of )?the extra traffic, the system recovers (?:even )?from ${DURATION} of (.+)`,
-    (asked, height, unit, time, words) =>
+    `With ${COUNT} (%|times) (?:of )?the extra traffic, the system recovers (?:even )?${LASTING}`,
+    (asked, height, unit, words, time) =>
       recovers(asked, words, time, [], asked.afterMs, Number(height) / (unit === "%" ? 100 : 1)),
   ],
   [
@@ -162,16 +163,19 @@ const RECOVERIES: readonly Form<Recovered>[] = [
 /** @param set the change that the sentence is about, unless it is a load */
 export function isRecovery(asked: Asked, text: string, set: Changes = []): Promise<Verdict> {
   const afterMs = msIn(/recovery took up to (.+?)\.(?: |$)/.exec(text)?.[1] ?? "");
-  const [, time, words = ""] =
+  const [, words = "", time] =
     new RegExp(
-      `, the system recovers (?:even )?from ${DURATION} of (.+?)(?:, but not from [^.]+)?\\.(?: In these|$)`,
+      `, the system recovers (?:even )?${LASTING}(?:, but not if that lasts [^.]+)?\\.(?: In these|$)`,
     ).exec(text) ?? [];
   if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, afterMs);
-  const sentences = text.replace(/\.$/, "").split(/\. (?=[A-Z])/);
+  const sentences = text
+    .replace("With twice", "With 2 times")
+    .replace(/\.$/, "")
+    .split(/\. (?=[A-Z])/);
   const recovered = {
     ...asked,
     afterMs,
-    words: / of (.+?)(?:, but not|$)/.exec(sentences[0] ?? "")?.[1] ?? "",
+    words: new RegExp(LASTING).exec(sentences[0] ?? "")?.[1] ?? "",
   };
   return allOf(...sentences.map((sentence) => () => checked(RECOVERIES, recovered, sentence)));
 }

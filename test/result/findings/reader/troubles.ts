@@ -1,6 +1,6 @@
 import { greatest, groups } from "d3-array";
 import { type Asked, type Changes, faultsOf, msText } from "./answer-runs.ts";
-import { type Fault, msAt, type Round, sum } from "./figures.ts";
+import { DURATION, type Fault, msAt, type Round, sum } from "./figures.ts";
 
 /** The fault or rush that a sentence is about. */
 export interface Trouble {
@@ -15,9 +15,9 @@ export const curvesOf = ({ own }: Asked) =>
 
 /** Words that tell kinds of faults apart. */
 const KINDS: Readonly<Record<string, RegExp>> = {
-  grayService: /(slow|silent|failing) (service|server|shard)/,
-  grayPartner: /partner/,
-  loseServers: /loss of/,
+  grayService: /(slow|silent|failing) (service|server|shard)|is slow|does not answer|fails/,
+  grayPartner: /partner|is slow|does not answer|fails/,
+  loseServers: /loss of|are lost/,
   restartServers: /deployment/,
   degradeCalls: /calls/,
   loseIdc: /data centre/,
@@ -58,7 +58,7 @@ export function troubleIn(asked: Asked, words: string): Trouble {
   const time = / at (\d\d:\d\d:\d\d)/.exec(words)?.[1];
   const named = rounds.filter(({ at }) => time === undefined || Math.abs(msAt(asked.own, time) - at) < 1000);
   if (named.length > 0) return ofRush(named);
-  const part = words.split(" ").at(-1) ?? "";
+  const part = words.replace(" does not answer", "").split(" ").at(-1) ?? "";
   const target =
     part in (asked.own.scenario.resolved.partners ?? {}) ? "grayPartner, partner" : "grayService, service";
   const lasting = (ms: number, atMs = toMs / 2) =>
@@ -101,3 +101,6 @@ export const namesPart = ({ faults }: Pick<Trouble, "faults">, words: string): b
   faults.every(({ partner, service, queue, from, idc }) =>
     words.includes(String(partner ?? service ?? queue ?? from ?? idc)),
   );
+
+/** "if bank is slow for 8 s", with the words for the trouble and the duration. */
+export const LASTING = `if (.+?) (?:for|lasts?) (?:up to |only )?${DURATION}`;
