@@ -78,10 +78,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "undecided", all: own.goalsThatAre("edge") },
     {
       kind: "tried",
-      all: tried.filter(
-        (what) =>
-          !cures.some(({ cure }) => cure.what === what || wordsOf(cure).startsWith(`${what} instead of `)),
-      ),
+      all: tried,
     },
     { kind: "untried", all: untried },
   ];
@@ -168,6 +165,10 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     // Goals that are met only with a condition are worth one more search: larger sizes need none.
     const isAllMet = what !== SIZES && missed.every((goal) => !list.unmet.includes(goal));
     if (isAllMet && !list.open.includes(MOST_ANSWERED_GOAL)) list.open = [];
+    // A setting that halves the losses does not make more servers needless.
+    const isOutageLeft = missed.some((goal) => list.unmet.includes(goal) && own.isOf("availability", goal));
+    if (what === SIZES && isOutageLeft && !isQuick)
+      list.open = [...new Set([...list.open, MOST_ANSWERED_GOAL])];
     if (list.open.length === 0 && isQuick) break;
     if (untried.length === 0)
       try {
@@ -198,7 +199,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     tuned,
     left,
     untried,
-    tried: isHelpless || (left.length > 0 && !isQuick) ? [...list.tried] : [],
+    tried: isHelpless || (left.length > 0 && !isQuick) ? triedBeside(list, cures) : [],
   };
 
   /** Tries many values. For long runs, only for goals without any other fix. */
@@ -218,6 +219,16 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
       else list.add(range.better.outcome, tunedChange(scenario, range));
     }
   }
+}
+
+/** The changes that were tried and are not advised. Without a note, a reader would take a change that helps for useless. */
+function triedBeside({ tried, partial }: CureList, cures: readonly Found[]): string[] {
+  const isAdvised = (what: string) =>
+    cures.some(({ cure }) => cure.what === what || cure.more.some((size) => what.endsWith(` ${size.what}`)));
+  const isHelpful = (what: string) => partial.some((change) => change.what === what && change.isHelpful);
+  return [...tried]
+    .filter((what) => !isAdvised(what))
+    .map((what) => (cures.length > 0 && isHelpful(what) ? `${what} (helps, too)` : what));
 }
 
 /** A change brings goals closer if it leaves less than this share of their distance from their limits. */

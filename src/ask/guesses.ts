@@ -1,3 +1,4 @@
+import { percentText } from "../result/number-text.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
@@ -30,6 +31,7 @@ interface DecisiveGuess {
   readonly dial: NumberParameter;
   /** The factor of the change, above 1 in either direction. */
   readonly by: number;
+  readonly isMore: boolean;
   readonly text: string;
   readonly sets: Overrides;
   readonly goals: readonly string[];
@@ -90,11 +92,15 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   return {
     tone: turning.length + unsure.length + close.length + untried === 0 ? "good" : "plain",
     findings: [
-      ...listed.map(({ dial, text, goals, outcome }, i) => {
+      ...listed.map(({ dial, text, by, isMore, goals, outcome }, i) => {
+        // Nobody can compare two distributions at a glance.
+        const value = text.includes(",")
+          ? `${percentText(isMore ? by - 1 : 1 - 1 / by, 2)} ${isMore ? "higher" : "lower"}`
+          : `${text} instead of ${dial.text}`;
         const at = i === 0 ? `check ${dial.path} first: if it` : `if ${dial.path}`;
         return {
           kind: "limit",
-          fails: testedAt(`${at} is ${text} instead of ${dial.text}`, outcome, goals),
+          fails: testedAt(`${at} is ${value}`, outcome, goals),
         } as const;
       }),
       { kind: "decisive", all: others },
@@ -246,7 +252,7 @@ const setsOf = (candidate: Candidate): Overrides => changedBy(candidate)?.sets ?
 
 function decisiveGuess(candidate: Candidate, outcome: TrialOutcome, goals: readonly string[]): DecisiveGuess {
   const { text = "", sets = [] } = changedBy(candidate) ?? {};
-  return { dial: candidate.dial, by: candidate.high, text, sets, outcome, goals };
+  return { dial: candidate.dial, by: candidate.high, isMore: candidate.isMore, text, sets, outcome, goals };
 }
 
 /** Goals whose outcome changed clearly between met and missed. */

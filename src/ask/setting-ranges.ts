@@ -59,6 +59,8 @@ interface Settings {
   readonly screen: Screen;
   /** Settings that can break a goal, those with a bad current value first. */
   readonly ranges: readonly Range[];
+  /** Settings that meet a missed goal with a value that is never advised. */
+  readonly risky: readonly NumberParameter[];
   /** Settings that decide no goal at any value tried. */
   readonly free: readonly NumberParameter[];
 }
@@ -139,6 +141,12 @@ export async function settings(
   return {
     ...{ own, screen },
     ranges: ranges.sort((a, b) => Number(a.isGood) - Number(b.isGood)),
+    risky: dials.filter((dial) =>
+      [...(tried.get(dial) ?? [])].some(
+        ([factor, outcome]) =>
+          !isAdvisable(dial, factor) && goalsKeptIn(outcome).some((goal) => own.stateOf(goal) === "missed"),
+      ),
+    ),
     free: dials.filter((dial) => !ranges.some((range) => range.dial === dial) && !decidesGoal(dial)),
   };
 
@@ -185,6 +193,7 @@ export async function settings(
     const isGood = (outcome: TrialOutcome) =>
       wanted.every((goal) => outcome.stateOf(goal) === "kept") &&
       outcome.people("unanswered") <= lostMax &&
+      outcome.totalOf("twice") <= Math.max(WORSE * own.totalOf("twice"), REPORTED_MIN * screen.k) &&
       !outcome.losesMoreMessages(outcome.trial.k === screen.k ? screen.as : own) &&
       !brokenGoals(own, outcome).some((goal) => !isDecided(goal) && !outcome.isClose(goal));
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));

@@ -72,6 +72,10 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   [/^partners\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for calls to ${name}`],
   [/^partners\.([^.]+)\.connections$/, (amount, name) => `${amount} connections to ${name}`],
   [/^services\.([^.]+)\.maxConnections$/, (amount, name) => `a limit of ${amount} connections at ${name}`],
+  [
+    /^queues\.([^.]+)\.visibilityTimeout$/,
+    (amount, name) => `a visibility time-out of ${amount} for the queue ${name}`,
+  ],
   [/^client\.retryPause$/, (amount) => `a pause of ${amount} before clients retry`],
   [/^client\.retries$/, (amount) => `${amount} retries by clients`],
   [/^client\.timeout\.(\w+)$/, (amount, name) => `a time-out of ${amount} of clients on ${name}`],

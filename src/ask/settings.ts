@@ -13,7 +13,7 @@ import type { Trials } from "./trials.ts";
 
 /** Settings that would meet missed goals, then the ranges in which the others meet all goals. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, screen, ranges, free } = await settings(trials, scenario);
+  const { own, screen, ranges, risky, free } = await settings(trials, scenario);
   const result = await trials.result();
   const missed = own.goalsThatAre("missed");
   const better: Found[] = [];
@@ -50,6 +50,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
     { kind: "unmet", all: left, tried: "single setting" },
+    { kind: "risky", all: left.length > 0 ? risky.map(({ path }) => path) : [] },
     { kind: "tried", all: rejected },
     ...good.map((range): AnswerFinding => {
       const { path, text } = range.dial;

@@ -3,6 +3,7 @@ import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts";
+import { isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import { sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
@@ -177,9 +178,13 @@ export const messagesUnderSuspicion = (scenario: Scenario, result: Result): Susp
       name: `the messages of ${queue} that always fail`,
       sets: [`queues.${queue}.poison=0%`],
     })),
-    ...lateQueues(result)
-      .filter(({ queue }) => queuesByName(scenario.queues).get(queue)?.largest !== undefined)
-      .map(({ queue }) => ({
+    ...[...queuesByName(scenario.queues)]
+      .filter(
+        ([name, { largest }]) =>
+          largest !== undefined &&
+          (lateQueues(result).some(({ queue }) => queue === name) || isGrowing(result, { load: { name } })),
+      )
+      .map(([queue]) => ({
         name: `the hot partition of ${queue}`,
         sets: [`queues.${queue}.largest=null`],
       })),

@@ -149,7 +149,7 @@ export function checkedScenario(
       ? {}
       : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
     ...(warned && {
-      caveat: `But with seed ${warned.seed}, ${warned.caveat}.${alsoWarned.length > 0 ? ` Of the ${replications.length} runs, ${1 + alsoWarned.length} have a warning.` : ""}`,
+      caveat: `But with seed ${warned.seed}, ${warned.caveat}.${alsoWarned.length > 0 ? ` ${alsoWarned.length + 1 < replications.length ? "Some" : "All"} other seeds have a warning, too.` : ""}`,
     }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,

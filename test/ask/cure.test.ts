@@ -69,12 +69,12 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   expect(keysOf(plain.found)).toEqual([["sets.count"]]);
   expect(plain.text.told.slice(-2)).toEqual([
     "No fix was found for the goal “packets”.",
-    expect.stringMatching(/^Tried: 144 sets; 84 logic servers in each set; /),
+    expect.stringMatching(/^Tried: 84 logic servers in each set; /),
   ]);
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
   expect(priced.text.headline).toMatch(
-    / It costs 1,\d+ EUR\/month more\. With other random numbers, the counts differ: .+ either way\.$/,
+    / It costs 1,\d+ EUR\/month more\. With other random numbers, this change gives .+ as before\.$/,
   );
   expect(priced.text.told[0]).toMatch(/^About 6\d sets instead of 48 would meet the same goals\.$/);
 });

@@ -1,6 +1,9 @@
 /** All questions hold their advice to the rules of `cure`, and pass on the warnings of its runs. */
+
 import { expect, test } from "vitest";
-import { matching, sentencesOf } from "../result/findings/claims-of.ts";
+import { parts } from "../../src/report/first/parts.ts";
+import { viewOf } from "../../src/report/view.ts";
+import { matching, resultOf, sentencesOf } from "../result/findings/claims-of.ts";
 import { answerAbout } from "./every-question.ts";
 import { rush, steady, system } from "./small-system.ts";
 
@@ -45,7 +48,20 @@ test("A setting has the same condition in every answer.", async () => {
 });
 
 test("Faster retries are no advice against a rate limit.", async () => {
-  const lines = await answerAbout(system(QUOTA), "settings");
+  const lines = await answerAbout(
+    `version: 1
+name: quota
+defaults: neutral
+run: {from: 2026-04-14 11:00, to: "11:03"}
+client: {retries: 0}
+traffic: {quote: {background: [{from: "11:00", to: "11:03", rate: 12/s}, {from: "11:00:40", to: "11:01:20", rate: 14/s}]}}
+requests: {quote: {does: [call: web]}}
+services:
+  web: {servers: 2, cores: 2, threads: 20, queue: 20, does: [logic: 10ms, call: carrier], calls: {carrier: {timeout: 2s, retries: 2, retryPause: 1s, breaker: {failures: 50%}}}}
+partners: {carrier: {serviceTime: 200ms, limit: 20/s, whenFull: refuse}}
+budgets: [{id: ok, figure: availability, min: 99%}, {id: fast, figure: latency, step: quote, quantile: 95%, max: 1s}]`,
+    "settings",
+  );
   expect(lines).not.toContainEqual(matching(/^What would help: a pause of \d+ms/));
 });
 
@@ -72,8 +88,8 @@ test("If a time-out lets a system recover, no other limit is advised with it.", 
 
 test("An action with an end does not make the current load too high.", async () => {
   const lines = await answerAbout(
-    system(`${PAYING}
-actions: [{set: services.web.servers, to: 1, at: 10s, for: 80s}]
+    system(`${PAYING.replace("threads: 10", "threads: 10, queue: 2000").replace("120ms", "160ms")}
+actions: [{set: services.web.servers, to: 1, at: 10s, for: 70s}]
 faults: [{kind: grayPartner, partner: pay, delay: 1s, at: 20s, for: 5s}]`),
     "edge",
   );
@@ -152,4 +168,19 @@ faults: [{kind: stopConsumers, queue: ledger, at: 5s, for: 20s}]`);
   expect(lines).toContainEqual(
     matching(/^What would help: \d+ places .+ missing messages would have arrived\./),
   );
+});
+
+test("If smaller pools are not enough, the fix is a higher limit on connections.", async () => {
+  const result = await resultOf(`
+client: {retries: 0}
+traffic: {order: ${rush(15, 45)}}
+requests: {order: {does: [call: web]}}
+services:
+  web: {servers: 4, threads: 30, does: [call: db], calls: {db: {pool: 10, whenFull: wait, timeout: 1s}}}
+  db: {threads: none, maxConnections: 8, does: [wait: 200ms]}
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(result.cures).toContainEqual(
+    expect.objectContaining({ set: ["services.db.maxConnections=40"], condition: "db can take as many" }),
+  );
+  expect(parts(viewOf(result))?.text).toContain("all in use, so some servers got none");
 });

@@ -17,7 +17,7 @@ test.each(BOTTLENECKS)(
     const night = await at(1);
     const { short, why } = smallestHeadroom(night);
     expect(plainText(why)).toContain(part.split(" ").at(-1));
-    const more = Number(/^At most (\d+)/.exec(plainText(short))?.[1]);
+    const more = Number(/^(?:At most )?(\d+)/.exec(plainText(short))?.[1]);
     const limit = 1 + more / 100;
     expect(limit).toBeGreaterThan(1.4);
     // A search for the limit would end between these two.

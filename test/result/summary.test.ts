@@ -90,7 +90,7 @@ test("The first line says how many requests went unanswered, and the next one wh
   ] as const;
   const text = summary({ ...manyRefused(), goals: [...goals] }, plain);
   expect(text).toMatch(
-    /^From 20:00:00 to the end, 1 in 10 shakes went unanswered\. In the whole run: 100\s+of 1,000 requests\.\n/,
+    /^From 20:00:00 to 20:00:01, 1 in 10 shakes went unanswered\. In the whole run: 100\s+of 1,000 requests\.\n/,
   );
   expect(text).toContain("\nGoal missed: fast (1 of 2).\n");
   // A goal may be too lax for the harm.

@@ -137,6 +137,14 @@ export class CureList {
   private gainsByAnsweringLess(outcome: TrialOutcome, goals: readonly string[]): boolean {
     const { own } = this;
     const added = (harm: "unanswered" | "late") => outcome.people(harm) - own.people(harm);
+    // Nobody cares how fast the few answers of a lasting outage are.
+    const lost = outcome.people("unanswered");
+    const slow = sum(Object.values(own.peopleBySeed[0]?.tooSlow ?? {}));
+    const isStillDown =
+      lost > LOSS_SHARES.many * outcome.people("asked") &&
+      2 * lost > own.people("unanswered") &&
+      slow < TENTH * lost;
+    if (isStillDown && goals.length > 0 && goals.every((goal) => own.isOf("latency", goal))) return true;
     if (added("unanswered") <= 0) return false;
     // An unanswered request is worse than a late message.
     const savedMessages = own.totalOf("missing") - outcome.totalOf("missing");

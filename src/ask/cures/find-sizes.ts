@@ -186,8 +186,9 @@ async function addCheapest(
     list.missed.some((goal) => outcome.stateOf(goal) === "kept") ||
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
   for (const [place, untrimmed] of ranked.entries()) {
-    // Without a goal, the smallest size would be one that still loses half of the messages.
-    const isForLosses = isWaiting(untrimmed) && untrimmed.goals.every((goal) => goal === MOST_ANSWERED_GOAL);
+    // Without a goal, the smallest size would be one that still loses half as much.
+    const isForLosses =
+      (isWaiting(untrimmed) || !isQuick) && untrimmed.goals.every((goal) => goal === MOST_ANSWERED_GOAL);
     const least =
       (isForLosses ? await size.unfitted({ ...untrimmed, factor: triedFactor }) : undefined) ??
       (await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH)) ??

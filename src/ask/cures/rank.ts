@@ -60,7 +60,7 @@ const makesNeedless = (setting: Found, { cure, outcome, way }: Found): boolean =
   setting.cure.more.length === 0 &&
   setting.cure.condition === undefined &&
   setting.cure.caveat === undefined &&
-  setting.cure.goals.length > 0 &&
+  (setting.cure.goals.length > 0 || outcome.people("unanswered") > 0) &&
   cure.goals.every((goal) => setting.cure.goals.includes(goal)) &&
   // Beside a complete fix, its alternatives are worth knowing.
   outcome.goalsThatAre("kept").length < outcome.readings.size &&
@@ -100,7 +100,9 @@ export async function stressTested(
 ): Promise<Found> {
   const { trials } = search;
   const { cure, outcome } = await inHarderTrouble(search, own, found);
-  const isDoubted = trials.hasRunsToSpare && cure.goals.length > 0 && outcome.mayBeLucky;
+  // A single repeated message may miss a goal.
+  const mayRepeat = own.totalOf("twice") > 0 && own.isQuick;
+  const isDoubted = trials.hasRunsToSpare && cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat);
   return { ...found, cure: isDoubted ? await withUnluckySeed(trials, cure) : cure };
 }
 

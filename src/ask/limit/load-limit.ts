@@ -19,6 +19,8 @@ const ROUGH = 0.1;
 /** Factors between an end of the limit's interval and the loads at which seeds must agree. Beyond the first factor, the end moves there. */
 const BESIDE = [1.1, 1.2, 1.4, 1.7] as const;
 const AT_CLIFF = [1, 1.04, ...BESIDE];
+/** Further factors if the current load misses a goal: then any safe load is news. */
+const FAR_BELOW = [2.5, 4];
 
 /**
  * Runs the loads that a sentence about a limit will name or imply.
@@ -39,7 +41,7 @@ export async function testedLimit(
       return { limit: { ...near, safe, unsafe, about }, unclearBelow: [], unclear: [] };
   }
   const factors = near.error === undefined ? AT_CLIFF : BESIDE;
-  const low = await clearEnd(near.low, factors, "down", unmet);
+  const low = await clearEnd(near.low, bad <= 1 ? [...factors, ...FAR_BELOW] : factors, "down", unmet);
   const high = await clearEnd(Math.min(near.high, bad * tenth), factors, "up", unmissed);
   return {
     limit: { ...near, low: low.end, high: high.end, safe: low.clear, unsafe: high.clear },

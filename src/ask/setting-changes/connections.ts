@@ -1,23 +1,47 @@
+import { sum } from "d3-array";
 import { listText } from "../../result/listed.ts";
+import { wholeText } from "../../result/number-text.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import type { Result } from "../../result/result.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { connectionDemands, fittingPools } from "../../scenario/services/connections.ts";
+import {
+  type ConnectionDemand,
+  connectionDemands,
+  fittingPools,
+} from "../../scenario/services/connections.ts";
 import type { SettingChange } from "./change.ts";
 
-/** Smaller pools, with which every server gets its connections. */
+/** Smaller pools, or else a higher limit, with which every server gets its connections. */
 export function connectionChanges(scenario: Scenario, result: Result): SettingChange[] {
   const refusers = connectionRefusers(result);
   if (refusers.length === 0) return [];
   return connectionDemands(scenario, estimateLoad(scenario)).flatMap((demand): SettingChange[] => {
     const sets = fittingPools(demand, scenario);
-    if (!refusers.includes(demand.to) || sets.length === 0) return [];
+    if (!refusers.includes(demand.to)) return [];
     const sizes = demand.pools.map(({ from }, i) => {
       const before = scenario.services?.[from]?.calls[demand.to]?.pool;
       const size = sets[i]?.split("=")[1];
       return `a pool of ${size} connection${size === "1" ? "" : "s"} from each server of ${from} to ${demand.to} instead of ${before}`;
     });
-    return [{ what: listText(sizes), sets }];
+    return [
+      ...(sets.length === 0 ? [] : [{ what: listText(sizes), sets }]),
+      ...higherLimit(scenario, demand),
+    ];
   });
+}
+
+function higherLimit({ services = {} }: Scenario, { to, limit, pools }: ConnectionDemand): SettingChange[] {
+  const { maxConnections = 0 } = services[to] ?? {};
+  const enough = Math.ceil(
+    (maxConnections * sum(pools, ({ servers, poolEach }) => servers * poolEach)) / limit,
+  );
+  const at = (count: number): SettingChange => ({
+    what: `a limit of ${wholeText(count)} connections at ${to} instead of ${wholeText(maxConnections)}`,
+    sets: [`services.${to}.maxConnections=${count}`],
+    condition: `${to} can take as many`,
+  });
+  return Number.isFinite(enough) && enough > maxConnections
+    ? [{ ...at(enough), less: { from: maxConnections, to: enough, at } }]
+    : [];
 }

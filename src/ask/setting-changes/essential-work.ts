@@ -44,7 +44,7 @@ export const isDatabase = (name: string, { services = {}, faults }: Scenario): b
 
 /** Usual names of services that decide who may do what, or keep money. An answer without such a service would let everybody in, or book nothing. */
 const INDISPENSABLE =
-  /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission|keycloak|okta|cognito|sso\b|ldap|ledger|payment|billing|wallet)/i;
+  /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission|keycloak|okta|cognito|sso\b|ldap|fraud|sanction|kyc|ledger|payment|billing|wallet)/i;
 
 export function needOf(from: string, to: string, scenario: Scenario): Need {
   const { requests = {}, services = {} } = scenario;

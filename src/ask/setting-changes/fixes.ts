@@ -20,6 +20,8 @@ export interface SettingFix {
 /** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
 export interface PartialFix extends Pick<SettingChange, "what" | "sets" | "condition"> {
   readonly distance: number;
+  /** Whether it meets a goal or halves the harm, with one seed. */
+  readonly isHelpful: boolean;
 }
 
 /** How a search judges changes, and where it records them. */
@@ -80,7 +82,8 @@ export async function settingFixes(
     const isHarmless = isUnconditional && !isWorse;
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
-    if (!isWorse) partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
+    if (!isWorse)
+      partial.push({ ...change, isHelpful: kept.length > 0, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
     if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);

@@ -5,6 +5,7 @@ import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { rate } from "../../scenario/units/unit.ts";
 import { actionsUnderSuspicion } from "../action-suspects.ts";
+import { peakRateOf } from "../edge/trouble.ts";
 import { jobsIn, withOnlyTraffic } from "../traffic-suspects.ts";
 import type { SettingChange } from "./change.ts";
 import { gentlerRollouts } from "./rollouts.ts";
@@ -12,6 +13,9 @@ import { slowerStarts } from "./waiting-rooms.ts";
 
 /** Of the clients that run a job without a pause, these shares are tried. */
 const CLIENTS = [1 / 4, 1 / 8];
+
+/** A time is quieter if it has less than this share of the traffic. */
+const QUIETER = 0.8;
 
 /** What operators did, undone or done more gently: their actions, restarts and jobs. */
 export function operatorChanges(scenario: Scenario, result: Result): SettingChange[] {
@@ -49,6 +53,10 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
     const lasts = part.toMs - part.fromMs;
     const slower = inThreeDigits((part.rate * lasts) / (run.to - part.fromMs));
     const later = run.to - lasts;
+    // With the same traffic beside it, a later job only does its harm after the end of the run.
+    const isQuieterLater =
+      peakRateOf(scenario, later, run.to - 1) <
+      QUIETER * (peakRateOf(scenario, part.fromMs, part.toMs - 1) - (scenario.traffic.load ?? 1) * part.rate);
     return [
       ...(slower < part.rate / 2
         ? [
@@ -58,7 +66,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
             },
           ]
         : []),
-      ...(later >= part.toMs
+      ...(later >= part.toMs && isQuieterLater
         ? [
             {
               what: `the “${name}” requests from ${clock(later)} on`,

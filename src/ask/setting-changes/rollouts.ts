@@ -33,7 +33,7 @@ export const gentlerRollouts = (scenario: Scenario): SettingChange[] =>
 function gentler(scenario: Scenario, fault: Fault, key: string): SettingChange[] {
   switch (fault.kind) {
     case "restartServers":
-      return smallerBatches(scenario, fault, key);
+      return [...smallerBatches(scenario, fault, key), ...newServersFirst(fault, key)];
     case "grayService":
       return oneServerFirst(scenario, fault, key);
     case "lockTable":
@@ -48,7 +48,7 @@ type FaultOf<Kind> = Extract<Fault, { kind: Kind }>;
 /** A restart in more and smaller batches. */
 function smallerBatches(
   scenario: Scenario,
-  { at, batches, maxUnavailable, service: name, for: lasts = 0 }: FaultOf<"restartServers">,
+  { at, batches, maxUnavailable, service: name, region = "", for: lasts = 0 }: FaultOf<"restartServers">,
   key: string,
 ): SettingChange[] {
   if (batches === undefined)
@@ -63,7 +63,8 @@ function smallerBatches(
   const service = scenario.services?.[name];
   const { takes = 0, for: slowMs = 0 } = service?.start ?? {};
   const eachMs = Math.max(slowMs, memoryWarmUpMs(scenario, name));
-  const servers = service === undefined ? 0 : Math.min(1000, serverCount(service, scenario));
+  const inRegion = typeof service?.servers === "object" ? service.servers[region] : undefined;
+  const servers = service === undefined ? 0 : Math.min(1000, inRegion ?? serverCount(service, scenario));
   // A batch that begins after the end of the run would prove nothing.
   const fitting = eachMs === 0 ? servers : Math.floor((scenario.run.to - at) / (takes + eachMs));
   const most = Math.min(servers, Math.max(fitting, batches + 1));
@@ -77,12 +78,24 @@ function smallerBatches(
     return slowMs === 0
       ? { what: `${what}, over ${durationText(lastsMs)}`, sets: longer }
       : {
-          what: `${what}, over ${durationText(lastsMs)} and with fewer requests to cold servers`,
+          what: `${what}, over ${durationText(lastsMs)}, and a load balancer that prefers less busy servers`,
           sets: [...longer, `services.${name}.choose=twoChoices`],
         };
   };
   return most > batches ? [{ ...inBatches(most), less: { from: batches, to: most, at: inBatches } }] : [];
 }
+
+/** Batches take servers away, however small they are. */
+const newServersFirst = ({ batches, service }: FaultOf<"restartServers">, key: string): SettingChange[] =>
+  batches === undefined
+    ? []
+    : [
+        {
+          what: `a rolling update of ${service} that starts each new server before it stops an old one`,
+          sets: ["batches=null", "for=null", "maxSurge=1", "maxUnavailable=0"].map((set) => `${key}.${set}`),
+          condition: `${service} can run with one more server meanwhile`,
+        },
+      ];
 
 /** The time until a new server's memory holds half of the answers that it keeps [ms]; 0 if it keeps none. */
 function memoryWarmUpMs(scenario: Scenario, name: string): number {

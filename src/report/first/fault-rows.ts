@@ -1,7 +1,7 @@
 import { least } from "d3-array";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
 import { isWithin } from "../../result/findings/causes.ts";
-import { lateWords } from "../../result/findings/count-text.ts";
+import { kinds, lateWords } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
 import { type HarmAtTime, harmAtTimeOf, isHiddenByOutage } from "../../result/findings/harm-at-time.ts";
@@ -17,6 +17,7 @@ import {
   constant,
   minus,
   msg,
+  plainText,
   type SourcedNumber,
   sumAt,
   withText,
@@ -169,7 +170,8 @@ function harmMarkup(
   if (finding?.kind === "cause" && !((isSmall || isApart) && harm !== undefined)) {
     const { without } = finding;
     const cost = withText(savedWithout(finding), roundedCountText);
-    const what = { ...COSTS, late: `messages ${lateWords(result)}` }[without.measure];
+    const some = without.only && { unanswered: `${plainText(kinds(result, without.only))} unanswered` };
+    const what = { ...COSTS, ...some, late: `messages ${lateWords(result)}` }[without.measure];
     return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${otherCausesText(finding)}`;
   }
   // A run without the fault had about as much harm in all, so the harm at its time has another cause.

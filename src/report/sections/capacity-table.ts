@@ -1,5 +1,6 @@
 import { amountText, costText } from "../../result/bill.ts";
 import { aboutFile } from "../../result/command-text.ts";
+import { lateWords } from "../../result/findings/count-text.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { withText } from "../../result/message.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
@@ -16,6 +17,8 @@ import { countLabel, rate, share } from "../words.ts";
 import { fullAt, fullestOfEach, rooms } from "./capacity.ts";
 
 const ROWS_MAX = 40;
+/** A queue whose consumers got nothing done has a huge ratio, which says nothing more. */
+const FAR_BEHIND = 10;
 
 function row(view: View, room: Headroom): PageCell[] {
   const { load, full, span, lost } = room;
@@ -26,9 +29,9 @@ function row(view: View, room: Headroom): PageCell[] {
   return [
     load.part,
     kindText(load.kind),
-    html`<span class="gauge">${bar(Math.min(1, full.value), full.value >= 0.9 ? "var(--failed)" : "var(--full)")} ${sentence([withText(full, share)])}</span>`,
+    html`<span class="gauge">${bar(Math.min(1, full.value), full.value >= 0.9 ? "var(--failed)" : "var(--full)")} ${sentence([withText(full, (value) => (value > FAR_BEHIND ? "fell behind" : share(value)))])}</span>`,
     `${from} to ${to}`,
-    lost > 0 ? share(lost) : isLate ? "late messages" : "nothing",
+    lost > 0 ? share(lost) : isLate ? `${lateWords(view.result)} messages` : "nothing",
     rps === null ? "no load then" : `${rate(rps)} ${driver}`,
     hasNoHeadroom(room) ? "none" : [roomTold(room)],
   ];

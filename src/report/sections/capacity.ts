@@ -35,7 +35,8 @@ export function fullAt(view: View, room: Headroom): { driver: Driver; rps: numbe
   const driver = driverOf(view, room);
   const { full, load, span } = room;
   const lost = load.lost.slice(...span).reduce<number>((most, share) => Math.max(most, share ?? 0), 0);
-  const takenRps = offeredThen(view, driver, span) * (1 - lost);
+  // A part with headroom has lost its requests for lack of another resource.
+  const takenRps = offeredThen(view, driver, span) * (hasNoHeadroom(room) ? 1 - lost : 1);
   return {
     driver,
     rps: Math.max(hasNoHeadroom(room) ? filledAt(view, room) : 0, takenRps / Math.min(1, full.value)) || null,

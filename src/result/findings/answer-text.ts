@@ -65,7 +65,8 @@ const LISTED = {
   /** Goals so close to their limits that any change may decide them. */
   close: (all) => `Left out as too close to call: ${goals(all)}.`,
   /** Goals that are missed now, and that no lower load meets with all seeds. */
-  noLimit: (all) => `Less load did not meet ${goals(all)} in every run, so no limit was found.`,
+  noLimit: (all) =>
+    `At the lower loads that were tried, some runs may still miss ${goals(all)}, so no limit was found.`,
   /** Harm that no goal limits. */
   uncovered: (all, at = "") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
   /** Switches that get in each other's way. */
@@ -101,6 +102,9 @@ const LISTED = {
   harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still do harm. */
   noFix: (all) => `These settings meet no missed goal, from an eighth to 8 times their value: ${names(all)}.`,
+  /** More or faster retries, and more room to wait in. */
+  risky: (all) =>
+    `Not advised: another value of ${names(all, "or")} meets a goal here, but would make an overload worse.`,
   /** Settings whose range has only the current value. */
   noLeeway: (all) => `No other value of ${names(all)} was found to be safe.`,
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
@@ -206,7 +210,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "caveat":
       return `A warning from ${finding.run}: ${finding.caveat}.`;
     case "tipping":
-      return `Near this limit, some runs fare far worse than others. The lower value held in ${finding.runs} runs, but a rare run may still miss a goal.`;
+      return `Near this limit, some runs fare far worse than others. Within the limit, all ${finding.runs} runs met the goals, but a rare run may not.`;
     case "noWorse":
       return `Nothing gets much worse ${finding.holds}.`;
     case "helpless":

@@ -248,7 +248,9 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         (without.only ?? []).join() === only.join() &&
         !set.some((change) => without.set.includes(change)),
     );
-    const end = measure === "unanswered" && whole.includes(cause) ? endOf(cause) : undefined;
+    // A limit that is part of the cause does its harm with or without a recovery.
+    const isPassing = set.every((change) => /^(faults|traffic)\./.test(change));
+    const end = measure === "unanswered" && isPassing && whole.includes(cause) ? endOf(cause) : undefined;
     const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
     return {
       ...cause,
@@ -350,6 +352,8 @@ function causeOf(
     return changes.length === 1 || isOfRequests !== isOfMessages(comparison);
   };
   const isList = rerun.what === undefined ? groups.length > 1 : left.includes(" and ");
+  const isByChance =
+    comparison.effect === "none" && goals.every((goal) => comparison.closeGoals.includes(goal));
   const isHarmBack = (part: Tried) =>
     !part.goals.some((goal) => goals.includes(goal)) &&
     (comparison.effect === "none" || savedLike(result, part.at, comparison) < ENOUGH * savedBy(comparison));
@@ -361,7 +365,7 @@ function causeOf(
     ...(clause === undefined ? {} : { happened: clause, ...(called && { called }) }),
     missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun).filter(isItsOwn),
     isList,
-    isEachEnough: isEachTried && largest.every(isHarmBack),
+    isEachEnough: isEachTried && !isByChance && largest.every(isHarmBack),
     isAmbiguous:
       (!isEachTried && (groups.length + rules.length > 1 || (isList && parts.length > 0))) || areActions,
     goals,

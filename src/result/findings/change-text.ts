@@ -175,7 +175,8 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
   const then = outcomeAndGoals(result, without, goals, finding.isPart ? "And" : "But");
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
-  if (finding.isPart === true) return msg`Leaving out only ${what} is not enough: ${then}`;
+  if (finding.isPart === true)
+    return msg`Leaving out only ${what} ${without.closeGoals.length > 0 ? "may not be" : "is not"} enough${without.after.value === 0 ? ", although" : ":"} ${then}`;
   const them =
     (faults.length > 1 && happened === what) ||
     finding.isList ||
@@ -193,12 +194,17 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 }
 
 /** What else the runs show about a cause. */
-export function contextText({ goals = [] }: Result, { partner, missed }: FindingOf<"cause">): Sentence[] {
+export function contextText(
+  { goals = [] }: Result,
+  { partner, missed, without }: FindingOf<"cause">,
+): Sentence[] {
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined ? [] : [msg`It took both this cause and ${partner}.`]),
+    ...(partner === undefined
+      ? []
+      : [msg`Leaving out only ${partner} would have avoided nearly all ${COUNTED[without.measure]}, too.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -223,22 +229,25 @@ const COUNTED = {
   degraded: "degraded answers",
 };
 
+/** Whether another seed has hardly any harm without the change. */
+const wasUnlucky = (comparison: Comparison): boolean =>
+  comparison.doubt !== undefined &&
+  !isRefuted(comparison) &&
+  comparison.measure !== "answered" &&
+  comparison.doubt.before.value <= TENTH * comparison.before.value;
+
 /** The effect with another seed that did not confirm it; no sentence if there is none. */
 export function doubtText(comparison: Comparison): Sentence[] {
   const { doubt } = comparison;
   if (doubt === undefined) return [];
   const { before, after } = doubt;
-  const isHarmless =
-    !isRefuted(comparison) &&
-    comparison.measure !== "answered" &&
-    before.value <= TENTH * comparison.before.value;
-  if (isHarmless)
+  if (wasUnlucky(comparison))
     return [
-      msg`With other random numbers, there were far fewer ${COUNTED[comparison.measure]} to begin with.`,
+      msg`This run was unlucky: with other random numbers, the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${inNumber(before, [COUNTED[comparison.measure]])}.`,
     ];
   const [is, was] = pairOf(after, before);
-  const counts = msg`${is} ${inNumber(after, [COUNTED[comparison.measure]])} ${after.value === before.value ? "either way" : msg`instead of ${was}`}`;
-  return [msg`With other random numbers, the counts differ: ${counts}.`];
+  const counts = msg`${is} ${inNumber(after, [COUNTED[comparison.measure]])} ${after.value === before.value ? "as before" : msg`instead of ${was}`}`;
+  return [msg`With other random numbers, this change gives ${counts}.`];
 }
 
 /** A harm that grows, or that is new. */
@@ -309,6 +318,7 @@ export function conditionsText(
     degraded,
     unsettled,
     caveat,
+    stillFailing,
   }: FindingOf<"remedy">,
 ): Sentence[] {
   return [
@@ -321,6 +331,9 @@ export function conditionsText(
             missed.length + undecided.length + changed.worse.length > 0 ? "And" : "But",
           ),
         ]),
+    ...(stillFailing.length === 0
+      ? []
+      : [msg`Most ${kinds(result, stillFailing)} would still have gone unanswered.`]),
     ...(unsettled === undefined
       ? []
       : [
@@ -411,7 +424,8 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
       msg`What would help: ${finding.what}${ifText(finding)}.`,
       effectText(result, finding),
       ...conditionsText(result, finding),
-      ...doubtText(finding.changed),
+      // The cause has said that the run was unlucky.
+      ...(result.reruns?.length && wasUnlucky(finding.changed) ? [] : doubtText(finding.changed)),
     ],
     " ",
   );

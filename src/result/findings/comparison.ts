@@ -335,8 +335,8 @@ function countsAnswers(
   set: readonly string[],
 ): boolean {
   const [saved, gained] = [unanswered.before.value - unanswered.after.value, after.value - before.value];
-  // Fewer answers are no harm if the change is less traffic.
-  const isOfTraffic = set.some((one) => one.startsWith("traffic."));
+  // Fewer answers are no harm if the change is less traffic, or a longer hold, with which fewer users get an item and pay.
+  const isOfTraffic = set.some((one) => /^(traffic\.|items\..+\.hold=)/.test(one));
   return !isOfTraffic && Math.abs(gained - saved) > ALIKE * Math.max(Math.abs(saved), Math.abs(gained));
 }
 

@@ -17,6 +17,7 @@ export function cutOffText(result: Result): Sentence | undefined {
     (update && msg`${update} when the run ended`) ??
     lateFault(result) ??
     laterRush(result) ??
+    fillingQueue(result) ??
     pendingScaleDown(result);
   return what && msg`${what}, so a longer run may miss goals`;
 }
@@ -50,6 +51,20 @@ function laterRush(result: Result): Sentence | undefined {
     .flatMap((step) => scenarioList(result, "traffic", step, "rounds"))
     .find(({ at }) => Number(at) >= endMs);
   return rush && msg`the rush “${{ name: textMember(rush, "name") }}” begins only after the end of the run`;
+}
+
+/** A queue fills up if it gets this many times the messages that it handles, and this share of its places is taken. */
+const [BEHIND, FILLED] = [1.1, 0.1];
+
+/** A queue whose consumers fall behind at the end. Once it is full, the requests that publish to it fail. */
+function fillingQueue(result: Result): Sentence | undefined {
+  const last = lastPartWindow(result);
+  const name = Object.keys(hasPackets(result) ? {} : (result.books ?? {})).find((queue) => {
+    const atEnd = (metric: string) => result.series.parts.queues?.[queue]?.[metric]?.[last] ?? 0;
+    const isBehind = atEnd("publishedRps") > BEHIND * atEnd("doneRps") && atEnd("placesUtilisation") > FILLED;
+    return isBehind && scenarioValue(result, "queues", queue, "whenFull") === "refuse";
+  });
+  return name === undefined ? undefined : msg`the queue ${{ name }} was filling up at the end`;
 }
 
 /** A rule stops servers for certain if they are less busy than this share of its target. */

@@ -214,6 +214,8 @@ export type Finding = {
       readonly broken: readonly string[];
       /** Ids of missed goals that it neither meets nor clearly misses. */
       readonly undecided: readonly string[];
+      /** Kinds of requests of which most still go unanswered, while others are answered. */
+      readonly stillFailing: readonly Step[];
       /** Degraded answers with it, if it degrades clearly more answers. */
       readonly degraded?: SourcedNumber;
       /** Why a longer run with it would fare worse. */

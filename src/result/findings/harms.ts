@@ -259,13 +259,13 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
 function whyUndecided(goals: readonly Goal[]): string | undefined {
   const open = goals.filter(({ isKept }) => isKept === null);
   const them = open.length === 1 ? "it" : "them";
-  const reasons = open.map(({ id, unsettled, between, figure, value, min, max }) => {
+  const reasons = open.map(({ id, unsettled, between, figure, value, min, max, text }) => {
     if (unsettled !== undefined)
       return open.length === 1 ? unsettled.replace(`“${id}” is`, "it is") : unsettled;
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
-    return `this run ${isWithin ? "meets" : "misses"} ${them}, but one with other random numbers may not`;
+    return `this run ${isWithin ? "meets" : "misses"} ${them}${!isWithin && text.includes(NO_ANSWER_COUNTS) ? " (unanswered requests count as too slow)" : ""}, but one with other random numbers may not`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
   return reasons.length > 0 && reasons.every((why) => why?.endsWith("random numbers may not"))

@@ -176,7 +176,11 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
   const [first] = groups;
   if (first === undefined) {
     const isNearly = unansweredRequests(result).value > 0;
-    return requestsAnswered(sumAt(result, "totals", "*", "offered"), isNearly);
+    const all = sumAt(result, "totals", "*", "offered");
+    const isDegraded =
+      !hasPackets(result) &&
+      sumAt(result, "totals", "*", "answered", "degraded").value > LOSS_SHARES.most * all.value;
+    return isDegraded ? [msg`${met}, but most answers were degraded`] : requestsAnswered(all, isNearly);
   }
   const untested = idleFaultText(result) ?? unfinishedUpdateText(result);
   if (untested !== undefined) return [msg`${met}, but ${untested}`, untested];

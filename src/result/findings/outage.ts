@@ -14,6 +14,8 @@ import { type Spell, spellsOf } from "./spells.ts";
 const SPELLS_MAX = 2;
 /** Losses go on to the end if a spell ends at most this long before the traffic, and requests fail after it [ms]. */
 const LAST_MS = 2000;
+/** An outage is over after a time without losses in which it would have had this many. */
+const EXPECTED_LOSSES = 3;
 /** An outage that only eases to this part of its share of unanswered requests has not ended. */
 const STILL_BAD = 0.25;
 /** Kinds of requests with less than this share of the losses are not named. */
@@ -151,14 +153,16 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
   const trafficEnd = sumAt(result, "clock", "toMs");
   // The last moments of the traffic may have fewer losses by chance.
   const last = windowAt(result, trafficEnd.value) - 1;
-  const isLostAtLast =
-    start(to).value >= trafficEnd.value - LAST_MS &&
-    ((lostByWindow[last] ?? 0) > 0 || lostShare(result, all.slice(-1), steps).value < STILL_BAD);
+  const isLostAtLast = start(to).value >= trafficEnd.value - LAST_MS && (lostByWindow[last] ?? 0) > 0;
   const isStillBad = () =>
     (lostByWindow[last] ?? 0) > 0 &&
     lostShare(result, [[to, last + 1]], steps).value >=
       STILL_BAD * lostShare(result, all.slice(-1), steps).value;
-  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad();
+  // A rare kind of requests may have its last one some seconds before the end.
+  const isNeverBack =
+    start(to).value >= trafficEnd.value - REST_MS / 4 &&
+    answers.every((counts) => sum(counts.slice(to - 1)) === 0);
+  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad() || isNeverBack;
   const [lastBegins] = all.at(-1) as Spell;
   /** Requests that waited through an outage were answered after it, and count, too. */
   const toldShare = (some: readonly Spell[], kinds: readonly Step[]) => {
@@ -168,7 +172,7 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       .map(([step, spell]) => sumAt(result, "series", "steps", step, "offered", spell))
       .reduce(plus);
     const [ofEnded, ofOffered] = [lostShare(result, some, kinds), dividedBy(lost, offered)];
-    const isOver = !isOpenEnded || some.every(([, end]) => end <= lastBegins);
+    const isOver = !isOpenEnded || some.every(([, end]) => end <= Math.min(lastBegins, last));
     return isOver && offered.value > 0 && ofOffered.value < WAITED * ofEnded.value ? ofOffered : ofEnded;
   };
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
@@ -185,12 +189,21 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       (step) => lost(step) + sum(some, (spell) => answeredIn(result, step, spell).value),
     );
   };
+  const told = spells.map((whole, i) => {
+    const kinds = spells.length === 1 ? steps : mostIn([whole], steps);
+    const latest = spells[i + 1]?.[0] ?? whole[1];
+    return { kinds, spell: kinds.length === steps.length ? whole : withLosses(result, whole, kinds, latest) };
+  });
+  // The kinds that the last spell names may be answered again, while a few requests of other kinds still fail.
+  const isBack = told.slice(-1).every(({ kinds, spell }) => {
+    const [, end] = spell;
+    const since = end > last ? 0 : sum(kinds, (step) => answeredIn(result, step, [end, last + 1]).value);
+    return (since / result.scale.k) * lostShare(result, [spell], kinds).value >= EXPECTED_LOSSES;
+  });
   return {
     hardHit: spells.flatMap((spell) => mostIn([spell], others)),
-    ...{ steps, isOnAndOff, isOpenEnded, share: toldShare(spells, steps) },
-    spells: spells.map((whole) => {
-      const kinds = spells.length === 1 ? steps : mostIn([whole], steps);
-      const spell = kinds.length === steps.length ? whole : withLosses(result, whole, kinds);
+    ...{ steps, isOnAndOff, isOpenEnded: isOpenEnded && !isBack, share: toldShare(spells, steps) },
+    spells: told.map(({ kinds, spell }) => {
       const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
       // After the traffic, only requests that were still waiting fail.
       const isCut = fromMs.value < trafficEnd.value && toMs.value > trafficEnd.value;
@@ -229,8 +242,11 @@ function inTwoOutages(spells: readonly Spell[]): readonly Spell[] {
   ];
 }
 
-/** A spell from the first to the last loss of some kinds of requests. */
-function withLosses(result: Result, [from, to]: Spell, steps: readonly Step[]): Spell {
+/** A spell from the first to the last loss of some kinds of requests. It goes on while they fare about as badly, at most to the window `latest`. */
+function withLosses(result: Result, [from, end]: Spell, steps: readonly Step[], latest: number): Spell {
+  const share = lostShare(result, [[from, end]], steps).value;
+  let to = end;
+  while (to < latest && lostShare(result, [[to, to + 1]], steps).value >= ALIKE * share) to++;
   const lost = byWindow(steps.map((step) => unansweredByWindow(result, step))).slice(from, to);
   const isLost = (count: number) => count > 0;
   return [from + lost.findIndex(isLost), from + lost.findLastIndex(isLost) + 1];

@@ -1,14 +1,17 @@
+import { sum } from "d3-array";
 import { aboutFile, changedCommand } from "../command-text.ts";
 import type { Cure } from "../cures.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { sumAt } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
-import type { Result } from "../result.ts";
+import type { Result, Step } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
+import { stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { LENIENT_CHECKS, MOSTLY_DEGRADED } from "./caveat.ts";
 import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
+import { NAMED_MAX } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -79,6 +82,9 @@ function found(result: Result): Finding[] {
         isGenerous:
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
+        stillFailing: stillFailing(result, cure).filter(
+          (step) => !changed.worse.some((worse) => worse.step === step),
+        ),
         ...(isDegrading && { degraded }),
         ...(isWarned && { caveat }),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
@@ -95,6 +101,15 @@ function found(result: Result): Finding[] {
       },
     ];
   });
+}
+
+/** A small count of unanswered requests may be nearly all requests of a rare kind. */
+function stillFailing(result: Result, { askedBy = {}, unansweredBy = {}, unanswered }: Cure): Step[] {
+  const isMost = (lost = 0, all = 0) =>
+    lost > Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.most * all);
+  if (isMost(unanswered, sum(Object.values(askedBy)))) return [];
+  const steps = stepsOf(result).filter((step) => isMost(unansweredBy[step], askedBy[step]));
+  return steps.slice(0, NAMED_MAX);
 }
 
 /** Whether a doubt is about a goal that the run itself leaves undecided, which its own sentence says. */

@@ -17,12 +17,12 @@ const VERBS = {
   remedy: {
     clear: "meets *",
     close: "probably meets *",
-    unconfirmed: "meets * in some runs only",
+    unconfirmed: "meets * in this run, though not in all others",
   },
   cause: {
     clear: "would have met *",
     close: "would probably have met *",
-    unconfirmed: "would have met * in some runs only",
+    unconfirmed: "would have met * in this run, though not in all others",
   },
 };
 

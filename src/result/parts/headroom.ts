@@ -32,8 +32,10 @@ export const hasLittleHeadroom = (part: Headroom): boolean =>
   hasNoHeadroom(part) || part.full.value >= CROWDED;
 
 /** Whether a part's backlog still grows at the end. Its messages may not be late yet. */
-export const isGrowing = ({ goals = [] }: Result, { load }: Pick<Headroom, "load">): boolean =>
-  goals.some(({ unsettled }) => unsettled?.split(" ").includes(load.name));
+export const isGrowing = (
+  { goals = [] }: Result,
+  { load }: { readonly load: Pick<PartLoad, "name"> },
+): boolean => goals.some(({ unsettled }) => unsettled?.split(" ").includes(load.name));
 
 /** Factor by which a part's load could grow; 1 if it is saturated. */
 export const headroomFactor = (part: Headroom): number => (hasNoHeadroom(part) ? 1 : 1 / part.full.value);
@@ -190,7 +192,9 @@ function fullestQueue(result: Result, load: PartLoad, stretches: readonly Span[]
   // After a fault, consumers also work off its backlog.
   const [came, done] = [sumOf(kind.mayLag?.came), sumOf(kind.mayLag?.done[0])];
   const mean = span[0] > 0 && done.value > 0 ? times(busy, dividedBy(came, done)) : busy;
-  return mean.value > backlog.full.value && mean.value < FULL ? { span, full: mean } : backlog;
+  return mean.value > backlog.full.value && (mean.value < FULL || isGrowing(result, { load }))
+    ? { span, full: mean }
+    : backlog;
 }
 
 /**

@@ -55,7 +55,7 @@ export function partLoads(result: Result): PartLoad[] {
           name: nameOf(part),
           metric: available,
           isPartial: cause.some(isCause),
-          full: ownLoad(full),
+          full: ownLoad(kind.family === "services" ? withoutDowntime(full, metrics.callsRps) : full),
           lost: ownLoad(rejected),
           ...(late && { late }),
         },
@@ -63,6 +63,14 @@ export function partLoads(result: Result): PartLoad[] {
     });
   });
 }
+
+/** A server that is stopped early in a window may have been busy for all of its few moments in it. Without any calls, that is no overload. */
+const withoutDowntime = (full: Values, callsRps: Values = []): Values =>
+  full.map((busy, window) =>
+    callsRps[window] === 0 && (busy ?? 0) > FULL && (full[window - 1] ?? 1) < 1 / 2 && full[window + 1] === 0
+      ? null
+      : busy,
+  );
 
 /** Whether it is one set's share of a queue that also has a total. */
 const isOfWhole = (part: string, family: Readonly<Record<string, unknown>>): boolean =>

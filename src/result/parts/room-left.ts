@@ -13,7 +13,7 @@ import {
 import { countText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
-import { type Headroom, hasNoHeadroom, headroomByPart, headroomFactor } from "./headroom.ts";
+import { type Headroom, hasNoHeadroom, headroomByPart, headroomFactor, isGrowing } from "./headroom.ts";
 import { kindText } from "./kinds.ts";
 import type { PartLoad } from "./part-loads.ts";
 import { wholeIn } from "./whole.ts";
@@ -33,8 +33,15 @@ export function smallestHeadroom(result: Result): RoomLeft {
   const [inAll, whole] = [headroomByPart(result), withoutFaults(result)];
   const [fullest] = inAll;
   if (fullest === undefined) return { short: ["No data"], why: ["no part had any load"], isEstimate: false };
+  const growing = inAll.find((part) => part.load.kind.mayLag !== undefined && isGrowing(result, part));
+  if (growing !== undefined && holds(result))
+    return {
+      short: ["None"],
+      why: msg`the backlog of ${{ name: growing.load.name }} still grows at the end`,
+      isEstimate: false,
+    };
   if (!holds(result)) {
-    const why = msg`${result.goals?.some(({ isKept }) => isKept === false) ? "a goal is missed" : "the run fails"} at the current load already; busiest part: ${partText(fullest)}, ${busyText(result, fullest)}`;
+    const why = msg`${result.goals?.some(({ isKept }) => isKept === false) ? "a goal is missed" : "users are harmed"} at the current load already; busiest part: ${partText(fullest)}, ${busyText(result, fullest)}`;
     return { short: ["None"], why, isEstimate: false };
   }
   // If parts of a kind were saturated during faults and all goals were met, that does not limit the kind.

@@ -27,6 +27,17 @@ test(
   PATIENCE_MS,
 );
 
+test.each(["w/88", "w/292", "w/412", "w/416", "w/469"])(
+  "No sentence about the random system %s, which has a rare course, is refuted.",
+  async (seed) => {
+    const text = variedSystem(seed);
+    const read = (set: readonly string[]) => scenarioOf(text, set);
+    const own = await explained(read, false);
+    expect([...(await refuted(own, read)), ...(await missedInLongerRun(text, own))]).toEqual([]);
+  },
+  PATIENCE_MS,
+);
+
 const SHOP = `
 version: 1
 name: a slow provider, and a delay that hardly matters

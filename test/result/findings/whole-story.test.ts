@@ -40,7 +40,9 @@ faults:
   - {kind: grayPartner, partner: pages, failures: 100%, at: 5s, for: 45s}
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
-    matching(/^Cause: second failed\. .* It took both this cause and the failing partner first\./),
+    matching(
+      /^Cause: second failed\. .* Leaving out only the failing partner first would have avoided nearly all /,
+    ),
   );
 });
 

@@ -302,6 +302,7 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
     return has("largest") ? [] : ["messages that always fail hold up the others"];
   if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)
     return msg`its ${kind.what ?? "work"} cannot keep up`;
+  if (has("largest") && !isDuringFault(result, window)) return [];
   const { byRetry = 0, dead = 0 } = result.books?.[part] ?? {};
   return byRetry + dead > 0 ? ["messages fail, and wait for their next try"] : [];
 }

@@ -89,7 +89,7 @@ function areGoals({ changed }: Compared, list: string, isSo: (goal: Goal) => boo
 /** Clauses on what a change does for goals. */
 const VERDICTS: readonly Form<Compared>[] = [
   [
-    "(?:meets|would have met) (.+) in some runs only",
+    "(?:meets|would have met) (.+) in this run, though not in all others",
     async (compared, list) => {
       const missed = await missedWithOtherSeeds(compared);
       const isUnconfirmed = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
@@ -201,7 +201,11 @@ function namesFaults({ own, set }: Compared, text: string): Verdict {
     const parts = partsOf(own, fault);
     return parts.length === 0 || [...parts, String(fault?.name)].some((part) => text.includes(part));
   };
-  return set.every(isNamed) || `it names another part than ${set.join(" ")}`;
+  const unnamed = Number(/ and (\d+) more$/.exec(text)?.[1] ?? 0);
+  return (
+    set.filter((change) => !isNamed(change)).length <= unnamed ||
+    `it names another part than ${set.join(" ")}`
+  );
 }
 
 /** Puts each change of a cause back alone. Faults of one kind or name that begin and end together are one change. */
@@ -309,7 +313,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       isNear(count, ofBooks(changed, "missing")) || `${ofBooks(changed, "missing")} are missing`,
   ],
   [
-    "Leaving out only (.+) is not enough: (.+)",
+    "Leaving out only (.+) (?:is not|may not be) enough(?::|, although) (.+)",
     (compared, what, outcome) => {
       const isEnough = compared.changed.goals?.every(isMet) === true;
       const verdict = isEnough ? "all goals are met" : namesFaults(compared, what);
@@ -342,6 +346,12 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     `(?:But|And) ${COUNT} messages would have been late`,
     ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,
   ],
+  [
+    "Most (.+) would still have gone unanswered",
+    ({ changed }, who) =>
+      lostOf(changed, kindsIn(changed, who)) > answeredOf(changed, kindsIn(changed, who)) ||
+      "most are answered",
+  ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
@@ -354,16 +364,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["This ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
-    "With other random numbers, there were far fewer .+ to begin with",
-    async (compared) => {
+    `This run was unlucky: with other random numbers, the unchanged system had (?:no|only ${COUNT}) .+`,
+    async (compared, few) => {
       const all = await withOtherSeeds(compared);
       return (
-        all.some(({ before }) => before <= 0.11 * measureIn(compared)(compared.own)) || JSON.stringify(all)
+        all.some(
+          ({ before }) => isNear(few || "0", before) && before <= 0.11 * measureIn(compared)(compared.own),
+        ) || JSON.stringify(all)
       );
     },
   ],
   [
-    `With other random numbers, the counts differ: ${COUNT} .+ (?:either way|instead of ${COUNT})`,
+    `With other random numbers, this change gives ${COUNT} .+ (?:as before|instead of ${COUNT})`,
     async (compared, now, was) => {
       const all = await withOtherSeeds(compared);
       return (
@@ -374,13 +386,14 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Unanswered requests count as too slow", ({ own }) => lostOf(own) > 0 || "all requests are answered"],
   [
-    "It took both this cause and .+",
+    "Leaving out only .+ would have avoided nearly all .+, too",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
       const { set = [] } =
         own.findings?.find(
-          ({ text, set }) => text.includes("It took both ") && set?.join() !== compared.set.join(),
+          ({ text, set }) =>
+            text.includes(" would have avoided nearly all ") && set?.join() !== compared.set.join(),
         ) ?? {};
       const left = [count(changed), count(await simulate(set))];
       return (

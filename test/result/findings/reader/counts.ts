@@ -148,6 +148,10 @@ function lastValues({ series, clock }: Json, family: string, name: string, metri
 /** Sentences that follow from the figures of the run alone. */
 export const COUNTS: readonly Form<Json>[] = [
   [
+    "But the queue (\\S+) was filling up at the end, so a longer run may miss goals",
+    (own, queue) => lastValues(own, "queues", queue, /^depth$/).some((depth) => depth > 0) || "it is empty",
+  ],
+  [
     SPELL,
     (own, when, said, who) => {
       // "The end" is that of the traffic, or a later time at which the last requests fail.

@@ -144,7 +144,7 @@ const FAR = [1 / 8, 1 / 3, 3, 8];
 const FORMS: readonly Form<Asked>[] = [
   ["No goal is clearly missed", async (asked) => (await clearGoals(asked, false)).join() || true],
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
-  ["Less load did not meet (.+) in every run, so no limit was found", areMissed],
+  ["At the lower loads that were tried, some runs may still miss (.+), so no limit was found", areMissed],
   [
     "But even [^,]+ load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
     ({ own }, steps, queues) =>
@@ -241,7 +241,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|No other value of .+|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|Not advised: .+|No other value of .+|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];
