@@ -5,7 +5,7 @@ import { CURED_EVENTS, type Cure } from "../result/cures.ts";
 import { caveatOfCheck, hasRetries } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { firstFindings } from "../result/findings/findings.ts";
-import { requestFindings } from "../result/findings/harms.ts";
+import { hasLastingOutage } from "../result/findings/harms.ts";
 import { judgementOf } from "../result/judgement.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
@@ -102,7 +102,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     return others.length === 0 ? one : { ...one, others };
   };
   const reruns = own.reruns && (await Promise.all(own.reruns.map((rerun) => tried(rerun, usual, rerun.k))));
-  const hasCollapsed = requestFindings(own).some((one) => one.kind === "unanswered" && one.isOpenEnded);
+  const hasCollapsed = hasLastingOutage(own);
   const shaky = (reruns ?? []).flatMap(({ missed, others = [] }) =>
     others.flatMap((other) => other.missed ?? []).filter((goal) => !missed.includes(goal)),
   );
@@ -113,9 +113,8 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     const found = await tried(cure, seedsFor(cure));
     if (found === cure || cure.goals.length === 0) return found;
     const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
-    return cure.caveat !== undefined || first?.mayBeLucky
-      ? withUnluckySeed(trials, found, seedsForChance(own))
-      : found;
+    if (cure.caveat === undefined && !cure.closeGoals?.length && !first?.mayBeLucky) return found;
+    return (await withUnluckySeed(trials, found, seedsForChance(own)))?.cure ?? found;
   };
   const cures = own.cures && (await Promise.all(own.cures.map(confirmed)));
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };

@@ -76,6 +76,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
     { kind: "undecided", all: own.goalsThatAre("edge") },
+    { kind: "unseen", all: own.goalsThatAre("unseen") },
     {
       kind: "tried",
       all: tried,
@@ -163,10 +164,10 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   ];
   for (const { what, find } of steps) {
     // Goals that are met only with a condition are worth one more search: larger sizes need none.
-    const isAllMet = what !== SIZES && missed.every((goal) => !list.unmet.includes(goal));
+    const isAllMet = what !== SIZES && list.left.length === 0;
     if (isAllMet && !list.open.includes(MOST_ANSWERED_GOAL)) list.open = [];
     // A setting that halves the losses does not make more servers needless.
-    const isOutageLeft = missed.some((goal) => list.unmet.includes(goal) && own.isOf("availability", goal));
+    const isOutageLeft = list.left.some((goal) => own.isOf("availability", goal));
     if (what === SIZES && isOutageLeft && !isQuick)
       list.open = [...new Set([...list.open, MOST_ANSWERED_GOAL])];
     if (list.open.length === 0 && isQuick) break;
@@ -187,7 +188,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   if (!isQuick && own.isShort && untried.length === 0)
     for (const first of partialFixes(list)) await addOnTop(search, first);
   const cures = await ranked(search);
-  const left = missed.filter((goal) => list.unmet.includes(goal));
+  const { left } = list;
   // Without a complete search, something may still help.
   if (isHelpless && untried.length === 0) cures.push(...(await standbysFor(left)));
   const isOpen = ({ goals }: ResizeFix) => untried.length > 0 && goals.some((goal) => left.includes(goal));
@@ -260,9 +261,7 @@ const quickCures = (trials: Trials): Promise<readonly Found[]> =>
 /** If goals are left, adds the fixes that `hongbao run` finds for them with its one seed. A longer search must not know less. */
 async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {
   const isLeft = (goal: string) =>
-    list.missed.includes(goal) &&
-    list.unmet.includes(goal) &&
-    !list.found.some(({ outcome }) => outcome.stateOf(goal) === "edge");
+    list.left.includes(goal) && !list.found.some(({ outcome }) => outcome.stateOf(goal) === "edge");
   if (!list.missed.some(isLeft)) return;
   for (const { cure, place } of await quickCures(trials.on([], trials.setup.seeds.slice(0, 1)))) {
     if (!cure.goals.some(isLeft)) continue;
@@ -278,8 +277,8 @@ async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {
 /** If goals are left, searches again on top of a change, because two troubles may need two fixes. */
 async function addOnTop(search: CureSearch, first: Change): Promise<void> {
   const { trials, list } = search;
-  const isLeft = (goal: string) => list.missed.includes(goal) && list.unmet.includes(goal);
-  if (!list.missed.some(isLeft)) return;
+  const isLeft = (goal: string) => list.left.includes(goal);
+  if (list.left.length === 0) return;
   const cures = await quickCures(trials.on(first.set));
   const second = greatest(
     cures.filter(({ cure }) => cure.goals.some(isLeft)),

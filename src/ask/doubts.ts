@@ -32,16 +32,33 @@ export async function doubtsAboutOwnRun(
   ];
 }
 
-/** Tries a fix with many seeds. If a seed misses one of its goals, the record gets that seed, and the fix meets this goal in some runs only. */
-export async function withUnluckySeed(trials: Trials, cure: Cure, seeds = SEEDS_MAX): Promise<Cure> {
+/** Tries a fix with many seeds. Returns its record without the goals that some seed misses, and all runs; undefined if no seed misses one. */
+export async function withUnluckySeed(
+  trials: Trials,
+  cure: Cure,
+  seeds = SEEDS_MAX,
+): Promise<{ readonly cure: Cure; readonly outcome: TrialOutcome } | undefined> {
   const { k } = trials.setup.window;
-  const all = await trials.runIfAffordable({ sets: cure.set, k, seeds });
-  const { seed } = (all && missedByChanceIn(all, cure.goals)) ?? {};
-  if (all === undefined || seed === undefined) return cure;
-  const run = trials.setup.seeds.indexOf(seed);
-  const unchanged = await trials.runIfAffordable({ sets: [], k, seeds: run + 1 });
-  const unlucky = (unchanged ? all.beside(unchanged) : []).filter((other) => other.seed === seed);
-  return { ...cure, others: [...(cure.others ?? []).filter((other) => other.seed !== seed), ...unlucky] };
+  const outcome = await trials.runIfAffordable({ sets: cure.set, k, seeds });
+  const missedByChance = outcome && missedByChanceIn(outcome, cure.goals);
+  if (outcome === undefined || missedByChance === undefined) return undefined;
+  const { goals } = missedByChance;
+  const { others = [], unconfirmedGoals = [] } = cure;
+  // Each goal needs a seed with which a reader can see it missed.
+  const unlucky = [...new Set(goals.flatMap((goal) => missedByChanceIn(outcome, [goal])?.seed ?? []))].filter(
+    (one) => !others.some((other) => other.seed === one),
+  );
+  const unchanged = await trials.on([], unlucky).runIfAffordable({ sets: [], k, seeds: unlucky.length });
+  return {
+    outcome,
+    cure: {
+      ...cure,
+      missedByChance,
+      goals: cure.goals.filter((goal) => !goals.includes(goal)),
+      unconfirmedGoals: [...unconfirmedGoals, ...goals],
+      others: [...others, ...(unchanged ? outcome.beside(unchanged) : [])],
+    },
+  };
 }
 
 /** The runs of a trial that clearly miss some of these goals; undefined if there are none. */

@@ -56,7 +56,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
   const blocked =
     longestMs === null ? [] : blockedIn(await trials.result(setsAt(longestMs)), longestMs, trouble.lasts);
+  // All tried durations end, and so does a leak that they cause.
+  const endless = fault.for === undefined && missedMs === null ? (await run([])).unsettled : undefined;
   const isAllMet =
+    endless === undefined &&
     (fault.for ?? 0) < (missedMs ?? Number.POSITIVE_INFINITY) &&
     anyway.length + limit.close.length + blocked.length === 0 &&
     limit.shorter === undefined &&
@@ -73,6 +76,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         : lastingFindings(trouble, limit, isAlone ? "without the other faults" : undefined).filter(
             ({ kind }) => kind !== "caveat" || blocked.length === 0,
           )),
+      ...(endless === undefined
+        ? []
+        : [{ kind: "caveat", run: "a run in which the fault does not end", caveat: endless } as const]),
       ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
       { kind: "firstOnly", all: scenario.faults.filter(isTried).length > 1 ? [off] : [] },
     ],

@@ -3,6 +3,7 @@ import { requestFindings } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
+import { activeActions } from "../scenario/names.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
@@ -40,7 +41,7 @@ export interface SwitchEffect extends Thrown {
 interface Plan {
   /** The outcome without action. */
   readonly own: TrialOutcome;
-  /** The first fault [ms]. Switches are set then, unless they help only later. */
+  /** The start of the first trouble [ms]. Switches are set then, unless they help only later. */
   readonly beginsMs: number;
   readonly endsMs: number;
   /** Most helpful first. */
@@ -60,7 +61,11 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const missed = own.goalsThatAre("missed");
   const k = await coarseScale(trials, own, missed);
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
-  const beginsMs = beginOf(scenario, faults, fromMs);
+  const faultMs = beginOf(scenario, faults, fromMs);
+  const troubleMs = troubleOf(await trials.result()) ?? faultMs;
+  // An action or the load may lose requests before any fault.
+  const actions = activeActions(scenario).flatMap(({ at }) => (at < troubleMs ? at : []));
+  const beginsMs = troubleMs < faultMs ? 1000 * Math.ceil(Math.max(fromMs, ...actions) / 1000) : faultMs;
   const backs = new Map<Switch, number | undefined>();
   const setsAt = (one: Switch, atMs: number) =>
     switchOverrides(scenario, { switch: one, atMs, backMs: backs.get(one) });
@@ -73,7 +78,6 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     SEEDS,
   )) as [TrialOutcome, ...TrialOutcome[]];
   const moments = available.map(() => beginsMs);
-  const troubleMs = troubleOf(await trials.result()) ?? beginsMs;
   const idle = available.filter((_, i) => effectOf(as, first[i] as TrialOutcome).does !== "helps");
   const later =
     troubleMs <= beginsMs
@@ -93,7 +97,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   }
   for (const [i, one] of available.entries()) await tryThrownBack(one, i, endOf(faults));
   const troubles = disturbancesOf(scenario, fromMs, toMs);
-  if (faults.length !== 1 && own.isShort && trials.hasRunsToSpare)
+  if ((faults.length !== 1 || beginsMs < faultMs) && own.isShort && trials.hasRunsToSpare)
     for (const one of idle) await tryDuringEachTrouble(one, available.indexOf(one));
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");

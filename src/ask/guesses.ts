@@ -46,7 +46,7 @@ interface Guesses {
   readonly untried: number;
   /** Number of guesses without any effect when halved or doubled. */
   readonly idle: number;
-  /** Guesses that change a verdict with the first seed, but not with all. */
+  /** Guesses that change a verdict with the first seed, but not clearly, or not with all seeds. */
   readonly unsure: readonly string[];
   /** Guesses that were tried, and change no verdict. */
   readonly quiet: readonly string[];
@@ -186,15 +186,14 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   const notFelt = new Set(guessed.map(({ dial }) => dial));
   for (const { one, outcome } of tried) if (!outcome.isSameAs(screen.as)) notFelt.delete(one.dial);
   const untried = new Set(guessed.slice(tried.length).map(({ dial }) => dial));
+  const suspected = new Set([...seen, ...turned.map(({ one }) => one)].map(({ dial }) => dial));
   const told = [...turning, ...open].map(({ dial }) => dial);
   return {
     ...{ own, screen },
     quiet: [...new Set(guessed.map(({ dial }) => dial))].flatMap((dial) =>
-      untried.has(dial) || [...seen, ...turned.map(({ one }) => one)].some((one) => one.dial === dial)
-        ? []
-        : [dial.path],
+      untried.has(dial) || suspected.has(dial) ? [] : [dial.path],
     ),
-    unsure: [...new Set(seen.flatMap(({ dial }) => (told.includes(dial) ? [] : [dial.path])))],
+    unsure: [...suspected].flatMap((dial) => (told.includes(dial) ? [] : [dial.path])),
     all: new Set(guessed.map(({ dial }) => dial)).size,
     untried: untried.size,
     idle: [...notFelt].filter((dial) => !untried.has(dial)).length,

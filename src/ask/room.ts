@@ -102,6 +102,8 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
             ...held(words.met),
             ...above,
             isWide: limit.about === undefined && limit.unsafe > WIDE * limit.safe,
+            isAroundCurrent:
+              first.length > 0 && limit.about === undefined && limit.safe < 1 && limit.unsafe > 1,
           },
         ]
       : []),

@@ -1,4 +1,8 @@
+import { hasLastingOutage } from "../result/findings/harms.ts";
+import { RETRIES_MIN } from "../result/findings/moments/traffic.ts";
+import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { sumAt } from "../result/message.ts";
 import { durationText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -14,7 +18,7 @@ export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Su
     ...healthChecks(scenario, result),
     ...catchingUp(scenario, result),
     ...warmingUp(scenario, result),
-  ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
+  ].map((suspect) => ({ faults: [], incidents: [], isSafeguard: true, ...suspect }));
 
 const firstMs = ({ timeline }: Result, kind: string, part: string): number | undefined =>
   timeline.find((event) => event.kind === kind && event.part.split(":")[0] === part)?.atMs;
@@ -59,4 +63,23 @@ function catchingUp(scenario: Scenario, result: Result) {
   return sinceMs === undefined || !hasOnlyCustomRequests(scenario)
     ? []
     : [{ name, sets: ["sets.storage.recovery=0s"], sinceMs }];
+}
+
+/** Retries that multiply the load in an outage that does not end. Any part then looks too small. */
+export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const { services = {}, client } = scenario;
+  if (!hasOnlyCustomRequests(scenario) || !hasLastingOutage(result)) return [];
+  const ofServices = Object.entries(services).flatMap(([from, service]) =>
+    Object.entries(service.calls).flatMap(([to, { retries = 0 } = {}]) => {
+      const { calls = 0, tries = 0 } = result.services?.[to] ?? {};
+      return retries > 0 && tries > RETRIES_MIN * calls
+        ? { from, set: `services.${from}.calls.${to}.retries=0` }
+        : [];
+    }),
+  );
+  const total = (name: string) => sumAt(result, "totals", "*", name).value;
+  const areClients = client.retries > 0 && total("attempts") > RETRIES_MIN * total("offered");
+  const all = [...ofServices, ...(areClients ? [{ from: "clients", set: "client.retries=0" }] : [])];
+  const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
+  return all.length === 0 ? [] : [{ faults: [], incidents: [], name, sets: all.map(({ set }) => set) }];
 }

@@ -1,5 +1,5 @@
 import { group } from "d3-array";
-import { requestFindings } from "../result/findings/harms.ts";
+import { hasLastingOutage } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -41,8 +41,6 @@ export interface Range {
   readonly isGood: boolean;
   /** A run with a value from the middle of the range, if the current value is outside. */
   readonly better: Value | undefined;
-  /** Whether the better value is above the current one. */
-  readonly isRaised: boolean;
   /** Whether a circuit breaker never opens with the better value. */
   readonly isSwitchedOff?: boolean;
 }
@@ -88,9 +86,7 @@ export async function settings(
   const screen = await screenOf(trials, own);
   const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
   // In an overload that lasts to the end, a longer queue only holds requests until the traffic stops.
-  const isLasting = requestFindings(await trials.result()).some(
-    (one) => one.kind === "unanswered" && one.isOpenEnded,
-  );
+  const isLasting = hasLastingOutage(await trials.result());
   const isAdvisable = (dial: NumberParameter, factor: number) => {
     const { path } = dial;
     if (factor <= 1) return factor === 1 || !/\.(retryPause|backoff)\b/.test(path);
@@ -261,7 +257,7 @@ export async function settings(
         : undefined;
     const advised = modest !== undefined && isGood(modest.outcome) ? modest : better;
     const isSwitchedOff = advised !== undefined && (await staysClosed(dial, advised));
-    return { dial, from, to, isGood: isIn, isRaised: first > 1, better: advised, isSwitchedOff };
+    return { dial, from, to, isGood: isIn, better: advised, isSwitchedOff };
   }
 
   async function staysClosed({ path }: NumberParameter, { sets }: Value): Promise<boolean> {

@@ -16,9 +16,10 @@ export function betterValueText({ dial: { path, text }, better }: Range): string
 /** The better value of a setting as a cure describes it. */
 export function tunedChange(scenario: Scenario, range: Range): Pick<Cure, "what" | "condition"> {
   const { path } = range.dial;
-  const condition = range.isRaised
-    ? conditionOf(scenario, { key: path, name: path.split(".")[1] ?? "" })
-    : undefined;
+  const condition =
+    (range.better?.factor ?? 1) > 1
+      ? conditionOf(scenario, { key: path, name: path.split(".")[1] ?? "" })
+      : undefined;
   return { what: tunedText(range), ...(condition && { condition }) };
 }
 

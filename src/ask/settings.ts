@@ -34,8 +34,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       );
     else rejected.push(`${betterValueText(range)} (${rejection})`);
   }
-  const unmetBy = (cures: readonly Found[]) =>
-    missed.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
+  const unmetBy = (cures: readonly Found[], goals: readonly string[] = missed) =>
+    goals.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
   // A value with a condition, or one that switches a safeguard off, is a last resort.
   const plain = better.filter(({ cure, place }) => cure.condition === undefined && place === 0);
   const combined = await settingCures(trials, scenario, unmetBy(plain));
@@ -43,7 +43,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     (a, b) => b.cure.goals.length - a.cure.goals.length,
   );
   const left = unmetBy(cures);
-  const isUntold = (goal: string) => !cures.some(({ cure }) => cure.goals.includes(goal));
   const close = own.marginalGoals;
   const advised = cures.flatMap(({ cure }) => cure.set.map(pathOf));
   const good = ranges.filter(({ isGood, dial }) => isGood && !advised.includes(dial.path));
@@ -56,7 +55,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       const { path, text } = range.dial;
       const amount = amountText(range);
       if (amount === text)
-        return { kind: isRetry(range.dial) ? "neededRetries" : "noLeeway", all: [`${path} (now ${text})`] };
+        return {
+          kind: isRetry(range.dial) && text !== "0" ? "neededRetries" : "noLeeway",
+          all: [`${path} (now ${text})`],
+        };
       const holds = `if ${path} is ${amount} (now ${text})`;
       const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
       // Goals that are left out end a range, too, so the others would seem to end there.
@@ -73,8 +75,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
           : free.map(({ path }) => path).filter((path) => !advised.includes(path)),
     },
     { kind: "eachAlone", all: good.length > 1 ? good.map(({ dial }) => dial.path) : [] },
-    { kind: "unjudged", all: screen.unjudged.filter(isUntold) },
-    { kind: "close", all: close.filter(isUntold) },
+    { kind: "unjudged", all: unmetBy(cures, screen.unjudged) },
+    { kind: "close", all: unmetBy(cures, close) },
   ];
   return {
     tone: missed.length === 0 ? "good" : cures.length > 0 ? "warn" : "bad",

@@ -5,6 +5,7 @@ import { durationText, wholeText } from "../result/number-text.ts";
 import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts";
 import { isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
+import { harmfulScaleDowns } from "../run/settling/scale-down.ts";
 import { sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
@@ -33,6 +34,8 @@ export interface Suspect {
   readonly isBurst?: boolean;
   /** Whether it is a change by an operator. */
   readonly isAction?: boolean;
+  /** Whether it only reacts to some other trouble, as a circuit breaker does. */
+  readonly isSafeguard?: boolean;
   readonly sets: Overrides;
   /** Start of the fault, or the rule's first action. */
   readonly sinceMs?: number;
@@ -153,7 +156,11 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     const sets = [`services.${part}.scaling.max=${ROOMY * max}`];
     return { faults: [], incidents: [], name, sets, sinceMs: sinceMs(part) };
   });
-  return [...stopped, ...capped, ...late];
+  const stopping = harmfulScaleDowns(scenario, result).map(({ name: part }) => {
+    const name = `the rule that will stop servers of ${part}`;
+    return { faults: [], incidents: [], name, sets: [`services.${part}.scaling=null`] };
+  });
+  return [...stopped, ...stopping, ...capped, ...late];
 }
 
 /** Timeouts that end calls which would have been answered. */

@@ -4,7 +4,6 @@ import { windowsWithLosses } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { parametersOf } from "../scenario/assumptions.ts";
-import { customNamesIn } from "../scenario/custom-names.ts";
 import { actionText, settingOfQueue } from "../scenario/parts/actions.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Action, Scenario, Switch } from "../scenario/scenario.ts";
@@ -12,6 +11,7 @@ import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { duration, NO_LIMIT } from "../scenario/units/unit.ts";
 import type { Overrides } from "./overrides.ts";
 import type { SettingChange } from "./setting-changes/change.ts";
+import { dispensableParts } from "./setting-changes/essential-work.ts";
 import { faultsUnderSuspicion, type Suspect } from "./suspects.ts";
 
 /** Default switches: factors on the handsets' pause, released packets, consumers and admitted requests. */
@@ -30,7 +30,10 @@ export function switchesOf(scenario: Scenario): readonly Switch[] {
       other === undefined ? [] : [{ set: "routes.lines", to: other }],
     ),
     ...[...ladder.access.rungs, ...ladder.rungs].map(({ name }) => ({ set: "ladder.byHand", to: name })),
-    ...customNamesIn(scenario).ofServices.map((part) => ({ set: `services.${part}.share`, to: 0 })),
+    ...dispensableParts(scenario).map(({ key }) => ({ set: `services.${key}.share`, to: 0 })),
+    ...Object.entries(scenario.requests ?? {}).flatMap(([name, { core }]) =>
+      core ? [] : [{ set: `requests.${name}.admit`, to: 0 }],
+    ),
     { set: "access.admit", to: USUAL.admit * access.admit },
   ];
   return scenario.switches ?? (usual as Switch[]);

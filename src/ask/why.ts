@@ -16,7 +16,7 @@ import { coarseScale, provingScale } from "./coarse-scale.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides } from "./overrides.ts";
-import { safeguardsUnderSuspicion } from "./safeguard-suspects.ts";
+import { retriesUnderSuspicion, safeguardsUnderSuspicion } from "./safeguard-suspects.ts";
 import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL } from "./spared.ts";
 import {
   connectionsUnderSuspicion,
@@ -65,7 +65,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, result, suspects, causes } = found;
   const tries = triesOf(found);
   const edge = { kind: "undecided", all: own.goalsThatAre("edge") } as const;
-  if (causes.length === 0) return { tone: "good", findings: [edge], tries };
+  const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
+  if (causes.length === 0) return { tone: "good", findings: [edge, unseen], tries };
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
   // A single run has no verdict on a figure that keeps growing, but every question counts it as missed.
@@ -101,6 +102,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       growingIn(result, own.goalsThatAre("missed")),
       edge,
+      unseen,
     ],
     tries,
     more: {
@@ -272,8 +274,11 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     if (rest === undefined) return false;
     const isMostLeft = (harm: "unanswered" | "late", name?: string) =>
       rest.people(harm, name) >= Math.max(REPORTED_MIN * k, as.people(harm, name) / 2);
-    // A rest of the same losses is no other trouble.
-    const isLost = stepsOf(result).some((step) => isMostLeft("unanswered", step));
+    // A rest of the same losses is no other trouble. But without a fault, a safeguard may only have reacted to a burst.
+    const lacksTrigger =
+      suspects.some(({ isSafeguard }) => isSafeguard) &&
+      !suspects.some((one) => isFault(one) || isAction(one) || isBurst(one));
+    const isLost = lacksTrigger || stepsOf(result).some((step) => isMostLeft("unanswered", step));
     const isMissed = (goal: string) =>
       rest.stateOf(goal) === "missed" && (isLost || !rest.isOf("availability", goal));
     return missed.some(isMissed) || (isLate && isMostLeft("late"));
@@ -409,6 +414,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
     [
       ...trafficUnderSuspicion(scenario, result),
       ...timeoutsUnderSuspicion(scenario, result),
+      ...retriesUnderSuspicion(scenario, result),
       ...partsUnderSuspicion(scenario, result),
     ],
     [

@@ -58,12 +58,16 @@ export class Decision {
     return (2 * samples * most) / replications < samplesMin;
   }
 
-  /** Retries or blocked threads may bring a system down with some seeds only, of which the others show nothing. So if runs are short, a pass needs all looks. */
-  private mayTip({ verdict }: Verdict): boolean {
+  /**
+   * Retries or blocked threads may bring a system down with some seeds only, and a single rare event misses a limit of 0. The other seeds show
+   * nothing of either. So if runs are short, a pass needs all looks.
+   */
+  private mayTip({ verdict, max }: Verdict): boolean {
     return (
       verdict === "pass" &&
       this.seen.some(
-        ({ isRetrying, caveat, events }) => (isRetrying || caveat !== undefined) && events < SHORT_EVENTS,
+        ({ isRetrying, caveat, events }) =>
+          (isRetrying || caveat !== undefined || max === 0) && events < SHORT_EVENTS,
       )
     );
   }

@@ -128,9 +128,7 @@ export function checkedScenario(
         ),
   );
   const onlyIf = conditionOf(replications, verdicts);
-  const [warned, ...alsoWarned] = verdicts.every(({ verdict }) => verdict === "pass")
-    ? replications.filter(({ caveat }) => caveat !== undefined)
-    : [];
+  const caveat = verdicts.every(({ verdict }) => verdict === "pass") ? caveatOf(replications) : undefined;
   const set = flags.filter((_, i) => flags[i - 1] === "--set");
   return {
     file,
@@ -148,9 +146,7 @@ export function checkedScenario(
     ...(onlyIf === undefined
       ? {}
       : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
-    ...(warned && {
-      caveat: `But with seed ${warned.seed}, ${warned.caveat}.${alsoWarned.length > 0 ? ` ${alsoWarned.length + 1 < replications.length ? "Some" : "All"} other seeds have a warning, too.` : ""}`,
-    }),
+    ...(caveat && { caveat }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,
       place: places[verdict.budget] ?? { file, line: null, column: null },
@@ -173,4 +169,16 @@ function conditionOf(replications: readonly Replication[], verdicts: readonly Ve
   const conditions = conditionsOf([...most.values()]);
   if (conditions.length === 0) return undefined;
   return plainText(msg`This assumes that ${needsSentence(conditions, "has")}. ${keysSentence(conditions)}`);
+}
+
+/** The warning of the first run that has one, and the number of runs with a warning. */
+function caveatOf(replications: readonly Replication[]): string | undefined {
+  const warned = replications.filter(({ caveat }) => caveat !== undefined);
+  const [first] = warned;
+  if (first === undefined) return undefined;
+  if (warned.length === 1) return `But with seed ${first.seed}, ${first.caveat}.`;
+  const runs = `${warned.length < replications.length ? `${warned.length} of` : "all"} ${replications.length} runs`;
+  return warned.every(({ caveat }) => caveat === first.caveat) && warned.length === replications.length
+    ? `But ${runs} have this warning: ${first.caveat}.`
+    : `But ${runs} have a warning. With seed ${first.seed}, ${first.caveat}.`;
 }

@@ -14,6 +14,14 @@ const more = z.strictObject({
   tooFew: z.number(),
 });
 
+/** Goals that some seeds clearly miss, the number of such runs among all runs, and the seed of one of them. */
+export const missedByChanceSchema = z.strictObject({
+  goals: z.array(z.string()),
+  runs: z.number(),
+  of: z.number(),
+  seed: z.string(),
+});
+
 /** A change that meets missed goals, proven by a run at the same scale and with the same seed. */
 export const cureSchema = z.strictObject({
   /** Ids of the missed goals that it meets; "answered" is the default goal of 99.9 % answered. Empty if it only reduces unanswered requests. */
@@ -23,6 +31,7 @@ export const cureSchema = z.strictObject({
   missed: z.array(z.string()).optional(),
   /** Ids of missed goals that it meets with the run's seed, but not with all others. */
   unconfirmedGoals: z.array(z.string()).optional(),
+  missedByChance: missedByChanceSchema.optional(),
   /** Why a longer run with it would fare worse: "messages of jobs wait longer and longer, ...". */
   unsettled: z.string().optional(),
   /** Why the goals that it meets say less than they seem to: "at the end, web was saturated, ...". */

@@ -120,3 +120,6 @@ export const LOST_COUNTS = "a lost message counting as";
 
 /** In the text of a recovery that leaves out an outage. */
 export const LATER_FAULT_APART = "apart from a later fault";
+
+/** Ends the text of a recovery whose figure is only the time until the end of the run. */
+export const NOT_RECOVERED = "the run ended before that";

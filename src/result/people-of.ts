@@ -103,3 +103,13 @@ function countFrom({ bins, above }: HistogramJson, limit: number): number {
   }
   return count;
 }
+
+/** Whether repeated messages are the only reason for missed goals. They then come before late messages, however many these are. */
+export function isOnlyRepeating(result: Result): boolean {
+  const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
+  return (
+    missed.length > 0 &&
+    missed.every(({ figure }) => figure === "wrongRecords") &&
+    sumAt(result, "books", "*", "missing").value === 0
+  );
+}

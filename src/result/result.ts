@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { attemptsSchema } from "./attempts.ts";
 import { billSchema } from "./bill.ts";
-import { cureSchema } from "./cures.ts";
+import { cureSchema, missedByChanceSchema } from "./cures.ts";
 import { FIGURE_UNITS } from "./figures/figure.ts";
 import { longList } from "./long-list.ts";
 import { needSchema } from "./parts/need.ts";
@@ -225,7 +225,9 @@ function bookSchema<Quantiles extends z.ZodType>(quantiles: Quantiles) {
     onDiskPeak: optionalCount("most messages on the disks of a set's publishers"),
     heldPeak: optionalCount("most messages prefetched by a set's consumers, unacknowledged"),
     depthPeak: counted("longest queue of a set"),
-    drainMs: measured("longest time from a queue's peak length until no message was late"),
+    drainMs: measured(
+      "longest time that a queue took to work off its peak, without later backlogs and replays",
+    ),
     /** From the commit to the record. */
     lagMs: quantiles,
     /** See `money.rightAgainAtMs`. */
@@ -717,9 +719,7 @@ export const resultSchema = z.strictObject({
   /** If no change was enough: the changes that were tried, in words. */
   changesTried: z.array(z.string()).optional(),
   /** Goals that this run does not miss, but that `runs` out `of` all seeds tried do, and the first such seed. */
-  missedByChance: z
-    .strictObject({ goals: z.array(z.string()), runs: z.number(), of: z.number(), seed: z.string() })
-    .optional(),
+  missedByChance: missedByChanceSchema.optional(),
   /**
    * What the run and its experiments have shown, in words, the most important first, and last its course by time ("when"). A run with the changes of `set` proves a cause or a remedy.
    * Reports make these sentences anew.

@@ -193,8 +193,8 @@ function momentsOf(
   const { atMs, lines } = incident;
   const first = (kinds: readonly TimelineKind[], parts: readonly string[], isCounted?: IsCounted) =>
     timeSince(sinceMs, latestEventMs(world, incident, kinds, parts, "first", isCounted));
-  const last = (kinds: readonly TimelineKind[], parts: readonly string[]) =>
-    timeSince(atMs, latestEventMs(world, incident, kinds, parts, "last"));
+  const last = (kinds: readonly TimelineKind[], parts: readonly string[], isCounted?: IsCounted) =>
+    timeSince(atMs, latestEventMs(world, incident, kinds, parts, "last", isCounted));
   if (lines !== undefined) {
     return {
       foundAfterMs: first(["detect"], lines.ids),
@@ -213,10 +213,15 @@ function momentsOf(
   const isOwn: IsCounted = (entry) => service === undefined || entry.atMs <= endMs;
   const maskedAfterMs = first(["mask"], parts, isOwn);
   const isAsked = maskedAfterMs !== null && getsRequests(world, incident, sinceMs + maskedAfterMs, series);
+  // A later fault of another part may take the same servers out again, if their checks need that part.
+  const isOfLaterFault: IsCounted = (entry) =>
+    !isOwn(entry) && world.incidents.some((other) => other.atMs >= endMs && other.atMs <= entry.atMs);
+  const maskedAgainMs = latestEventMs(world, incident, ["mask"], parts, "first", isOfLaterFault);
+  const isBefore: IsCounted = (entry) => entry.atMs < (maskedAgainMs ?? Number.POSITIVE_INFINITY);
   return {
     foundAfterMs: first(["mask", "detect"], parts, isOwn),
     avoidedAfterMs: isAsked ? null : maskedAfterMs,
-    returnedAfterMs: last(["unmask"], parts),
+    returnedAfterMs: last(["unmask"], parts, isBefore) ?? last(["unmask"], parts),
   };
 }
 

@@ -17,6 +17,7 @@ import { inWordsOf } from "./scenario-fault.ts";
 import { lastingLosses } from "./settling/lasting-losses.ts";
 import { overloadMessage, queueOverload } from "./settling/overload.ts";
 import { burstRunsOut } from "./settling/quota.ts";
+import { scaleDownMessage } from "./settling/scale-down.ts";
 import { caughtUpWithoutTraffic, queueOf } from "./settling/unfinished.ts";
 import { Waits } from "./settling/waits.ts";
 import type { runOnThreads } from "./threads/on-threads.ts";
@@ -53,7 +54,10 @@ export async function simulate(
   const broken = brokenLaws(world, collected);
   if (broken.length > 0)
     throw new InvariantError("world", broken.join("; "), { timeMs: world.nowMs, seed: world.params.seed });
-  const overload = overloadMessage(scenario, worldOptions, collected) ?? burstRunsOut(scenario, collected);
+  const overload =
+    overloadMessage(scenario, worldOptions, collected) ??
+    burstRunsOut(scenario, collected) ??
+    scaleDownMessage(scenario, collected);
   const waits = new Waits(world, collected);
   const observed = scenario.budgets
     .filter(({ severity }) => severity !== "off")

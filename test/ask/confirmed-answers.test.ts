@@ -56,9 +56,7 @@ test("A guess that decides a goal with the file's seed alone is not called idle.
     share(seed > 0 || Number(services?.shop?.threads) >= 10),
   );
   expect(guesses?.unsure).toEqual(["services.shop.threads"]);
-  expect(all[0]).toMatch(
-    /^Halved or doubled, these decide a goal in some runs only: services\.shop\.threads/,
-  );
+  expect(all[0]).toMatch(/^Halved or doubled, these values may decide a goal: services\.shop\.threads/);
 });
 
 test("A system has not recovered while its answers stay degraded.", async () => {

@@ -66,6 +66,11 @@ describe("a budget", () => {
     expect([verdictOf(false), verdictOf(true)]).toEqual(["pass", "fail"]);
   });
 
+  test("with a limit of 0 passes only after all seeds, because a single event misses it", () => {
+    const rare = (n: number) => [...runs(0, 0)(7), ...runs(1, 0)(n).slice(7)].slice(0, n);
+    expect(decide([budget("a", { max: 0 })], rare).verdicts[0]?.verdict).toBe("fail");
+  });
+
   test("under a permanent overload never passes, and fails if its figure grows without end", () => {
     const overloaded = (changes: Partial<Figure>) => (n: number) =>
       runs(

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
+import { UNJUDGED_LOSSES } from "../../result/findings/caveat.ts";
 import { TENTH } from "../../result/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
@@ -71,6 +72,11 @@ export class CureList {
     this.open = isHarmed ? [...this.missed, MOST_ANSWERED_GOAL] : [];
     this.unmet = this.open;
     this.compareWith(own);
+  }
+
+  /** Missed goals of the scenario that no change meets so far. */
+  get left(): string[] {
+    return this.missed.filter((goal) => this.unmet.includes(goal));
   }
 
   /** Whether fewer unanswered requests are worth telling without a met goal. They are not if only goals of other kinds are missed. */
@@ -187,7 +193,12 @@ export function cureRecord(
   } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
-  const { unsettled, caveat } = outcome;
+  const { unsettled } = outcome;
+  const caveat =
+    outcome.caveat
+      ?.split("; ")
+      .filter((one) => !one.endsWith(UNJUDGED_LOSSES))
+      .join("; ") || undefined;
   const unansweredBy = byStep(unanswered);
   const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
   const unconfirmedGoals = own
@@ -210,7 +221,7 @@ export function cureRecord(
       missed: outcome.missedInRun,
     },
     ...(unsettled !== undefined && { unsettled }),
-    ...(caveat !== undefined && how.goals.length > 0 && { caveat }),
+    ...(caveat !== undefined && how.goals.length + unconfirmedGoals.length > 0 && { caveat }),
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(tooSlow && { tooSlow }),

@@ -81,8 +81,7 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
   }
   // The search has ended at a change that met the goals with the first seed. Other seeds may have rejected that change.
   const rest = all.filter(({ what }) => ![...list.tried].some((tried) => tried.startsWith(what)));
-  const isUnmet = list.missed.some((goal) => list.unmet.includes(goal));
-  if (isUnmet && !isQuick && rest.length < all.length) await findSettings(search, rest);
+  if (list.left.length > 0 && !isQuick && rest.length < all.length) await findSettings(search, rest);
 }
 
 /** Fixes that leave threads blocked for good, with the time-outs that they lack. */

@@ -12,7 +12,7 @@ import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
 import { limitsExceededBy, poolsToMatch, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
-import { ALIKE, changesText } from "../setting-changes/fixes.ts";
+import { ALIKE } from "../setting-changes/fixes.ts";
 import { isRegression, rejectionOf } from "../setting-changes/regression.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {
@@ -46,7 +46,6 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const { trials, scenario, list, coarse, isQuick } = search;
   const { k: asked } = list.own.trial;
   const size = new Sizing(trials, scenario, list.own, list.isKept);
-  await addTimeoutsAlone(search, size);
   const isOffered = advisableSizes(scenario, result);
   const saturated = [...new Set(undersizedParameters(scenario, result).flat())];
   const lacked = saturated.filter(isOffered);
@@ -84,7 +83,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       );
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
-      if (all === last && !list.missed.some((goal) => list.unmet.includes(goal))) break;
+      if (all === last && list.left.length === 0) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers)
         if (size.isPossible(lever, factor)) list.tried.add(triedSizeText(scenario, lever, factor));
@@ -95,15 +94,6 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       }
     }
   }
-}
-
-/** The time-outs that come with every size may be enough without any. */
-async function addTimeoutsAlone({ trials, list }: CureSearch, { timeouts }: Sizing): Promise<void> {
-  if (timeouts.length === 0 || list.open.length === 0) return;
-  const sets = timeouts.flatMap((change) => change.sets);
-  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: SEEDS });
-  if (list.missed.some((goal) => list.open.includes(goal) && outcome?.stateOf(goal) === "kept") && outcome)
-    list.add(outcome, { what: changesText(timeouts) });
 }
 
 /** "12 servers of web". Another number may do more, so the text has the one that was run. */
@@ -187,8 +177,10 @@ async function addCheapest(
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
   for (const [place, untrimmed] of ranked.entries()) {
     // Without a goal, the smallest size would be one that still loses half as much.
+    const isBought = list.missed.length > 0 && !isUnpaid(untrimmed);
     const isForLosses =
-      (isWaiting(untrimmed) || !isQuick) && untrimmed.goals.every((goal) => goal === MOST_ANSWERED_GOAL);
+      (isWaiting(untrimmed) || isBought || !isQuick) &&
+      untrimmed.goals.every((goal) => goal === MOST_ANSWERED_GOAL);
     const least =
       (isForLosses ? await size.unfitted({ ...untrimmed, factor: triedFactor }) : undefined) ??
       (await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH)) ??

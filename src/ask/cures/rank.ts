@@ -47,7 +47,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
   const inOrder = (a: Found, b: Found) => worthOf(b) - worthOf(a) || lostBy(a) - lostBy(b);
   const placeOf = placesOf(found);
   const cures = found
-    .filter((one) => !found.some((other) => makesNeedless(other, one)))
+    .filter((one) => !found.some((other) => replacesServers(other, one)))
     .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b));
   for (const [i, cure] of cures.slice(0, PROVEN).entries()) cures[i] = await stressTested(search, own, cure);
   const fitsOnlyThis = ({ cure }: Found) => Number(cure.fitsOnlyThis === true);
@@ -55,7 +55,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
 }
 
 /** Whether a setting without a condition does all that more servers do. */
-const makesNeedless = (setting: Found, { cure, outcome, way }: Found): boolean =>
+const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean =>
   way?.levers.some(({ size }) => size.price !== undefined) === true &&
   setting.cure.more.length === 0 &&
   setting.cure.condition === undefined &&
@@ -102,8 +102,10 @@ export async function stressTested(
   const { cure, outcome } = await inHarderTrouble(search, own, found);
   // A single repeated message may miss a goal.
   const mayRepeat = own.totalOf("twice") > 0 && own.isQuick;
-  const isDoubted = trials.hasRunsToSpare && cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat);
-  return { ...found, cure: isDoubted ? await withUnluckySeed(trials, cure) : cure };
+  const isNarrow = (cure.closeGoals ?? []).length > 0 && own.isQuick;
+  const isDoubted =
+    trials.hasRunsToSpare && cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat || isNarrow);
+  return { ...found, cure, ...(isDoubted && (await withUnluckySeed(trials, cure))) };
 }
 
 /** Tries a cure in a trouble that lasts longer, and delays more. */

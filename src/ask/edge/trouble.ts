@@ -12,6 +12,8 @@ const SCALING_MS = 300 * SECOND_MS;
 /** Runs begin at multiples of this, after a minute of warm-up. */
 const GRID_MS = 5 * SECOND_MS;
 const WARM_UP_MS = 60 * SECOND_MS;
+/** An action that outlasts the scenario's run by this time counts as permanent [ms]. */
+const LASTING_MS = 300 * SECOND_MS;
 /** A backlog is followed for this time at most [ms]. */
 const FOLLOWED_MS = 4 * 3600 * SECOND_MS;
 
@@ -163,10 +165,13 @@ export function runOf(
     });
   }
   changed.faults = stretchedFaults(disturbance, atMs, lastsMs);
-  // Earlier actions of operators stay in force, unless they have an end.
+  // Earlier actions of operators stay in force, unless they end soon.
   changed.actions = changed.actions
-    .filter((action) => action.at <= disturbance.atMs && action.for === undefined)
-    .map((action) => ({ ...action, at: Math.min(action.at, fromMs) }));
+    .filter(
+      ({ at, for: lasts = Number.POSITIVE_INFINITY }) =>
+        at <= disturbance.atMs && at + lasts > scenario.run.to + LASTING_MS,
+    )
+    .map(({ for: _, ...action }) => ({ ...action, at: Math.min(action.at, fromMs) }));
   changed.budgets = [];
   return { scenario: changed, fromMs, toMs, trouble: { atMs, overMs, steadyMs } };
 }

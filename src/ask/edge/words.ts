@@ -6,7 +6,7 @@ import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts"
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import type { Disturbance } from "./trouble.ts";
 
-interface FaultWords {
+interface FaultPhrases {
   /** A noun: "the slow service db". */
   readonly one: string;
   /** Text that fits after "how long": "db is slow". */
@@ -14,7 +14,7 @@ interface FaultWords {
 }
 
 /** Words for a disturbance. */
-export interface TroubleWords extends FaultWords {
+export interface TroubleWords extends FaultPhrases {
   /** Text that fits between "if" and a duration: "db is slow for", "the rush lasts". */
   readonly lasts: string;
 }
@@ -41,11 +41,11 @@ export function troubleWords(
   const isOwn = scenario.faults.includes(first);
   const at = (isOwn || !isOne) && isRepeated ? ` at ${timeOfDay(scenario.run.from, first.at)}` : "";
   const one = `${words.one}${at}`;
-  // A restart or a crash is no state that could last.
+  // A restart or a crash is no state that could last, and "late for 5 s" would read as a delay.
   const isState =
     faults.length === 1 &&
     first.name === undefined &&
-    !["restartServers", "crashReplica"].includes(first.kind);
+    !["restartServers", "crashReplica", "degradeCalls"].includes(first.kind);
   return {
     ...words,
     one,
@@ -54,7 +54,7 @@ export function troubleWords(
 }
 
 /** Words for a fault, or for several alike, with the parts that they hit: "the loss of servers (stock)", "the fault “failover” (db)". */
-export function namedFault(first: Fault, all: readonly Fault[] = [first]): FaultWords {
+export function namedFault(first: Fault, all: readonly Fault[] = [first]): FaultPhrases {
   const isNamed = first.name !== undefined && all.every(({ name }) => name === first.name);
   const words = { ...faultNoun(first), ...(isNamed && { one: `the fault “${first.name}”` }) };
   const parts = [...new Set(all.map((fault) => faultTarget(fault).part))].filter(
@@ -63,7 +63,7 @@ export function namedFault(first: Fault, all: readonly Fault[] = [first]): Fault
   return parts.length === 0 ? words : { ...words, one: `${words.one} (${listText(parts)})` };
 }
 
-export function faultNoun(fault: Fault): FaultWords {
+export function faultNoun(fault: Fault): FaultPhrases {
   const { part } = faultTarget(fault);
   const words = faultWords({ kind: fault.kind, text: faultText(fault), words: wordsOf(fault) });
   const [how = ""] = words.one.split(" ");

@@ -36,10 +36,12 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
   const { services = {} } = scenario;
   const full = partsWithoutHeadroom(result, "services");
   return Object.entries(services).flatMap(([from, { calls }]) =>
-    Object.entries(calls).flatMap(([to, { timeout } = {}]) => {
+    Object.entries(calls).flatMap(([to, { timeout, retries = 0 } = {}]) => {
       const enoughMs = enoughFor(scenario, to);
       const failed = maxAt(result, "series", "parts", "calls", `${from} > ${to}`, "failShare").value;
-      const isBusy = full.has(to) && timeout !== undefined && timeout > TOO_SHORT * usualMs(scenario, to);
+      // The retries of calls that time out may be why their callee is saturated.
+      const shortMs = (retries > 0 ? 2 : 1) * TOO_SHORT * usualMs(scenario, to);
+      const isBusy = full.has(to) && timeout !== undefined && timeout > shortMs;
       return timeout === undefined || timeout >= enoughMs || isBusy || failed <= REPORTED_SHARE_MIN
         ? []
         : longerTimeout(from, to, timeout, enoughMs);

@@ -34,7 +34,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
     const blocked = calls.filter(({ from }) => full.has(from));
     return [
       ...together(blocked, (call) => limitOf(scenario, call)),
-      ...together(blocked, (call) => shorterTimeout(scenario, call)),
+      ...shorterTimeouts(scenario, blocked),
       ...together(
         blocked.filter(({ to }) => isLimited(services[to])),
         (call) => cancelledCalls(scenario, call),
@@ -125,6 +125,9 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
         sets: [`${key}.whenFull=fail`, ...limits],
       };
 }
+
+export const shorterTimeouts = (scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] =>
+  together(calls, (call) => shorterTimeout(scenario, call));
 
 function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
   const { text, sets } = timeoutFor(scenario, call);

@@ -1,12 +1,13 @@
 import { isDatabaseName } from "../../result/database-name.ts";
+import { customNamesIn } from "../../scenario/custom-names.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../../scenario/flow/operations.ts";
 import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { asksSet, callsOfKinds, kindsOfWork, serviceOf } from "../../scenario/services/work.ts";
+import { asksSet, callsOfKinds, kindsOfWork, listsOf, serviceOf } from "../../scenario/services/work.ts";
 
 /** Whether requests are made for the sake of some work: it changes data or calls a partner, directly or through further calls. */
-export function isEssential(
+function isEssential(
   work: readonly WorkStep[],
   { services = {}, partners = {} }: Pick<Scenario, "services" | "partners">,
 ): boolean {
@@ -42,9 +43,21 @@ export const isDatabase = (name: string, { services = {}, faults }: Scenario): b
   services[name]?.maxConnections !== undefined ||
   faults.some((fault) => fault.kind === "lockTable" && fault.service === name);
 
-/** Usual names of services that decide who may do what, or keep money. An answer without such a service would let everybody in, or book nothing. */
+/** Usual names of services and work that decide who may do what, find addresses, or keep money. An answer without them would let everybody in, or book nothing. */
 const INDISPENSABLE =
-  /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission|keycloak|okta|cognito|sso\b|ldap|fraud|sanction|kyc|ledger|payment|billing|wallet)/i;
+  /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission|keycloak|okta|cognito|sso\b|ldap|fraud|sanction|kyc|ledger|payment|billing|wallet|dns\b|opa\b|policy|[bs]crypt|argon|password|csrf|virus)/i;
+
+/** The named parts of the work of services that answers may do without, and whether the scenario says so. */
+export const dispensableParts = (scenario: Scenario) =>
+  customNamesIn(scenario).ofServices.flatMap((key) => {
+    const [service = "", , part = ""] = key.split(".");
+    const spec = scenario.services?.[service];
+    const steps = (spec === undefined ? [] : listsOf(spec)).flat().filter((step) => step.part === part);
+    const isDispensable = steps.every(
+      ({ optional, ...step }) => optional ?? !(INDISPENSABLE.test(part) || isEssential([step], scenario)),
+    );
+    return isDispensable ? [{ key, service, part, isOptional: steps.every(({ optional }) => optional) }] : [];
+  });
 
 export function needOf(from: string, to: string, scenario: Scenario): Need {
   const { requests = {}, services = {} } = scenario;

@@ -4,11 +4,10 @@ import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { customNamesIn } from "../../scenario/custom-names.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import { isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
-import { listsOf, serviceOf } from "../../scenario/services/work.ts";
+import { serviceOf } from "../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { LONGER } from "../harder-trouble.ts";
 import { answerableShare, partsWithoutHeadroom } from "../lacking.ts";
@@ -16,7 +15,7 @@ import { actionOverrides } from "../switches.ts";
 import { jobsIn } from "../traffic-suspects.ts";
 import { blockingCalls, timeoutFor } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
-import { isEssential, needOf } from "./essential-work.ts";
+import { dispensableParts, needOf } from "./essential-work.ts";
 import { olderAnswers } from "./older-answers.ts";
 import { partsToSpare, troubleOfRun } from "./trouble.ts";
 import { waitingRooms } from "./waiting-rooms.ts";
@@ -89,20 +88,11 @@ const areShardsHit = ({ faults }: Scenario, name: string): boolean =>
 /** Named parts of the work of saturated services, left out during the trouble. */
 function withoutParts(scenario: Scenario, result: Result, trouble: Span): SettingChange[] {
   const full = partsWithoutHeadroom(result, "services");
-  return customNamesIn(scenario).ofServices.flatMap((key) => {
-    const [service = "", , part = ""] = key.split(".");
-    const spec = scenario.services?.[service];
-    const steps =
-      spec === undefined
-        ? []
-        : listsOf(spec)
-            .flat()
-            .filter((step) => step.part === part);
-    const isNeeded = steps.some(({ optional, ...step }) => !(optional ?? !isEssential([step], scenario)));
-    if (!full.has(service) || isNeeded) return [];
+  return dispensableParts(scenario).flatMap(({ key, service, part, isOptional }) => {
+    if (!full.has(service)) return [];
     return {
       ...during(scenario, trouble, `no “${part}” in answers of ${service}`, `services.${key}.share`),
-      ...(!steps.every(({ optional }) => optional) && {
+      ...(!isOptional && {
         condition: `${service} may answer without “${part}”`,
       }),
     };
@@ -136,18 +126,20 @@ function withoutTheLeastImportant(scenario: Scenario, result: Result, trouble: S
   // The other requests are a part of the load, too, so that half of this share may be enough when the whole is not.
   const shares = [...new Set([admitted, Math.floor(10 * admitted) / 20])].filter((some) => some > 0);
   return refuses.flatMap((step) =>
-    shares.map((some) => ({
-      ...during(
-        scenario,
-        trouble,
-        `admitting only ${percentText(some)} of the “${step}” requests`,
-        `requests.${step}.admit`,
-        some,
-      ),
-      condition: `“${step}” requests matter less than the others`,
-      refuses: [step],
-      isFeltByUsers: true,
-    })),
+    shares
+      .filter((some) => some < (requests[step]?.admit ?? 1))
+      .map((some) => ({
+        ...during(
+          scenario,
+          trouble,
+          `admitting only ${percentText(some)} of the “${step}” requests`,
+          `requests.${step}.admit`,
+          some,
+        ),
+        condition: `“${step}” requests matter less than the others`,
+        refuses: [step],
+        isFeltByUsers: true,
+      })),
   );
 }
 

@@ -35,7 +35,7 @@ function withoutActions(scenario: Scenario, result: Result): SettingChange[] {
     sets,
   }));
   const all = {
-    what: `leaving out ${each.length === 2 ? "both" : `all ${each.length}`} changes by hand`,
+    what: `leaving out ${each.length === 2 ? "both" : `all ${each.length}`} manual changes`,
     sets: each.flatMap(({ sets }) => sets),
   };
   return each.length > 1 ? [...each, all] : each;

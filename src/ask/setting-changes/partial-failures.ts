@@ -6,6 +6,7 @@ import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { partsMet, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
 import { type BlockingCalls, blockingCalls, timeoutFor } from "./blocking-calls.ts";
+import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit } from "./trouble.ts";
 
@@ -67,7 +68,7 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
   const hit = partsHit({ faults: scenario.faults.filter(areSomeLost) });
   return blockingCalls(scenario, result).flatMap((calls) => {
     const [{ to = "" } = {}] = calls;
-    return hit.has(to) ? oneRetry(scenario, to, calls) : [];
+    return hit.has(to) ? [...oneRetry(scenario, to, calls), ...earlierRetries(scenario, calls)] : [];
   });
 }
 
@@ -120,3 +121,10 @@ function oneRetry(scenario: Scenario, to: string, calls: readonly BlockingCalls[
     },
   ];
 }
+
+/** Callers that retry already may wait too long for the attempt that was lost. */
+const earlierRetries = (scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] =>
+  shorterTimeouts(
+    scenario,
+    calls.filter(({ terms }) => (terms?.retries ?? 0) > 0),
+  );

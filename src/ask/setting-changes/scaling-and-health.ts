@@ -1,6 +1,7 @@
 import { listText } from "../../result/listed.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { harmfulScaleDowns } from "../../run/settling/scale-down.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -14,7 +15,7 @@ import { partsHit } from "./trouble.ts";
 const OUT_MAX = [0.3, 0.5];
 
 /** The largest share of a service's servers that a single fault takes away. */
-function lostShare(scenario: Scenario, name: string, service: ServiceSpec): number {
+function lostServerShare(scenario: Scenario, name: string, service: ServiceSpec): number {
   const ofCampus = activeFaults(scenario).some(({ kind }) => kind === "loseIdc") ? 1 / 2 : 0;
   return Math.max(ofCampus, lostServers(scenario, name) / serverCount(service, scenario));
 }
@@ -45,7 +46,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
       if (service === undefined) return [];
       const { outMax, answeredBy } = service.health;
       const key = `services.${name}.health`;
-      const most = OUT_MAX.find((allowed) => allowed >= lostShare(scenario, name, service)) ?? 1;
+      const most = OUT_MAX.find((allowed) => allowed >= lostServerShare(scenario, name, service)) ?? 1;
       return [
         ...(answeredBy === "threads"
           ? [
@@ -55,7 +56,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
               },
             ]
           : []),
-        ...(outMax > most || outMax < lostShare(scenario, name, service)
+        ...(outMax > most || outMax < lostServerShare(scenario, name, service)
           ? [
               {
                 what: `health checks that ${outMax > most ? "take out at most" : "may take out"} ${percentText(most)} of the servers of ${name}${outMax > most ? "" : ` instead of ${percentText(outMax)}`}`,
@@ -116,10 +117,9 @@ const higherMaximums = (scenario: Scenario): SettingChange[] =>
 
 /** Minimum numbers of servers where a rule stopped too many or started them too late, or a fault took some, and rules that measure something else. */
 function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const [stopped, started] = [
-    partsScaled(scenario, result, "stops"),
-    partsScaled(scenario, result, "starts"),
-  ];
+  const stopping = harmfulScaleDowns(scenario, result).map(({ name }) => name);
+  const stopped = [...partsScaled(scenario, result, "stops"), ...stopping];
+  const started = partsScaled(scenario, result, "starts");
   const losing = Object.keys(scenario.services ?? {}).filter((name) => lostServers(scenario, name) > 0);
   return [...new Set([...stopped, ...started, ...losing])].flatMap((name): SettingChange[] => {
     const service = scenario.services?.[name];
@@ -130,8 +130,8 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
       what: `a minimum of ${count} servers of ${name} instead of ${min}`,
       sets: [
         `${key}.min=${count}`,
-        // A service begins with `servers`, even if the minimum is larger.
-        ...(typeof service.servers === "number" && service.servers < count
+        // A service begins with `servers`, even if the minimum is larger. A run that ends before the scale-down would not test a smaller one.
+        ...(typeof service.servers === "number" && (service.servers < count || stopping.includes(name))
           ? [`services.${name}.servers=${count}`]
           : []),
       ],

@@ -152,11 +152,13 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     const hit =
       "faults" in finding ? all.filter(({ places }) => places.some((at) => finding.faults.includes(at))) : [];
     switch (finding.kind) {
-      case "cause":
+      case "cause": {
+        const hasRow = findings.some((other) => other.kind === "cause" && other.what === finding.partner);
         return {
-          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(result, finding))}`,
+          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(result, hasRow ? { ...finding, partner: undefined } : finding))}`,
           ...{ comparison: finding.without, goals: finding.goals },
         };
+      }
       case "harmless":
         return {
           name: html`${badges(all, hit)}${named(msg`Without ${joined(finding.what, " and ")}`, finding.without, [])}`,

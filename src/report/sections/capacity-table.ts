@@ -32,7 +32,9 @@ function row(view: View, room: Headroom): PageCell[] {
     html`<span class="gauge">${bar(Math.min(1, full.value), full.value >= 0.9 ? "var(--failed)" : "var(--full)")} ${sentence([withText(full, (value) => (value > FAR_BEHIND ? "fell behind" : share(value)))])}</span>`,
     `${from} to ${to}`,
     lost > 0 ? share(lost) : isLate ? `${lateWords(view.result)} messages` : "nothing",
-    rps === null ? "no load then" : `${rate(rps)} ${driver}`,
+    rps === null
+      ? "no load then"
+      : `${load.late !== undefined && hasNoHeadroom(room) ? "at most " : ""}${rate(rps)} ${driver}`,
     hasNoHeadroom(room) ? "none" : [roomTold(room)],
   ];
 }

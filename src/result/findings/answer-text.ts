@@ -104,7 +104,7 @@ const LISTED = {
   noFix: (all) => `These settings meet no missed goal, from an eighth to 8 times their value: ${names(all)}.`,
   /** More or faster retries, and more room to wait in. */
   risky: (all) =>
-    `Not advised: another value of ${names(all, "or")} meets a goal here, but would make an overload worse.`,
+    `Another value of ${names(all, "or")} met a goal in one run. It is not advised, because retries and queues can prolong an overload.`,
   /** Settings whose range has only the current value. */
   noLeeway: (all) => `No other value of ${names(all)} was found to be safe.`,
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
@@ -124,8 +124,8 @@ const LISTED = {
   eachAlone: () => "Each setting was varied alone. Two changes together may miss a goal.",
   /** What a question does not vary. */
   fixed: (all) => `Not varied: ${names(all)}.`,
-  /** Values that decide a goal with some seeds only. */
-  unsure: (all) => `Halved or doubled, these decide a goal in some runs only: ${names(all)}.`,
+  /** Values that decide a goal narrowly, or with some seeds only. */
+  unsure: (all) => `Halved or doubled, these values may decide a goal: ${names(all)}.`,
   /** Changes that do as much as the one before. */
   alike: (all) => `${capitalised(names(all, "or"))} would meet the same goals.`,
   /** What was skipped to save time. */

@@ -249,8 +249,8 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         !set.some((change) => without.set.includes(change)),
     );
     // A limit that is part of the cause does its harm with or without a recovery.
-    const isPassing = set.every((change) => /^(faults|traffic)\./.test(change));
-    const end = measure === "unanswered" && isPassing && whole.includes(cause) ? endOf(cause) : undefined;
+    const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
+    const end = measure === "unanswered" && isTemporary && whole.includes(cause) ? endOf(cause) : undefined;
     const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
     return {
       ...cause,

@@ -6,9 +6,10 @@ import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { msg, type Sentence, sumAt } from "../message.ts";
 import { repeatedMessages } from "../people-of.ts";
-import { scenarioValue } from "../resolved.ts";
-import type { Result } from "../result.ts";
-import { hasPackets } from "../steps.ts";
+import { scenarioList, scenarioValue } from "../resolved.ts";
+import type { Result, Step } from "../result.ts";
+import { coreStepsOf, hasPackets } from "../steps.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { partOf } from "./count-text.ts";
@@ -53,6 +54,28 @@ function repeatsText(result: Result): Sentence | undefined {
   return msg`${partOf(result, part)} messages of ${{ name: queue }} were handled twice`;
 }
 
+/** The end of the caveat on losses. A fix needs no such caveat, because its own sentence counts its losses. */
+export const UNJUDGED_LOSSES = "went unanswered, and no goal on availability covers them";
+
+/** Many unanswered requests of a core kind that no goal on availability covers. */
+function unjudgedLossesText(result: Result): Sentence | undefined {
+  const isJudged = (step: Step) =>
+    scenarioList(result, "budgets").some(
+      ({ figure, steps }) => figure === "availability" && (!Array.isArray(steps) || steps.includes(step)),
+    );
+  const found = (hasPackets(result) ? [] : coreStepsOf(result))
+    .map((step) => ({
+      step,
+      count: unansweredRequests(result, step),
+      of: sumAt(result, "totals", step, "offered"),
+    }))
+    .find(
+      ({ step, count, of }) =>
+        count.value > Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.many * of.value) && !isJudged(step),
+    );
+  return found && msg`${partOf(result, found)} ${requestNoun(result, found.step)} ${UNJUDGED_LOSSES}`;
+}
+
 /** The caveat of a check, which prints no other findings of a run. */
 export function caveatOfCheck(result: Result): Sentence | undefined {
   const most = mostReduced(result);
@@ -63,7 +86,9 @@ export function caveatOfCheck(result: Result): Sentence | undefined {
     caveatText(result) ??
     (atEnd && msg`at the end, ${atEnd}`) ??
     repeatsText(result) ??
-    (isMostlyDegraded ? msg`${MOSTLY_DEGRADED} ${requestNoun(result, most.step)} were degraded` : undefined)
+    (isMostlyDegraded
+      ? msg`${MOSTLY_DEGRADED} ${requestNoun(result, most.step)} were degraded`
+      : unjudgedLossesText(result))
   );
 }
 

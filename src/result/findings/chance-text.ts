@@ -1,10 +1,11 @@
-import { msg, type Sentence, sumAt, withText } from "../message.ts";
+import { type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
+import type { FindingOf } from "./finding.ts";
 import { goalsText } from "./verdict-text.ts";
 
-/** "6 of 20 runs", of a result with `missedByChance`. */
-export function unluckyRunsText(result: Result): Sentence {
-  const runs = (name: string) => withText(sumAt(result, "missedByChance", name), String);
+/** "6 of 20 runs", of a result with `missedByChance`, or of its cure at this path. */
+export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
+  const runs = (name: string) => withText(sumAt(result, ...path, "missedByChance", name), String);
   return msg`${runs("runs")} of ${runs("of")} runs`;
 }
 
@@ -13,4 +14,15 @@ export function chanceText(result: Result): Sentence {
   const { goals = [], seed = "" } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
   return msg`Chance decides: the scenario misses ${which} in ${unluckyRunsText(result)}. To see such a run, use ${{ name: `--seed=${seed}` }}.`;
+}
+
+/** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */
+export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["chance"] {
+  const { goals } = result.cures?.[at]?.missedByChance ?? {};
+  if (goals === undefined) return undefined;
+  const which = { name: goalsText(goals, undefined, "or") };
+  return {
+    goals,
+    text: msg`Chance decides: with this change, ${unluckyRunsText(result, "cures", at)} missed ${which}.`,
+  };
 }

@@ -31,7 +31,7 @@ import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 /** "ten times as many", if the shortage has named the same size. */
 export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
   const [, few, size] = /^too (few|little) (.+)$/.exec(plainText(what)) ?? [];
-  if (plainText(more) === `ten times ${plainText(what)}` && plainText(what).includes(" limit "))
+  if (/^the (\w+ )?limit [^,]+$/.test(plainText(what)) && !/,| and /.test(plainText(more)))
     return ["ten times that limit"];
   const [, inServers] = /^\w+ in the (servers of .+)$/.exec(size ?? "") ?? [];
   if (plainText(more) === `ten times the ${inServers}`) return ["ten times as many servers"];
@@ -180,7 +180,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
   const them =
     (faults.length > 1 && happened === what) ||
     finding.isList ||
-    /^the “[^”]+” requests$/.test(plainText(happened))
+    /^the (“[^”]+” requests$|retries )/.test(plainText(happened))
       ? "them"
       : "that";
   return joined(
@@ -204,7 +204,9 @@ export function contextText(
   return [
     ...(partner === undefined
       ? []
-      : [msg`Leaving out only ${partner} would have avoided nearly all ${COUNTED[without.measure]}, too.`]),
+      : [
+          msg`Another cause is ${partner}. Removing either of the two avoids nearly all ${COUNTED[without.measure]}.`,
+        ]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -230,7 +232,7 @@ const COUNTED = {
 };
 
 /** Whether another seed has hardly any harm without the change. */
-const wasUnlucky = (comparison: Comparison): boolean =>
+const hasMildSeed = (comparison: Comparison): boolean =>
   comparison.doubt !== undefined &&
   !isRefuted(comparison) &&
   comparison.measure !== "answered" &&
@@ -241,9 +243,9 @@ export function doubtText(comparison: Comparison): Sentence[] {
   const { doubt } = comparison;
   if (doubt === undefined) return [];
   const { before, after } = doubt;
-  if (wasUnlucky(comparison))
+  if (hasMildSeed(comparison))
     return [
-      msg`This run was unlucky: with other random numbers, the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${inNumber(before, [COUNTED[comparison.measure]])}.`,
+      msg`The harm depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${inNumber(before, [COUNTED[comparison.measure]])}.`,
     ];
   const [is, was] = pairOf(after, before);
   const counts = msg`${is} ${inNumber(after, [COUNTED[comparison.measure]])} ${after.value === before.value ? "as before" : msg`instead of ${was}`}`;
@@ -319,9 +321,11 @@ export function conditionsText(
     unsettled,
     caveat,
     stillFailing,
+    chance,
   }: FindingOf<"remedy">,
 ): Sentence[] {
   return [
+    ...(chance === undefined ? [] : [chance.text]),
     ...(degraded === undefined
       ? []
       : [
@@ -415,8 +419,14 @@ function doneTwiceText(result: Result, all: readonly string[]): Sentence[] {
 }
 
 /** The condition of a remedy comes before its effect, so that nobody reads it as one of the verdict. */
-export const ifText = ({ condition }: FindingOf<"remedy">): Sentence =>
-  condition === undefined ? [] : msg`, provided that ${{ name: condition }}`;
+export function ifText({ what, condition }: FindingOf<"remedy">): Sentence {
+  if (condition === undefined) return [];
+  const isLong = `${plainText(what)} ${condition}`.split(" ").length > WORDS_MAX;
+  return msg`${isLong ? ". This works only if" : ", provided that"} ${{ name: isLong ? condition.replaceAll(", and that ", ", and if ") : condition }}`;
+}
+
+/** A change and its condition get a sentence each if they have more words together. */
+const WORDS_MAX = 25;
 
 export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
   joined(
@@ -424,8 +434,8 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
       msg`What would help: ${finding.what}${ifText(finding)}.`,
       effectText(result, finding),
       ...conditionsText(result, finding),
-      // The cause has said that the run was unlucky.
-      ...(result.reruns?.length && wasUnlucky(finding.changed) ? [] : doubtText(finding.changed)),
+      // The cause has said that the harm depends on chance.
+      ...(result.reruns?.length && hasMildSeed(finding.changed) ? [] : doubtText(finding.changed)),
     ],
     " ",
   );
@@ -468,8 +478,9 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
       " ",
     );
+  const met = goals.filter((goal) => !finding.chance?.goals.includes(goal));
   const verdicts = [
-    ...verdict(verdictText("remedy", changed, goals, finding.missed, finding.undecided, finding.broken)),
+    ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
     ...byLossesText(result, finding),
   ];
   // A change that sheds requests on purpose is told by their kind.

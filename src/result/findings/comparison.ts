@@ -3,7 +3,7 @@ import { isLatenessAllowed } from "../late-messages.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { constant, minus, type SourcedNumber } from "../message.ts";
 import type { OtherSeed } from "../people.ts";
-import type { LatencyLimit } from "../people-of.ts";
+import { isOnlyRepeating, type LatencyLimit } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
 import { stepsOf } from "../steps.ts";
 import { type Account, accountAt, accountsOf, ownAccount, type Path, sumOf } from "./accounts.ts";
@@ -46,6 +46,8 @@ export interface Comparison extends Change {
   readonly doubt?: Pick<Change, "before" | "after">;
   /** Ids of goals that it meets with the run's seed, but not with another one. */
   readonly unconfirmedGoals?: readonly string[];
+  /** Ids of goals that it misses with all other seeds. */
+  readonly missedByOthers?: readonly string[];
   /** Late and missing messages, if the change leaves more of them, and is told by something else. */
   readonly moreLate?: Change;
   /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
@@ -185,6 +187,9 @@ function confirmed(
     worse,
     isConfirmed,
     otherSeeds: others.length,
+    missedByOthers: (others[0]?.missed ?? []).filter((id) =>
+      others.every(({ missed }) => missed?.includes(id)),
+    ),
     unconfirmedGoals,
     ...(doubt && { doubt }),
   };
@@ -266,7 +271,8 @@ function compare(
       ({ effect }) => effect === "better" && requests.effect !== "worse",
     );
   const twice = gainsIn("twice");
-  const isTwiceFirst = (before.twice?.value ?? 0) > lostOrLate;
+  const isTwiceFirst =
+    (before.twice?.value ?? 0) > (isOnlyRepeating(result) ? unanswered.before.value : lostOrLate);
   const first = [
     ...fewerMissing,
     ...(isTwiceFirst ? twice : []),

@@ -92,5 +92,5 @@ function pendingScaleDown(result: Result): Sentence | undefined {
   });
   return name === undefined
     ? undefined
-    : msg`the scaling rule of ${{ name }} will stop idle servers after the end of the run`;
+    : msg`the scaling rule of ${{ name }} will stop servers after the end of the run`;
 }

@@ -166,7 +166,7 @@ export function triedText(changes: readonly string[], most: number): string {
 
 /** "From 20:02:06 to 20:03:02, 9 in 10 requests went unanswered. In the whole run: 11,000 of 66,000 requests." */
 function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence {
-  const { share, spells, steps, isOpenEnded, isOnAndOff, rest } = finding;
+  const { share, spells, steps, isOpenEnded, isOnAndOff, rest, peak, earlier } = finding;
   const all = partOf(result, finding);
   const isSmall = share.value < SHARE_MIN;
   // Of a few requests, neither shares nor times say anything, and a finer scale finds a small share at other times.
@@ -205,6 +205,14 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     areAlike(finding) && during.length === spells.length
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
+  if (earlier !== undefined)
+    sentences.push(
+      msg`Earlier, ${count(earlier.count)} ${kinds(result, steps)} had gone unanswered, the first at ${withTimeText(result, earlier.fromMs)}.`,
+    );
+  if (peak !== undefined)
+    sentences.push(
+      msg`At worst, between ${withTimeText(result, peak.fromMs)} and ${withTimeText(result, peak.toMs)}, ${lost({ ...peak, steps })}.`,
+    );
   if (during.length < spells.length) sentences.push(["More went unanswered after the traffic had ended."]);
   if (rest !== undefined)
     sentences.push(

@@ -51,6 +51,14 @@ export type Finding = {
       readonly isOnAndOff: boolean;
       /** Whether requests still went unanswered when the traffic ended. */
       readonly isOpenEnded: boolean;
+      /** Many requests that went unanswered well before the first spell, and the time of the first of them. */
+      readonly earlier?: { readonly count: SourcedNumber; readonly fromMs: SourcedNumber };
+      /** A short time within a single spell that has most of its losses. */
+      readonly peak?: {
+        readonly fromMs: SourcedNumber;
+        readonly toMs: SourcedNumber;
+        readonly share: SourcedNumber;
+      };
       /** The last seconds of the traffic and their share of unanswered `steps`, if the outage has only eased. */
       readonly rest?: { readonly forMs: SourcedNumber; readonly share: SourcedNumber };
     }
@@ -162,7 +170,7 @@ export type Finding = {
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
       /** A cause before it in the list, if nearly no harm is left without either of them. */
-      readonly partner?: Sentence;
+      readonly partner?: Sentence | undefined;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
       /** Ids of goals that are missed without it, too, if it is told by messages or slow answers and meets no goal. */
@@ -222,6 +230,8 @@ export type Finding = {
       readonly unsettled?: string;
       /** Why the goals that it meets say less than they seem to. */
       readonly caveat?: string;
+      /** How many runs miss goals that it meets in this run. */
+      readonly chance?: { readonly goals: readonly string[]; readonly text: Sentence } | undefined;
       /** Additional cost by the scenario's prices. */
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */

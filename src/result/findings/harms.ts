@@ -22,7 +22,7 @@ import {
 } from "../message.ts";
 import { conditionsOf } from "../parts/needs.ts";
 import { allowedLagMs } from "../parts/part-loads.ts";
-import { repeatedMessages } from "../people-of.ts";
+import { isOnlyRepeating, repeatedMessages } from "../people-of.ts";
 import type { Goal, Result, Step } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
@@ -76,6 +76,10 @@ export function requestFindings(result: Result): Finding[] {
   return [{ question: "what", kind: "answered", of, weight: 0, ...(count.value === 0 ? {} : { fewerThan }) }];
 }
 
+/** Whether requests still went unanswered when the traffic ended. */
+export const hasLastingOutage = (result: Result): boolean =>
+  requestFindings(result).some((one) => one.kind === "unanswered" && one.isOpenEnded);
+
 /** Late and missing messages of each queue. Of the gala's queues, only late payments affect users. */
 function late(result: Result): FindingOf<"late">[] {
   const isGala = hasPackets(result);
@@ -91,7 +95,7 @@ function late(result: Result): FindingOf<"late">[] {
     // Beside many lost messages, a few late ones would only blur the loss.
     const isNeverHandled = !isGala && missing.value >= (1 - TENTH) * count.value;
     const limitMs = allowedLagMs(result, queue);
-    const weight = isLatenessAllowed(result) ? 1 : count.value;
+    const weight = isLatenessAllowed(result) || isOnlyRepeating(result) ? 1 : count.value;
     const some = !isGala && !isNeverHandled && missing.value > 0 && { missing };
     return [
       {
@@ -137,10 +141,7 @@ function ofMessages(result: Result): Finding[] {
 /** While an outage goes on, blocked threads are a part of it. */
 function blockedThreads(result: Result): Finding[] {
   const what = blockedThreadsText(result);
-  const isDown = () =>
-    requestFindings(result).some(
-      (one) => one.kind === "unanswered" && one.isOpenEnded && areManyRequests(result, one.count),
-    );
+  const isDown = () => hasLastingOutage(result) && areManyRequests(result, unansweredRequests(result));
   return what === undefined || isDown()
     ? []
     : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];

@@ -2,7 +2,7 @@ import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
-import { lateMessageCount } from "../late-messages.ts";
+import { isLatenessAllowed, lateMessageCount } from "../late-messages.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import {
@@ -130,6 +130,7 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
         finding.count.value < REPORTED_MIN ||
         // Calm times between several outages would dilute the share.
         finding.isOnAndOff ||
+        finding.peak !== undefined ||
         spells.some(({ fromMs }) => fromMs.value >= result.clock.toMs) ||
         !areAlike(finding)
       )
@@ -175,6 +176,9 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
     return [msg`${met} this time, but not in ${unluckyRunsText(result)}`];
   const [first] = groups;
   if (first === undefined) {
+    const isMostlyLate = 2 * lateMessageCount(result).value > sumAt(result, "books", "*", "owed").value;
+    if (isMostlyLate && !hasPackets(result) && !isLatenessAllowed(result))
+      return [msg`${met}, but most messages were ${lateWords(result)}`];
     const isNearly = unansweredRequests(result).value > 0;
     const all = sumAt(result, "totals", "*", "offered");
     const isDegraded =

@@ -31,6 +31,8 @@ export type LimitFinding = {
   readonly given?: string;
   /** Whether the two values are far apart. */
   readonly isWide?: boolean;
+  /** Whether the current load lies between two loads. */
+  readonly isAroundCurrent?: boolean;
 } & (
   | { readonly holds: Held; readonly fails?: Tested }
   | { readonly holds?: undefined; readonly fails: Tested }
@@ -43,11 +45,15 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 const isAre = (all: readonly string[]) => (all.length === 1 ? "is" : "are");
 
 /** "All goals are met with about 17 % more load. Above that, the goal “core” is missed." */
-export function limitText({ given, holds, fails, isWide }: LimitFinding): string {
+export function limitText({ given, holds, fails, isWide, isAroundCurrent }: LimitFinding): string {
   const [first = "", ...others] = [
     ...(holds ? [heldText(holds)] : []),
     ...(fails ? [testedText(fails)] : []),
-    ...(holds && fails && isWide ? ["the limit lies in between"] : []),
+    ...(isAroundCurrent
+      ? ["the current load lies in between, so it may not be safe"]
+      : holds && fails && isWide
+        ? ["the limit lies in between"]
+        : []),
   ];
   const sentences = [given === undefined ? first : `${given}, ${first}`, ...others].map(capitalised);
   return `${sentences.join(". ")}.`;

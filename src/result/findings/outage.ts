@@ -4,11 +4,11 @@ import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../message
 import type { Result, Step } from "../result.ts";
 import { coreStepsOf, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
-import { SHARE_MIN, TENTH } from "./count-text.ts";
+import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import { lossWeight } from "./slow-answers.ts";
-import { type Spell, spellsOf } from "./spells.ts";
+import { type Spell, spellsOf, worstPartOf } from "./spells.ts";
 
 /** Maximum number of spells that a sentence names. */
 const SPELLS_MAX = 2;
@@ -63,8 +63,40 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
     of,
     ...times,
     ...restOf(result, times),
+    ...peakIn(result, times),
+    ...earlierLosses(result, times),
   };
 }
+
+/** Beside a collapse, the outage that led to it is too small for a spell. But somebody on call needs its time. */
+function earlierLosses(
+  result: Result,
+  { steps, spells }: Omit<Times, "hardHit">,
+): Pick<FindingOf<"unanswered">, "earlier"> {
+  const beginMs = Math.min(...spells.map(({ fromMs }) => fromMs.value));
+  const lostUntil = (ms: number) =>
+    steps.map((step) => lostIn(result, step, [0, Math.max(0, windowAt(result, ms))])).reduce(plus);
+  const wellBefore = lostUntil(beginMs - REST_MS);
+  if (wellBefore.value < REPORTED_MIN * result.scale.k || !areManyRequests(result, wellBefore)) return {};
+  const first = endsByWindow(result, steps)[0].findIndex((lost) => lost > 0);
+  return { earlier: { count: lostUntil(beginMs), fromMs: startOf(result, "stepWindowMs", first) } };
+}
+
+function peakIn(
+  result: Result,
+  { steps, spells: [spell, ...others] }: Omit<Times, "hardHit">,
+): Pick<FindingOf<"unanswered">, "peak"> {
+  if (spell === undefined || others.length > 0) return {};
+  const peak = worstPartOf(spellOf(result, spell), ...endsByWindow(result, steps));
+  if (peak === undefined) return {};
+  const [fromMs, toMs] = [startOf(result, "stepWindowMs", peak[0]), startOf(result, "stepWindowMs", peak[1])];
+  return { peak: { fromMs, toMs, share: lostShare(result, [peak], steps) } };
+}
+
+const endsByWindow = (result: Result, steps: readonly Step[]): [lost: number[], answered: number[]] => [
+  byWindow(steps.map((step) => unansweredByWindow(result, step))),
+  byWindow(steps.flatMap((step) => [result.series.steps[step].full, result.series.steps[step].degraded])),
+];
 
 /** The time before the end of the traffic that shows whether an outage is over [ms]. */
 const REST_MS = 20_000;
@@ -139,12 +171,8 @@ function mostAffected(
  * @param others kinds of which `hardHit` has the most affected ones in these times
  */
 export function timesOf(result: Result, steps: readonly Step[], others: readonly Step[] = []) {
-  const lostByWindow = byWindow(steps.map((step) => unansweredByWindow(result, step)));
-  const answers = steps.flatMap((step) => [
-    result.series.steps[step].full,
-    result.series.steps[step].degraded,
-  ]);
-  const all = inTwoOutages(spellsOf(lostByWindow, byWindow(answers))).map(
+  const [lostByWindow, answers] = endsByWindow(result, steps);
+  const all = inTwoOutages(spellsOf(lostByWindow, answers)).map(
     ([from, to], i, spells): Spell => [startOfStall(result, steps, from, spells[i - 1]?.[1] ?? 0), to],
   );
   const isOnAndOff = all.length > SPELLS_MAX;
@@ -159,9 +187,7 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
     lostShare(result, [[to, last + 1]], steps).value >=
       STILL_BAD * lostShare(result, all.slice(-1), steps).value;
   // A rare kind of requests may have its last one some seconds before the end.
-  const isNeverBack =
-    start(to).value >= trafficEnd.value - REST_MS / 4 &&
-    answers.every((counts) => sum(counts.slice(to - 1)) === 0);
+  const isNeverBack = start(to).value >= trafficEnd.value - REST_MS / 4 && sum(answers.slice(to - 1)) === 0;
   const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad() || isNeverBack;
   const [lastBegins] = all.at(-1) as Spell;
   /** Requests that waited through an outage were answered after it, and count, too. */
@@ -195,14 +221,14 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
     return { kinds, spell: kinds.length === steps.length ? whole : withLosses(result, whole, kinds, latest) };
   });
   // The kinds that the last spell names may be answered again, while a few requests of other kinds still fail.
-  const isBack = told.slice(-1).every(({ kinds, spell }) => {
+  const isAnsweredAgain = told.slice(-1).every(({ kinds, spell }) => {
     const [, end] = spell;
     const since = end > last ? 0 : sum(kinds, (step) => answeredIn(result, step, [end, last + 1]).value);
     return (since / result.scale.k) * lostShare(result, [spell], kinds).value >= EXPECTED_LOSSES;
   });
   return {
     hardHit: spells.flatMap((spell) => mostIn([spell], others)),
-    ...{ steps, isOnAndOff, isOpenEnded: isOpenEnded && !isBack, share: toldShare(spells, steps) },
+    ...{ steps, isOnAndOff, isOpenEnded: isOpenEnded && !isAnsweredAgain, share: toldShare(spells, steps) },
     spells: told.map(({ kinds, spell }) => {
       const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
       // After the traffic, only requests that were still waiting fail.

@@ -82,7 +82,10 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
     change === undefined
       ? "The system recovers"
       : `${/^[a-z]+ing /.test(change) ? "By" : "With"} ${change}, the system recovers`;
-  const even = down + unsure === "" && (afterMs ?? 0) <= SOON_MS && !lostMessages ? "even " : "";
+  const even =
+    down + unsure === "" && (change !== undefined || (afterMs ?? 0) <= SOON_MS) && !lostMessages
+      ? "even "
+      : "";
   const sentences = [
     back === ""
       ? ""

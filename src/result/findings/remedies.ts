@@ -10,6 +10,7 @@ import { sizesText } from "../sizes-text.ts";
 import { stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { LENIENT_CHECKS, MOSTLY_DEGRADED } from "./caveat.ts";
+import { chanceOfCure } from "./chance-text.ts";
 import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import { NAMED_MAX } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
@@ -67,10 +68,11 @@ function found(result: Result): Finding[] {
         Math.max(REPORTED_MIN * result.scale.k, savedInAll / 2),
       );
     const { caveat } = cure;
-    // Degraded answers and growing waits have sentences of their own.
+    // Degraded answers and growing waits have sentences of their own, and a missed goal is warning enough.
     const isWarned =
       caveat !== undefined &&
       cure.unsettled === undefined &&
+      !cure.missed?.length &&
       !(isDegrading && [MOSTLY_DEGRADED, LENIENT_CHECKS].some((start) => caveat.startsWith(start)));
     const unit = result.costs?.unit;
     return [
@@ -82,6 +84,7 @@ function found(result: Result): Finding[] {
         isGenerous:
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
+        chance: chanceOfCure(result, at),
         stillFailing: stillFailing(result, cure).filter(
           (step) => !changed.worse.some((worse) => worse.step === step),
         ),

@@ -91,7 +91,9 @@ export function worseOf(
   // Among many unanswered requests, a loss may be within chance, and still undo what another kind gains.
   const isUndoing = isOfOneKind && moreLost >= UNDOING * gain;
   const isHidden = (isAdvice || isOfOtherCount) && runs.isNotablyMore(lost);
-  if ((lost.effect === "worse" || isUndoing || isHidden) && !isMoreAnswered)
+  // Advice against slow answers may bring the first errors.
+  const isNew = isAdvice && isOfOtherCount && lost.before.value === 0 && moreLost > runs.after.k;
+  if ((lost.effect === "worse" || isUndoing || isHidden || isNew) && !isMoreAnswered)
     return [{ step, ...lost, how: "unanswered" }];
 
   const limit = slowAnswers(result).find((one) => one.step === step);

@@ -64,6 +64,22 @@ function widened(spell: Spell, around: Spell, lost: readonly number[], answered:
   return found ?? spell;
 }
 
+/** A peak has this many times the share of unanswered requests of its spell. */
+const PEAK = 2.5;
+
+/** The part of a spell that has most of its losses, at a far higher share. The mean of the spell would hide that outage. */
+export function worstPartOf(
+  spell: Spell,
+  lost: readonly number[],
+  answered: readonly number[],
+): Spell | undefined {
+  const all = sumIn(lost, spell);
+  const edge = (PEAK * all) / (all + sumIn(answered, spell));
+  return highest(lost.map((failed, w) => failed - edge * (failed + (answered[w] ?? 0)))).find(
+    (peak) => peak[0] >= spell[0] && peak[1] <= spell[1] && 2 * sumIn(lost, peak) > all,
+  );
+}
+
 /** Two phases differ if one loses this many times the share of the other. */
 const PHASES_APART = 4;
 /** Minimum number of windows of the milder phase, and its minimum part of the spell. */

@@ -17,12 +17,12 @@ const VERBS = {
   remedy: {
     clear: "meets *",
     close: "probably meets *",
-    unconfirmed: "meets * in this run, though not in all others",
+    unconfirmed: "meets * in this run, but not in every run",
   },
   cause: {
     clear: "would have met *",
     close: "would probably have met *",
-    unconfirmed: "would have met * in this run, though not in all others",
+    unconfirmed: "would have met * in this run, but not in every run",
   },
 };
 
@@ -47,19 +47,23 @@ export function verdictText(
 ): string {
   const { clear, close, unconfirmed } = byCertainty(met, comparison);
   const verbs = VERBS[of];
+  const { missedByOthers = [] } = comparison;
   const clauses = (
     [
       [verbs.clear, clear],
       [verbs.close, close],
       [verbs.unconfirmed, unconfirmed],
       ["still misses *", missed],
-      ["may still miss *", undecided],
+      ["probably still misses *", undecided.filter((id) => missedByOthers.includes(id))],
+      ["may still miss *", undecided.filter((id) => !missedByOthers.includes(id))],
       ["newly misses *", broken],
     ] as const
   )
     .filter(([, ids]) => ids.length > 0)
     .map(([verb, ids], i) => verb.replace("*", () => (i === 0 ? goalsText(ids) : quoted(ids))));
   const good = [clear, close, unconfirmed].filter(({ length }) => length > 0).length;
-  const wordBefore = (i: number) => (i === good ? "but " : i === clauses.length - 1 ? "and " : "");
-  return clauses.map((clause, i) => (i === 0 ? clause : `${wordBefore(i)}${clause}`)).join(", ");
+  // A sentence takes two clauses at most, and only if these have no comma of their own.
+  return clauses.join(
+    clauses.length > 2 || unconfirmed.length > 0 ? ". It " : good === 1 ? ", but " : ", and ",
+  );
 }

@@ -3,7 +3,7 @@ import type { Latencies, LatencyWindows } from "../../model/measure/latencies.ts
 import type { RequestCounts } from "../../model/measure/step-counts.ts";
 import { GRAB } from "../../model/workflow/step.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
-import { LATER_FAULT_APART, NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
+import { LATER_FAULT_APART, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../../result/figure-text.ts";
 import { BUDGET_FIGURES } from "../../result/figures/budget-figures.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
@@ -285,7 +285,7 @@ export function observeRecovery(
   const value =
     samples === 0 || fromMs < whole.fromMs || isUnrecovered ? null : isOver ? 0 : lastBadMs - fromMs;
   return {
-    text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again${apart}`,
+    text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again${apart}${value && lastBadMs === lastMs ? `; ${NOT_RECOVERED}` : ""}`,
     span,
     parts: [
       {

@@ -9,6 +9,7 @@ import { byKind } from "../../scenario/by-kind.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/campus-weights.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import {
+  busyCores,
   estimateLoad,
   type LoadEstimate,
   type OfferedLoad,
@@ -21,8 +22,15 @@ import { namedSetting } from "../../scenario/parts/actions.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { callGraphOf, maxWaiting } from "../../scenario/services/notes-on-waiting.ts";
-import { callsOfAccess, callsOfService, serviceOf, shardShares } from "../../scenario/services/work.ts";
+import {
+  callsOfAccess,
+  callsOfService,
+  serverCount,
+  serviceOf,
+  shardShares,
+} from "../../scenario/services/work.ts";
 import { type Demand, demandsOf } from "./demand.ts";
+import { serversWanted } from "./scale-down.ts";
 
 /** A sentence for each overloaded part of a lab, with its maximum load. Empty for an architecture. */
 export function overloadsOf(scenario: AnyScenario): string[] {
@@ -99,7 +107,7 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
   if (isBurst !== true)
     return `${label} receives ${asked} and can serve ${can}, so ${queue === undefined ? "its queue" : `the queue ${queue}`} grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`;
   const lastsMs = (1000 * room) / (leastRps - capacityRps);
-  return `${id} receives ${asked} and accepts ${can}: its burst of ${countText(room)} calls ends after ${durationText(lastsMs, 2)}`;
+  return `${id} receives ${asked} and accepts ${can}: its quota of ${countText(room)} calls (\`burst\`) runs out after ${durationText(lastsMs, 2)}`;
 }
 
 /** The message if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
@@ -170,10 +178,14 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
     const { cores, queue, scaling, overload } = service;
     // An overload control keeps queues short.
     if ((overload?.kind ?? "none") !== "none") return [];
-    // A scaling rule may add servers, up to its maximum.
-    const most = scaling === undefined ? service : { ...service, servers: scaling.max };
+    // A scaling rule may add servers, up to its maximum. A rule that measures cores adds none for waiting threads.
+    const load = flow.services.get(id);
+    const isFixed =
+      scaling === undefined ||
+      (load && serversWanted(scenario, service, busyCores(load)) <= serverCount(service, scenario));
+    const most = isFixed ? service : { ...service, servers: scaling.max };
     const threads = service.threads === "none" ? Number.POSITIVE_INFINITY : service.threads;
-    const serviceLoad = flow.services.get(id)?.loads ?? [];
+    const serviceLoad = load?.loads ?? [];
     const shares = shardShares(service);
     const places = { id, threads, cores: cores ?? threads, queue, waiting: queue + threads };
     // Consumers that keep all threads busy call no more often: then messages wait, not calls.

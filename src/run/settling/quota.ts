@@ -23,7 +23,7 @@ export function burstRunsOut({ partners = {} }: Scenario, { series, clock }: Res
     // A smaller burst would have run out within these windows, if the calls exceeded the limit by much.
     const isLarge = burst > (limit * WINDOWS * series.partWindowMs) / 1000;
     if (isAbove && isLarge && last(crowdedOutCount).every((count) => !count))
-      return `at the end, ${id} receives more than its limit of ${rateText(limit)}, so its burst of ${countText(burst)} calls will run out`;
+      return `at the end, ${id} receives more than its limit of ${rateText(limit)}, so its quota of ${countText(burst)} calls will run out`;
   }
   return undefined;
 }

@@ -32,6 +32,7 @@ import {
   notesOnSingleConnections,
   notesOnUploads,
 } from "./notes-on-services.ts";
+import { notesOnWalletBudgets } from "./notes-on-wallet-budgets.ts";
 
 /** Where a note appears, in addition to `validate`: before a run, below its summary, or with the verdicts of `check`. */
 type NotePlace = "run" | "summary" | "check";
@@ -89,6 +90,7 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnPlacement), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnOpenLimits) },
+  { notes: oneKind(notesOnWalletBudgets), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnUncoveredRequests), alsoIn: ["check"] },
   {
     notes: (scenario, _flow, source) => (source === undefined ? [] : notesOnIdle(scenario, source.tree)),

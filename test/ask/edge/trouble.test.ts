@@ -66,3 +66,12 @@ test("Without faults the rush is the trouble: longer or shorter, and as high as 
     disturbancesOf(shop("traffic: {buy: {background: [{from: 0s, to: 20min, rate: 50/s}]}}"), 0, 1_200_000),
   ).toEqual([]);
 });
+
+test("An earlier action stays in force only if it outlasts the scenario.", () => {
+  const scenario = shop(`traffic: {buy: {background: [{from: 0s, to: 20min, rate: 100/s}]}}
+faults: [{kind: grayService, service: db, slower: 5, at: 5min, for: 10s}]
+actions: [{set: services.db.servers, to: 2, at: 1min, for: 1min}, {set: requests.buy.admit, to: 50%, at: 3min, for: 1h}]`);
+  const [found = expect.fail("no trouble")] = disturbancesOf(scenario, 0, 1_200_000);
+  const { actions } = runOf(scenario, found, 1, 10_000, 60_000).scenario;
+  expect(actions.map((action) => [action.set, action.for])).toEqual([["requests.buy.admit", undefined]]);
+});

@@ -68,7 +68,9 @@ budgets: [{id: up, figure: availability, min: 90%}]`,
     return terminal.printed.stdout;
   };
   try {
-    expect(await checked("100%")).toMatch(/But with seed \S+, most answers to page requests were degraded\./);
+    expect(await checked("100%")).toMatch(
+      /But all 20 runs have this warning: most answers to page requests were degraded\./,
+    );
     expect(await checked("10%")).not.toMatch(/degraded/);
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -110,7 +112,7 @@ partners: {texts: {serviceTime: 100ms}, spare: {serviceTime: 100ms, limit: 1/s, 
 faults: [{kind: grayPartner, partner: texts, failures: 100%, at: 5s${lasts}}]
 budgets: [{id: up, figure: availability, min: 90%}]`;
   expect(await sentencesOf(system(""))).toContainEqual(
-    matching(/spare receives more than its limit of 1\/s, so its burst of (1 k|1,000) calls will run out/),
+    matching(/spare receives more than its limit of 1\/s, so its quota of (1 k|1,000) calls will run out/),
   );
   expect((await resultOf(system(", for: 20s"))).goals).toMatchObject([{ isKept: true }]);
 });
@@ -147,7 +149,7 @@ budgets: [{id: up, figure: availability, min: 90%}]`)
     / But the rush “sale” begins only after the end of the run/,
   );
   expect(await verdictOn("", rule(2))).toMatch(
-    / But the scaling rule of web will stop idle servers after the end/,
+    / But the scaling rule of web will stop servers after the end/,
   );
   expect(await verdictOn(rush("30s"), rule(4))).toMatch(/^The goal was met, .* a second\.$/);
 });

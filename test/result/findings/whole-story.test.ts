@@ -41,7 +41,7 @@ faults:
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
     matching(
-      /^Cause: second failed\. .* Leaving out only the failing partner first would have avoided nearly all /,
+      /^Cause: second failed\. .* Another cause is the failing partner first\. Removing either of the two avoids nearly all /,
     ),
   );
 });

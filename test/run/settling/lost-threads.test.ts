@@ -40,7 +40,7 @@ test("Calls without an answer also block the callers of their callers.", async (
     .replace("does: [call: shop]", "does: [call: front]")
     .replace("services:", "services:\n  front: {servers: 1, threads: 10, cores: 4, does: [call: shop]}");
   expect(await whyOf(through)).toMatch(
-    /^front has run out of threads: calls from shop to post that get no answer/,
+    /^front has run out of threads: each call from shop to post without an answer/,
   );
 });
 

@@ -9,7 +9,6 @@ import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
 import { areGivenUp, unprocessedMessages } from "../../undelivered.ts";
-import { hasClosedClients } from "../closed-clients.ts";
 import { count } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { isAfterTraffic } from "../finding-text.ts";
@@ -86,10 +85,9 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   return [moment(result, firstAnswer(result, end), "end", ["Requests are answered again"], detail)];
 }
 
-/** Clients that wait for their answers send nothing that could fail, so their last failure may come long before the first answer. */
+/** If requests are rare, or clients wait for their answers, the last failure may come long before the first answer. */
 function firstAnswer(result: Result, from: number): SourcedNumber {
-  const areClosed = stepsOf(result).some((step) => hasClosedClients(result, step));
-  const later = areClosed ? range(from, windowAt(result, result.clock.toMs)) : [];
+  const later = range(from, windowAt(result, result.clock.toMs));
   const first = later.find((window) => requests(result, [window, window + 1], "full", "degraded").value > 0);
   return startOf(result, "stepWindowMs", first ?? from);
 }

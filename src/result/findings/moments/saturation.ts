@@ -32,7 +32,8 @@ import { timesText } from "../../sizes-text.ts";
 import { mergedSpans, type Span } from "../../span.ts";
 import { hasPackets } from "../../steps.ts";
 import type { Moment } from "../finding.ts";
-import { moment, requests, sinceFault, startOf } from "./moment.ts";
+import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
+import { RETRIES_MIN } from "./traffic.ts";
 
 /** Work waits for a part that is this busy. */
 const BUSY = 0.9;
@@ -272,7 +273,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   };
   const text = describe(saturated.how);
   const start = sinceFault(result, startOf(result, "partWindowMs", window), series.partWindowMs);
-  const loss = metric === kind.lost?.metric ? firstLoss(result, window) : start;
+  const loss = metric === kind.lost?.metric ? firstLoss(result, load.name, window) : start;
   const at = loss.value > start.value ? loss : start;
   // While a fault lasts, it is a moment of its own.
   const isStill =
@@ -307,8 +308,12 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
   return byRetry + dead > 0 ? ["messages fail, and wait for their next try"] : [];
 }
 
-/** The first second of a part's window in which requests went unanswered; without any, the start of the window. */
-function firstLoss(result: Result, window: number): SourcedNumber {
+/** The first second of a part's window in which requests went unanswered; without any, or if callers retry the part's failures, the start of the window. */
+function firstLoss(result: Result, part: string, window: number): SourcedNumber {
+  const isRetried = Object.entries(result.series.parts.calls ?? {}).some(
+    ([call, { tries = [] }]) => endsOf(call)[1] === part && (tries[window] ?? 0) >= RETRIES_MIN,
+  );
+  if (isRetried) return startOf(result, "partWindowMs", window);
   const each = result.series.partWindowMs / result.series.stepWindowMs;
   const first = range(window * each, (window + 1) * each).find(
     (at) => requests(result, [at, at + 1], "refused", "failed").value > 0,
@@ -352,21 +357,24 @@ function blockedFrom(result: Result, { load, window, metric, above }: SaturatedP
   return blocked < 0 ? window : blocked;
 }
 
-/** When a part, or any part of a family, was saturated, apart from faults. */
+/** When a part, or any part of a family, was saturated, from the first time that no fault explains. */
 function whileFull(result: Result, family: string, only: string | undefined): Span[] {
   const { fromMs, partWindowMs } = result.series;
   const loads = partLoads(result).filter(
     ({ kind, name }) => kind.family === family && (only === undefined || name === only),
   );
   return mergedSpans(
-    loads.flatMap((load) =>
-      load.full.flatMap((_, window) => {
+    loads.flatMap((load) => {
+      const first = load.full.findIndex(
+        (_, window) => wasSaturated(load, window) && !isStruck(result, load.part, window),
+      );
+      return load.full.flatMap((_, window) => {
         const atMs = fromMs + window * partWindowMs;
-        return wasSaturated(load, window) && !isStruck(result, load.part, window)
+        return first >= 0 && window >= first && wasSaturated(load, window)
           ? [{ fromMs: atMs, toMs: atMs + partWindowMs }]
           : [];
-      }),
-    ),
+      });
+    }),
   );
 }
 

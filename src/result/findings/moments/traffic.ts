@@ -13,7 +13,7 @@ import type { Trouble } from "./losses.ts";
 import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** From this many attempts for each request on, retries are reported. */
-const RETRIES_MIN = 1.5;
+export const RETRIES_MIN = 1.5;
 /** A surge is an increase by at least this factor within 10 s. */
 const SURGE_MIN = 1.5;
 

@@ -89,7 +89,7 @@ function areGoals({ changed }: Compared, list: string, isSo: (goal: Goal) => boo
 /** Clauses on what a change does for goals. */
 const VERDICTS: readonly Form<Compared>[] = [
   [
-    "(?:meets|would have met) (.+) in this run, though not in all others",
+    "(?:meets|would have met) (.+) in this run, but not in every run",
     async (compared, list) => {
       const missed = await missedWithOtherSeeds(compared);
       const isUnconfirmed = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
@@ -98,6 +98,13 @@ const VERDICTS: readonly Form<Compared>[] = [
   ],
   ["(?:meets|would have met) (.+)", (compared, list) => areGoals(compared, list, isMet)],
   ["(?:probably meets|would probably have met) (.+)", (compared, list) => areGoals(compared, list, isWithin)],
+  [
+    "probably still misses (.+)",
+    async (compared, list) => {
+      const missed = await missedWithOtherSeeds(compared);
+      return areGoals(compared, list, ({ id }) => missed.includes(id));
+    },
+  ],
   ["may still miss (.+)", (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== false)],
   [
     "newly misses (.+)",
@@ -260,9 +267,9 @@ async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
 
 /** Whether each other seed has at least half of the effect, within rounding, and meets the same goals. */
 export async function isConfirmed(compared: Compared): Promise<Verdict> {
-  const [, verdicts = ""] = /This ((?:would|meets|probably) [^.]+)/.exec(compared.text) ?? [];
-  const met = clausesOf(verdicts)
-    .filter((clause) => !/^((may )?still|newly)/.test(clause))
+  const met = [...compared.text.matchAll(/(?:This|It) ((?:would|meets|probably) [^.]+)/g)]
+    .flatMap(([, verdicts = ""]) => clausesOf(verdicts))
+    .filter((clause) => !/^((may |probably )?still|newly)/.test(clause))
     .flatMap((clause) => idsIn(clause.replace(/^[^“]+/, "")).ids);
   const missed = (await missedWithOtherSeeds(compared)).filter((id) => met.includes(id));
   if (missed.length > 0) return `other seeds miss ${missed}`;
@@ -284,6 +291,19 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       namesFaults(compared, what) === true ? isEachEnough(compared) : namesFaults(compared, what),
   ],
   ["Cause: (.+)", namesFaults],
+  [
+    "Chance decides: with this change, (\\d+) of (\\d+) runs missed the goals? (.+)",
+    async ({ own, set, simulate }, runs, of, list) => {
+      const missed: boolean[] = [];
+      for (let n = 2; n <= Number(of) + 1; n++) {
+        const { goals = [] } = await simulate(set, { seed: `${own.seed}/${n}`, k: own.scale.k });
+        missed.push(goals.some(({ id, isKept }) => isKept === false && list.includes(`“${id}”`)));
+      }
+      // The run's own seed may be one of the runs, instead of the last one.
+      const counts = [missed, missed.slice(0, -1)].map((some) => some.filter(Boolean).length);
+      return counts.includes(Number(runs)) || `${counts[0]} runs miss it`;
+    },
+  ],
   [
     "Minor cause: (.+)",
     (compared, what) => {
@@ -362,9 +382,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => !isMet(goal)),
   ],
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
-  ["This ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
+  ["(?:This|It) ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
-    `This run was unlucky: with other random numbers, the unchanged system had (?:no|only ${COUNT}) .+`,
+    `The harm depends on chance: another run of the unchanged system had (?:no|only ${COUNT}) .+`,
     async (compared, few) => {
       const all = await withOtherSeeds(compared);
       return (
@@ -386,14 +406,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Unanswered requests count as too slow", ({ own }) => lostOf(own) > 0 || "all requests are answered"],
   [
-    "Leaving out only .+ would have avoided nearly all .+, too",
+    "Removing either of the two avoids nearly all .+",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
       const { set = [] } =
         own.findings?.find(
-          ({ text, set }) =>
-            text.includes(" would have avoided nearly all ") && set?.join() !== compared.set.join(),
+          ({ text, set }) => text.includes(" avoids nearly all ") && set?.join() !== compared.set.join(),
         ) ?? {};
       const left = [count(changed), count(await simulate(set))];
       return (
@@ -454,7 +473,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Another cause is .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|A smaller increase may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

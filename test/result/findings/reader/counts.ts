@@ -169,6 +169,29 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    `Earlier, ${COUNT} (.+) had gone unanswered, the first at ${TIME}`,
+    (own, count, who, first) => {
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" Earlier, ")) ?? {};
+      const starts = [...text.matchAll(new RegExp(`[Ff]rom ${TIME}`, "g"))].map(([, time = ""]) =>
+        msAt(own, time),
+      );
+      const { lost } = between(own, msAt(own, first), Math.min(...starts), kindsIn(own, who));
+      return isNear(count, lost) || `${lost} then`;
+    },
+  ],
+  [
+    `At worst, between ${TIME} and ${TIME}, ${SHARE} (.+) went unanswered`,
+    (own, from, to, said, who) => {
+      const { share } = between(own, msAt(own, from), msAt(own, to), kindsIn(own, who));
+      return isShare(said, share) || `the share is ${share}`;
+    },
+  ],
+  [
+    `But ${PART} (.+) went unanswered, and no goal on availability covers them`,
+    (own, part, whole, who) =>
+      isPart(own, [part, whole], lostOf(own, kindsIn(own, who)), offeredOf(own, kindsIn(own, who))),
+  ],
+  [
     `In the run’s last ${DURATION}, ${SHARE} (.+) still went unanswered`,
     (own, time, said, who) => {
       const { share } = between(own, own.clock.toMs - msIn(time), own.clock.toMs, kindsIn(own, who));
@@ -371,7 +394,7 @@ export const COUNTS: readonly Form<Json>[] = [
       ) || "all rushes have begun",
   ],
   [
-    "But the scaling rule of (.+) will stop idle servers after the end of the run, so a longer run may miss goals",
+    "But the scaling rule of (.+) will stop servers after the end of the run, so a longer run may miss goals",
     ({ scenario }, name) => "scaling" in Object(scenario.resolved.services?.[name]) || "it has no rule",
   ],
   // These sentences repeat members of the result, or tell what was tried.

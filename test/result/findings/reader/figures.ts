@@ -6,6 +6,7 @@ export type Entry = Readonly<Record<string, unknown>>;
 
 /** The members of `result.json` that are read. */
 export interface Json {
+  readonly seed: string;
   readonly scale: { readonly k: number };
   readonly clock: {
     readonly start: string;

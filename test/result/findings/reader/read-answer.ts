@@ -239,9 +239,21 @@ const FORMS: readonly Form<Asked>[] = [
       );
     },
   ],
+  [
+    "Another value of (.+) met a goal in one run\\. It is not advised, .+",
+    async (asked, keys) => {
+      const variants = scaled(asked, anyOf(keys), [1 / 8, 1 / 4, 1 / 2, 2, 4, 8]).filter(asked.isValid);
+      const missed = goalsOf(asked.own).filter((goal) => verdictOn(asked.own, goal) !== true);
+      for (const set of variants) {
+        const run = await asked.simulate(set);
+        if (missed.some((goal) => verdictOn(run, goal) !== false)) return true;
+      }
+      return "no value meets a goal";
+    },
+  ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Not advised: .+|No other value of .+|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|No other value of .+|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

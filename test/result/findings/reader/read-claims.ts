@@ -53,8 +53,7 @@ async function verdictsOn(
   const hasCounts = / instead of [\d.,]+(?: \w+illion)?\.| would have been (?:answered|late)/.test(
     text.slice(text.indexOf(". ")),
   );
-  const isSaidSure =
-    isSure && hasCounts && !/ random numbers| in this run, though not in all others/.test(text);
+  const isSaidSure = isSure && hasCounts && !/ random numbers| in this run, but not in every run/.test(text);
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
     text.startsWith("What would help") ? await hasNoSideEffect(compared) : true,
