@@ -122,4 +122,4 @@ export const LOST_COUNTS = "a lost message counting as";
 export const LATER_FAULT_APART = "apart from a later fault";
 
 /** Ends the text of a recovery whose figure is only the time until the end of the run. */
-export const NOT_RECOVERED = "the run ended before that";
+export const NOT_RECOVERED = "but a run ended before that";

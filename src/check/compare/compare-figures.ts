@@ -1,5 +1,5 @@
 import type { ComparedFigure, Comparison } from "../../result/compare/comparison.ts";
-import { LOST_COUNTS, NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
+import { LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../../result/figure-text.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { tBeyond, tQuantile } from "../../stats/student.ts";
 import { jackknifeError } from "../bounds.ts";
@@ -60,10 +60,10 @@ function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[
   }));
 }
 
-/** Only a side with losses says how its figure counts them. */
+/** Only a side with losses says how its figure counts them, or that they did not end. */
 const isSameText = (a: string, b: string): boolean =>
   a === b ||
-  [NO_ANSWER_COUNTS, LOST_COUNTS].some(
+  [NO_ANSWER_COUNTS, LOST_COUNTS, NOT_RECOVERED].some(
     (counts) => a.startsWith(`${b}, ${counts}`) || b.startsWith(`${a}, ${counts}`),
   );
 

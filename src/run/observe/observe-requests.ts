@@ -285,7 +285,7 @@ export function observeRecovery(
   const value =
     samples === 0 || fromMs < whole.fromMs || isUnrecovered ? null : isOver ? 0 : lastBadMs - fromMs;
   return {
-    text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again${apart}${value && lastBadMs === lastMs ? `; ${NOT_RECOVERED}` : ""}`,
+    text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again${apart}${value && lastBadMs === lastMs ? `, ${NOT_RECOVERED}` : ""}`,
     span,
     parts: [
       {
