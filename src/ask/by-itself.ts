@@ -2,7 +2,7 @@ import type { Executor } from "../execute/executor.ts";
 import type { Window } from "../execute/task.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
-import { caveatOfCheck, hasRetries } from "../result/findings/caveat.ts";
+import { caveatsOf, hasRetries } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { firstFindings } from "../result/findings/findings.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
@@ -114,7 +114,8 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     if (found === cure || cure.goals.length === 0) return found;
     const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
     if (cure.caveat === undefined && !cure.closeGoals?.length && !first?.mayBeLucky) return found;
-    return (await withUnluckySeed(trials, found, seedsForChance(own)))?.cure ?? found;
+    const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));
+    return (await withUnluckySeed(all, found, 1 + seedsForChance(own)))?.cure ?? found;
   };
   const cures = own.cures && (await Promise.all(own.cures.map(confirmed)));
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };
@@ -125,7 +126,7 @@ export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick
   const { goals = [], scale } = own;
   const seeds = seedsForChance(own);
   const isMet = goals.length > 0 && goals.every(({ isKept }) => isKept !== false);
-  const mayTip = () => hasRetries(own) || caveatOfCheck(own) !== undefined;
+  const mayTip = () => hasRetries(own) || caveatsOf(own).length > 0;
   if (seeds < 2 || !isMet || judgementOf(own).doubt !== undefined || !mayTip()) return {};
   const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + seeds).slice(1));
   const others = await trials.runIfAffordable({ sets: [], k: scale.k, seeds });

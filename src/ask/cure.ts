@@ -277,9 +277,17 @@ async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {
 /** If goals are left, searches again on top of a change, because two troubles may need two fixes. */
 async function addOnTop(search: CureSearch, first: Change): Promise<void> {
   const { trials, list } = search;
-  const isLeft = (goal: string) => list.left.includes(goal);
-  if (list.left.length === 0) return;
-  const cures = await quickCures(trials.on(first.set));
+  // If all fixes of a goal have a condition, two changes without one are news.
+  const isPlain = (change: Change) => change.condition === undefined;
+  const onlyIf = list.missed.filter(
+    (goal) => !list.found.some(({ cure }) => isPlain(cure) && cure.goals.includes(goal)),
+  );
+  const left = list.left.length === 0 && isPlain(first) ? onlyIf : list.left;
+  const isLeft = (goal: string) => left.includes(goal);
+  if (left.length === 0) return;
+  const cures = (await quickCures(trials.on(first.set))).filter(
+    ({ cure }) => list.left.length > 0 || isPlain(cure),
+  );
   const second = greatest(
     cures.filter(({ cure }) => cure.goals.some(isLeft)),
     ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),

@@ -1,5 +1,6 @@
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
+import { warningText } from "../result/findings/caveat.ts";
 import { capitalised } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { SEEDS_MAX } from "./base-run.ts";
@@ -20,15 +21,14 @@ export async function doubtsAboutOwnRun(
   const run = (seeds: number) => trials.runIfAffordable({ sets: [], k: trials.setup.window.k, seeds });
   const own = await run(1);
   if (own === undefined || own.goalsMissedIn(0).length > 0) return [];
-  const { caveat } = own;
   const all = own.mayBeLucky ? await run(SEEDS_MAX) : undefined;
   const missedByChance = all && missedByChanceIn(all, [...own.readings.keys()]);
-  const isNew =
-    caveat !== undefined &&
-    !told.some(({ text }) => text.includes(capitalised(caveat)) || text.includes(caveat));
+  const isTold = (clause: string) =>
+    told.some(({ text }) => text.includes(capitalised(clause)) || text.includes(clause));
+  const caveat = warningText(own.caveats.filter(({ text }) => !isTold(text)));
   return [
     ...(missedByChance ? findingsOn("sure", { ...(await trials.result()), missedByChance }) : []),
-    ...(isNew ? [{ kind: "caveat", run: OWN_RUN, caveat } as const] : []),
+    ...(caveat ? [{ kind: "caveat", run: OWN_RUN, caveat } as const] : []),
   ];
 }
 

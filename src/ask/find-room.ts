@@ -251,7 +251,9 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
     ...(failing.length > 0
       ? [`${areMost ? "most" : "over a tenth"} of the ${listText(failing)} requests go unanswered`]
       : []),
-    ...(queues.length > 0 ? [`messages of ${listText(queues)} are late or lost`] : []),
+    ...(queues.length > 0
+      ? [`messages in the queue${queues.length > 1 ? "s" : ""} ${listText(queues)} are late or lost`]
+      : []),
     ...(isDegraded ? ["most answers are degraded"] : []),
   ];
 }

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
-import type { Replication } from "../result/figures/figure.ts";
+import type { Caveat, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
+import { warningText } from "../result/findings/caveat.ts";
 import { goalsText } from "../result/findings/verdict-text.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
 import { LONG_MS, REPORTED_MIN } from "../result/loss-windows.ts";
@@ -113,11 +114,16 @@ export class TrialOutcome {
   }
 
   /** Why goals that the first seed meets say less than they seem to. */
-  get caveat(): string | undefined {
-    const { caveat, budgets = [] } = this.replications[0] ?? {};
+  get caveats(): readonly Caveat[] {
+    const { caveats = [], budgets = [] } = this.replications[0] ?? {};
     const { id = "", alone } = budgets.find((figure) => figure.alone !== undefined) ?? {};
     const ofOneKind = alone && `judged alone, the ${alone.step} requests would miss ${goalsText([id])}`;
-    return [ofOneKind, caveat].filter((text) => text !== undefined).join("; ") || undefined;
+    return ofOneKind === undefined ? caveats : [{ kind: "harm", text: ofOneKind }, ...caveats];
+  }
+
+  /** The first caveats in words. */
+  get caveat(): string | undefined {
+    return warningText(this.caveats);
   }
 
   /** Whether a goal on a quantile has too few requests ever to be met. Fewer are enough to miss it. */

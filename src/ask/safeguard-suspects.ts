@@ -78,8 +78,8 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
     }),
   );
   const total = (name: string) => sumAt(result, "totals", "*", name).value;
-  const areClients = client.retries > 0 && total("attempts") > RETRIES_MIN * total("offered");
-  const all = [...ofServices, ...(areClients ? [{ from: "clients", set: "client.retries=0" }] : [])];
+  const hasClientRetries = client.retries > 0 && total("attempts") > RETRIES_MIN * total("offered");
+  const all = [...ofServices, ...(hasClientRetries ? [{ from: "clients", set: "client.retries=0" }] : [])];
   const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
   return all.length === 0 ? [] : [{ faults: [], incidents: [], name, sets: all.map(({ set }) => set) }];
 }

@@ -61,8 +61,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         };
       const holds = `if ${path} is ${amount} (now ${text})`;
       const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
-      // Goals that are left out end a range, too, so the others would seem to end there.
-      return missed.length + close.length === 0
+      // Goals that are left out end a range, too, so the others would seem to end there. So do repeated messages.
+      return missed.length + close.length === 0 && !ends.some((end) => end.totalOf("twice") > 0)
         ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
         : { kind: "noWorse", holds };
     }),

@@ -64,6 +64,11 @@ export function conditionOf(scenario: Scenario, { key, name = "" }: Pick<SizePar
     return `the work of ${name} can be spread over replicas or shards`;
   if (/^(partners\..+\.c|services\..+\.maxC)onnections$/.test(key)) return `${name} can take as many`;
   if (key === `partners.${name}.limit`) return `${name} agrees`;
+  // A pool whose calls fail when it is full is a bulkhead.
+  const [, from = "", to = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.pool$/.exec(key) ?? [];
+  const caller = scenario.services?.[from];
+  if (caller?.calls[to]?.whenFull === "fail" && caller.threads !== "none" && !Array.isArray(caller.does))
+    return `you accept that a slow ${to} blocks more threads of ${from}`;
   if (!key.endsWith(".threads")) return undefined;
   if (service?.cores === undefined && callsOfService(service).length === 0)
     return `${name} has CPU time to spare`;

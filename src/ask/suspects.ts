@@ -10,11 +10,12 @@ import { sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
+import { usualMs } from "../scenario/patience.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
 import { faultNoun, namedFault } from "./edge/words.ts";
 import { limitsExceededBy, resizeOverrides, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
-import { shortTimeouts } from "./setting-changes/blocking-calls.ts";
+import { shortTimeouts, TOO_SHORT } from "./setting-changes/blocking-calls.ts";
 import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
@@ -164,11 +165,17 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
 }
 
 /** Timeouts that end calls which would have been answered. */
-export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  shortTimeouts(scenario, result).map(({ from, to, timeout }) => {
+export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
+  ...shortTimeouts(scenario, result).map(({ from, to, timeout }) => {
     const name = `the time-out of ${durationText(timeout)} for calls from ${from} to ${to}`;
     return { faults: [], incidents: [], name, sets: [`services.${from}.calls.${to}.timeout=null`] };
-  });
+  }),
+  ...Object.entries(scenario.partners ?? {}).flatMap(([to, { timeout }]) => {
+    const name = `the time-out of ${durationText(timeout)} for calls to ${to}`;
+    const isShort = timeout <= TOO_SHORT * usualMs(scenario, to);
+    return isShort ? { faults: [], incidents: [], name, sets: [`partners.${to}.timeout=none`] } : [];
+  }),
+];
 
 /** Limits on open connections, because of which some servers had none. */
 export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
@@ -182,7 +189,7 @@ export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): S
 export const messagesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   [
     ...queuesWithPoison(scenario, result).map(([queue]) => ({
-      name: `the messages of ${queue} that always fail`,
+      name: `the messages in the queue ${queue} that always fail`,
       sets: [`queues.${queue}.poison=0%`],
     })),
     ...[...queuesByName(scenario.queues)]

@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
 import { timeOfDay } from "../result/clock-text.ts";
 import { roundedCountText } from "../result/first/people-text.ts";
 import { factorText } from "../result/number-text.ts";
@@ -30,20 +30,40 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
     const bursts = usual === 0 ? [] : parts.filter((part) => !isUsual(part));
     return [
       ...(isAside ? [suspectOf(`the “${name}” requests`, all)] : []),
-      ...bursts.flatMap((part) => {
+      ...withRepeats(bursts).flatMap(([part, ...repeats]) => {
         const which = part.called ?? `from ${timeOfDay(run.from, part.fromMs)} on`;
         const below = usualAt(part.fromMs);
         const factor = (below + part.rate) / usual;
         if (factor <= 1) return [];
         const times = factor < 100 ? factorText(factor, 2) : roundedCountText(factor);
         const isHighBefore = bursts.some((other) => other.toMs === part.fromMs && other.rate >= part.rate);
-        const burst = `the ${isHighBefore ? "period with" : part.toMs < toMs ? "burst to" : "rise to"} ${times} times the usual “${name}” traffic (${which})`;
+        const height = `${times} times the usual “${name}” traffic`;
+        const burst =
+          repeats.length > 0
+            ? `the ${1 + repeats.length} bursts to ${height}`
+            : `the ${isHighBefore ? "period with" : part.toMs < toMs ? "burst to" : "rise to"} ${height} (${which})`;
         // Without a step that replaces the usual traffic, that traffic goes on.
-        const without = pathsOf(part).replace(/\.rate=.+/, `.rate=${rate.print(usual - below)}`);
-        return { ...suspectOf(burst, [without]), isBurst: true };
+        const without = [part, ...repeats].map((one) =>
+          pathsOf(one).replace(/\.rate=.+/, `.rate=${rate.print(usual - below)}`),
+        );
+        return { ...suspectOf(burst, without), isBurst: true };
       }),
     ];
   });
+}
+
+/** From this number on, equal rounds are one suspect, as the rounds of a timer are. */
+const REPEATS_MIN = 3;
+
+function withRepeats(bursts: readonly TrafficPart[]): [TrafficPart, ...TrafficPart[]][] {
+  const equal = groups(bursts, (part) =>
+    part.called === undefined ? part : `${part.rate} ${part.toMs - part.fromMs}`,
+  );
+  return equal.flatMap(([, parts]) =>
+    parts.length < REPEATS_MIN
+      ? parts.map((part): [TrafficPart] => [part])
+      : [parts as [TrafficPart, ...TrafficPart[]]],
+  );
 }
 
 /** Non-core requests during a short time only, which could run at another time. A round is a rush of people. */

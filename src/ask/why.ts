@@ -2,6 +2,7 @@ import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
+import { LOSS_SHARES } from "../result/losses.ts";
 import { hasLittleHeadroom, headroomByPart, isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
@@ -174,7 +175,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       const together = await withoutAlike([isFault, isAction, isBurst, isSize]);
       without.push(...together);
       const helping = together.flatMap(({ suspects: group, helps }) => (helps ? [group] : []));
-      without.push(...(await withEachBack(helping, k)));
+      without.push(...(await withEachBack(helping, k)), ...(await withoutNeededBursts(k)));
       return { own: as, result, suspects, causes, without, innocent };
     }
     const sparing = await mostHarmfulSuspect();
@@ -204,7 +205,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
   const ofChanges = [...without, ...harmful]
     .map((run) => run.suspects)
     .filter((group) => !group.some((i) => suspects[i]?.isMore));
-  without.push(...(await withEachBack(ofChanges, asked)));
+  without.push(...(await withEachBack(ofChanges, asked)), ...(await withoutNeededBursts(asked)));
   return { own, result, suspects, causes, without, innocent };
 
   /**
@@ -282,6 +283,21 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     const isMissed = (goal: string) =>
       rest.stateOf(goal) === "missed" && (isLost || !rest.isOf("availability", goal));
     return missed.some(isMissed) || (isLate && isMostLeft("late"));
+  }
+
+  /** Runs without a burst that leave no losses, although the faults stay. A fault alone would then be half of the cause. */
+  async function withoutNeededBursts(scale: number): Promise<Without[]> {
+    const lost = own.people("unanswered");
+    if (!own.isShort || lost < REPORTED_MIN * scale || !suspects.some(isFault) || suspects.some(isBurst))
+      return [];
+    const found: Without[] = [];
+    for (const burst of stages.flat().filter((one) => isBurst(one) && trials.isValid(one.sets))) {
+      const outcome = await trials.runIfAffordable({ sets: burst.sets, k: scale, seeds: 1 });
+      if (outcome === undefined || outcome.people("unanswered") > LOSS_SHARES.some * lost) continue;
+      found.push({ suspects: [suspects.length], outcome });
+      suspects = [...suspects, burst];
+    }
+    return found;
   }
 
   /** Several bursts that are each enough for most of the harm, if no single change explains it. */

@@ -66,8 +66,8 @@ export class Decision {
     return (
       verdict === "pass" &&
       this.seen.some(
-        ({ isRetrying, caveat, events }) =>
-          (isRetrying || caveat !== undefined || max === 0) && events < SHORT_EVENTS,
+        ({ isRetrying, caveats, events }) =>
+          (isRetrying || caveats !== undefined || max === 0) && events < SHORT_EVENTS,
       )
     );
   }

@@ -8,7 +8,7 @@ export function checkHtml(report: CheckReport): string {
   return renderCheck({
     about: `Evaluated after ${looks.join(", ")} replications; hongbao ${engine.version}`,
     scenarios: scenarios.map((scenario) => {
-      const sure = confidenceText(scenario, report);
+      const sure = confidenceText(scenario);
       return { ...scenario, about: `${runText(scenario)}${sure === undefined ? "" : `; ${sure}`}` };
     }),
     leftOut: leftOutText(report),

@@ -14,6 +14,7 @@ import type { Executor } from "../execute/executor.ts";
 import { type ReplicationOutcome, replicate } from "../execute/replicate.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import { asksForGood, type Replication } from "../result/figures/figure.ts";
+import { warningText } from "../result/findings/caveat.ts";
 import { msg, plainText } from "../result/message.ts";
 import type { Need } from "../result/parts/need.ts";
 import { conditionsOf, keysSentence, needsSentence } from "../result/parts/needs.ts";
@@ -128,7 +129,8 @@ export function checkedScenario(
         ),
   );
   const onlyIf = conditionOf(replications, verdicts);
-  const caveat = verdicts.every(({ verdict }) => verdict === "pass") ? caveatOf(replications) : undefined;
+  const has = (word: Verdict["verdict"]) => verdicts.some(({ verdict }) => verdict === word);
+  const caveat = has("pass") && !has("fail") ? caveatOf(replications) : undefined;
   const set = flags.filter((_, i) => flags[i - 1] === "--set");
   return {
     file,
@@ -173,7 +175,9 @@ function conditionOf(replications: readonly Replication[], verdicts: readonly Ve
 
 /** The warning of the first run that has one, and the number of runs with a warning. */
 function caveatOf(replications: readonly Replication[]): string | undefined {
-  const warned = replications.filter(({ caveat }) => caveat !== undefined);
+  const warned = replications.flatMap(({ seed, caveats }) =>
+    caveats ? { seed, caveat: warningText(caveats) } : [],
+  );
   const [first] = warned;
   if (first === undefined) return undefined;
   if (warned.length === 1) return `But with seed ${first.seed}, ${first.caveat}.`;

@@ -2,10 +2,9 @@ import { runLabObserved } from "../lab/run/lab-run.ts";
 import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
 import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
-import type { Figure } from "../result/figures/figure.ts";
+import type { Caveat, Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
-import { caveatOfCheck, hasRetries } from "../result/findings/caveat.ts";
-import { plainText, type Sentence } from "../result/message.ts";
+import { caveatsOf, hasRetries } from "../result/findings/caveat.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
@@ -38,10 +37,16 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
     },
   };
   try {
-    const { result, budgets, figures, people, needs, isRetrying, caveat, encode } = await byKind<
-      AnyScenario,
-      Promise<RunData>
-    >(scenario, {
+    const {
+      result,
+      budgets,
+      figures,
+      people,
+      needs,
+      isRetrying,
+      caveats = [],
+      encode,
+    } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
       architecture: (architecture) => runOf(architecture, settings, watch),
       lab: (lab) => runOfLab(lab, settings, watch),
     });
@@ -56,7 +61,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       ...(people === undefined ? {} : { people }),
       ...(needs === undefined ? {} : { needs }),
       ...(isRetrying === true && { isRetrying }),
-      ...(caveat === undefined ? {} : { caveat: plainText(caveat) }),
+      ...(caveats.length > 0 && { caveats }),
     };
     return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
   } catch (error) {
@@ -74,7 +79,7 @@ interface RunData {
   people?: People;
   needs?: Result["needs"];
   isRetrying?: boolean;
-  caveat?: Sentence | undefined;
+  caveats?: Caveat[];
   /** The text of result.json. */
   encode: () => string;
 }
@@ -92,7 +97,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     people: peopleOf(result),
     needs: result.needs,
     isRetrying: hasRetries(result),
-    caveat: caveatOfCheck(result),
+    caveats: caveatsOf(result),
     encode: () => encodeResult(result),
   };
 }

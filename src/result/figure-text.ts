@@ -64,12 +64,11 @@ export function changeIntervalText(low: number | null, high: number | null, unit
   return low === null || high === null ? "-" : `${changeText(low, unit)} to ${changeText(high, unit)}`;
 }
 
-/** "2.5 s to 2.6 s", with "?" for an unknown end. */
+/** "2.5 s to 2.6 s", or "2.5 s or more" if an end is unknown. */
 export function intervalText(low: number | null, high: number | null, unit: FigureUnit): string {
-  if (low === null && high === null) return "-";
-  const end = (value: number | null, other: number | null) =>
-    value === null ? "?" : figureText(value, unit, other);
-  return `${end(low, high)} to ${end(high, low)}`;
+  if (low === null) return high === null ? "-" : `up to ${figureText(high, unit)}`;
+  if (high === null) return `${figureText(low, unit)} or more`;
+  return `${figureText(low, unit, high)} to ${figureText(high, unit, low)}`;
 }
 
 /** "at most 3 s", "at least 99.9 %", or both, with all digits of the limit. */

@@ -36,7 +36,7 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
   if (most === undefined) return undefined;
   const [noun, verb] = most.left.value === 1 ? ["message", "was"] : ["messages", "were"];
   const isLost = areGivenUp(result, most.queue);
-  return msg`${withText(most.left, roundedCountText)} ${noun} of ${{ name: most.queue }} ${verb} ${isLost ? "lost or given up" : "still not handled"}`;
+  return msg`${withText(most.left, roundedCountText)} ${noun} in the queue ${{ name: most.queue }} ${verb} ${isLost ? "lost or given up" : "still not handled"}`;
 }
 
 /** Whether the unprocessed messages of a queue wait no more. */

@@ -252,7 +252,7 @@ faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 30s}]`,
     goals: ", {id: soon, figure: lateRecords, of: mails, max: 1%}",
   });
   expect(cause).toMatch(/^Cause: the queue mails stood still\. .* messages would have been late/);
-  expect(chain).not.toContain("falling behind");
+  expect(chain).not.toContain("so far behind that messages are late");
 });
 
 test("A change by hand is the cause if it did most of the harm, and a fault only a part.", async () => {
@@ -300,7 +300,7 @@ queues:
   );
   // The partition stands still from about the 50th of 1,200 messages on.
   expect(cause).toBe(
-    "Cause: the messages of events that always fail. Without that, no messages would have been late or missing.",
+    "Cause: the messages in the queue events that always fail. Without them, no messages would have been late or missing.",
   );
   expect(await changes()).toEqual(["queues.events.retries=0"]);
 });

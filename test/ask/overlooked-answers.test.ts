@@ -18,7 +18,9 @@ faults: [{kind: grayPartner, partner: erp, slower: 6, at: 1min, for: 1min}]
 budgets: [{id: right, figure: wrongRecords, of: invoices, max: 0}]`,
     "cure",
   );
-  expect(lines[0]).toMatch(/^What would help: skipping messages of invoices that were handled before/);
+  expect(lines[0]).toMatch(
+    /^What would help: skipping messages in the queue invoices that were handled before/,
+  );
 });
 
 test("A hot partition is the cause of a growing backlog, before any message is late.", async () => {

@@ -36,9 +36,9 @@ test("At a scale that is too coarse, a budget fails only if a run at the decidin
   const enough = await checked(4);
   expect(enough.code).toBe(3);
   expect(enough.first).toMatch(
-    /undecided.* answered: [89]\d(\.\d)? %, allowed at least 99 %.* 1\/1 has 99\.\d+ %/,
+    /undecided.* answered: [89]\d(\.\d)? % \(goal: at least 99 %\).* 1\/1 has 99\.\d+ %/,
   );
   const few = await checked(2);
   expect(few.code).toBe(1);
-  expect(few.first).toMatch(/1 of 1 budget missed\. answered: \d\d(\.\d)? %, allowed at least 99 %/);
+  expect(few.first).toMatch(/1 of 1 budget missed\. answered: \d\d(\.\d)? % \(goal: at least 99 %\)/);
 });

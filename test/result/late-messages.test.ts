@@ -24,7 +24,7 @@ async function verdict(...set: string[]): Promise<string> {
 
 test("If many messages are late, the verdict is a warning, unless a goal allows the delay.", async () => {
   expect(await verdict()).toMatch(
-    /^warn: The goal was met, .* \d+ of \d+ messages of mails were not handled within 10 s\./,
+    /^warn: The goal was met, .* \d+ of \d+ messages in the queue mails were not handled within 10 s\./,
   );
   expect(await verdict("queues.mails.consumers=4")).toMatch(/^good: /);
   expect(await verdict("budgets=[{id: soon, figure: lateRecords, of: mails, max: 90%}]")).toMatch(/^good: /);

@@ -70,5 +70,7 @@ test("a run that ends with owed money or unprocessed messages has no good verdic
   };
   const queued = { ...result, books: { mails: book } };
   expect(judgementOf(queued).tone).toBe("warn");
-  expect(textsOn("what", queued)).toContain("At the end, 400 messages of mails were still not handled.");
+  expect(textsOn("what", queued)).toContain(
+    "At the end, 400 messages in the queue mails were still not handled.",
+  );
 });

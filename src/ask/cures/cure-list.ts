@@ -1,7 +1,8 @@
 import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
-import { UNJUDGED_LOSSES } from "../../result/findings/caveat.ts";
+import { warningText } from "../../result/findings/caveat.ts";
 import { TENTH } from "../../result/findings/count-text.ts";
+import { isDegrading } from "../../result/findings/remedies.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
@@ -194,11 +195,6 @@ export function cureRecord(
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
   const { unsettled } = outcome;
-  const caveat =
-    outcome.caveat
-      ?.split("; ")
-      .filter((one) => !one.endsWith(UNJUDGED_LOSSES))
-      .join("; ") || undefined;
   const unansweredBy = byStep(unanswered);
   const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
   const unconfirmedGoals = own
@@ -210,7 +206,7 @@ export function cureRecord(
         outcome.replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
     );
   const others = outcome.beside(own).filter(({ seed }) => seed !== outcome.replications[0]?.seed);
-  return {
+  const cure: Cure = {
     ...(others.length > 0 && { others }),
     ...(unconfirmedGoals.length > 0 && { unconfirmedGoals }),
     ...{
@@ -221,7 +217,6 @@ export function cureRecord(
       missed: outcome.missedInRun,
     },
     ...(unsettled !== undefined && { unsettled }),
-    ...(caveat !== undefined && how.goals.length + unconfirmedGoals.length > 0 && { caveat }),
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(tooSlow && { tooSlow }),
@@ -232,4 +227,19 @@ export function cureRecord(
       missing,
     }),
   };
+  // The sentences of a fix count its unanswered requests and degraded answers. A missed goal says more than a goal that may be missed.
+  const isBad = unsettled !== undefined || outcome.missedInRun.length > 0;
+  const isTold = {
+    unanswered: true,
+    degraded: isDegrading(result, cure),
+    saturated: isBad,
+    untested: isBad,
+    // Messages that are missing without the fix, too, would read as its side effect.
+    missing: missing > 0 && missing <= own.totalOf("missing"),
+    harm: false,
+  };
+  const caveat = warningText(outcome.caveats.filter(({ kind }) => !isTold[kind]));
+  return caveat === undefined || how.goals.length + unconfirmedGoals.length === 0
+    ? cure
+    : { ...cure, caveat };
 }

@@ -100,7 +100,15 @@ function findingsOf(
   const { one: trouble, lasts } = found.words;
   const without = isAssumed || isAlone(found) ? "any fault" : trouble;
   if (limit === undefined || goal === undefined)
-    return [{ kind: "overload", trouble: without, rps: found.ownRps, wellAt: well.holds }];
+    return [
+      {
+        kind: "overload",
+        trouble: found.disturbance.kind === "faults" ? "any fault" : without,
+        rps: found.ownRps,
+        wellAt: well.holds,
+        part: found.overloaded,
+      },
+    ];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
   const recovery = (lastsMs: number, change: string): AnswerFinding => ({
     ...{ kind: "recovery", lasts, change },

@@ -1,7 +1,10 @@
-import { sum } from "d3-array";
+import { greatest, max, sum } from "d3-array";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
+import { areManyRequests } from "../../result/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
 import type { Result } from "../../result/result.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
@@ -51,6 +54,8 @@ export interface EdgeFound {
   readonly k: number;
   /** The largest load at which the system is well without trouble, and the smallest at which it is not. */
   readonly well: Edge;
+  /** If it is not well today: what fails, in words. */
+  readonly overloaded?: string | undefined;
   /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
   readonly limit?: Edge & CheckedLimit;
   /** The run with the longest trouble after which requests are answered again, if it has blocked threads for good. */
@@ -91,7 +96,8 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
   const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
   const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
     const well = await findEdge(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
-    return { ...common, k: runs.k, well, safe: { holds: null, fails: null }, remedies: [] };
+    const overloaded = overloadedIn(await runs.quietResult());
+    return { ...common, k: runs.k, well, overloaded, safe: { holds: null, fails: null }, remedies: [] };
   };
   if (!(await runs.isWell())) return overloaded((load) => runs.isWell(load));
   const limit = await recoveryLimit(runs);
@@ -114,6 +120,16 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
     ...(blocked && { blocked }),
     ...(recovered && lostMessagesIn(runs.changed(), recovered)),
   };
+}
+
+/** The bottleneck of a run without any trouble; if nearly all requests are answered, the queue with the longest backlog. */
+function overloadedIn(result: Result): string | undefined {
+  const depthOf = (queue: string) => max(result.series.parts.queues?.[queue]?.depth ?? [], Number) ?? 0;
+  const queue = greatest(Object.keys(result.books ?? {}), depthOf);
+  if (queue && depthOf(queue) >= REPORTED_MIN && !areManyRequests(result, unansweredRequests(result)))
+    return `the queue ${queue}`;
+  return saturatedBottlenecks(result).find(({ load }) => ["services", "partners"].includes(load.kind.family))
+    ?.load.name;
 }
 
 /** Messages that always fail are given up without any trouble, too, so their queues do not count. */

@@ -116,6 +116,12 @@ export class TroubleRuns {
     return this.trials.resultOf(this.task(1, lastsMs, {}));
   }
 
+  /** The run of `checked` at today's load without any trouble. */
+  quietResult(): Promise<Result> {
+    const { k } = this.trials.setup.window;
+    return this.trials.resultOf(this.task(1, 0, { seed: 1, k, steadyMs: steadyMs(this.changed()) }));
+  }
+
   private task(load: number, lastsMs: number, { sets, seed = 0, steadyMs, k = this.k }: Changes): Task {
     const { scenario, ...how } = runOf(this.changed(sets), this.disturbance, load, lastsMs, steadyMs);
     return { scenario, seed: this.trials.setup.seeds[seed] ?? "", k, ...how };

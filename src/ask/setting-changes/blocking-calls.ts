@@ -16,7 +16,7 @@ import { partsToSpare } from "./trouble.ts";
 /** A timeout should be this many times the usual response time, but at most this much longer [ms]. */
 const [PATIENCE, LONGER_MAX_MS] = [8, 10_000];
 /** A shorter timeout, as a multiple of the usual response time, fails many calls even if their callee is not saturated. */
-const TOO_SHORT = 1.5;
+export const TOO_SHORT = 1.5;
 /** Advised timeouts are at least this long, because garbage collections and lost messages delay fast answers, too [ms]. */
 const TIMEOUT_MIN = 50;
 

@@ -115,7 +115,8 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
   const [within, limits] = isEndless ? [` and a time-out of ${text} for them`, sets] : ["", []];
   if (places > 0 && (pool === undefined || pool > places))
     return {
-      what: (from) => `a limit of ${places} concurrent calls from each server of ${from} to ${to}${within}`,
+      what: (from) =>
+        `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) > 1 ? "each shard of " : ""}${to}${within}`,
       sets: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
     };
   return pool === undefined || places === 0 || whenFull === "fail"

@@ -54,7 +54,7 @@ export const withoutRepeats = ({ queues }: Scenario, { books = {} }: Result): Se
   [...queuesByName(queues)].flatMap(([name, { visibilityTimeout: ms, unrecognised }]): SettingChange[] => {
     if (unrecognised === 0 || (books[name]?.writtenTwice ?? 0) === 0) return [];
     const recognising = {
-      what: `skipping messages of ${name} that were handled before`,
+      what: `skipping messages in the queue ${name} that were handled before`,
       sets: [`queues.${name}.unrecognised=0%`],
     };
     if (ms === undefined) return [recognising];

@@ -1,7 +1,9 @@
+import { max } from "d3-array";
 import { listText } from "../../result/listed.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { activeFaults } from "../../scenario/names.ts";
+import { usersTimeout } from "../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { partsMet, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
@@ -68,7 +70,11 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
   const hit = partsHit({ faults: scenario.faults.filter(areSomeLost) });
   return blockingCalls(scenario, result).flatMap((calls) => {
     const [{ to = "" } = {}] = calls;
-    return hit.has(to) ? [...oneRetry(scenario, to, calls), ...earlierRetries(scenario, calls)] : [];
+    if (!hit.has(to)) return [];
+    return [...oneRetry(scenario, to, calls), ...earlierRetries(scenario, calls)].map((change) => ({
+      ...change,
+      ...conditionOfRepeats(scenario, to),
+    }));
   });
 }
 
@@ -105,15 +111,15 @@ function withoutSlowServers(scenario: Scenario, to: string, calls: readonly Bloc
 function oneRetry(scenario: Scenario, to: string, calls: readonly BlockingCalls[]): SettingChange[] {
   const some = calls.filter(({ terms }) => (terms?.retries ?? 0) === 0);
   const limits = some.map((call) => timeoutFor(scenario, call));
-  if (some.length === 0) return [];
+  // A retry helps nobody once all users have given up.
+  const patienceMs = max(Object.keys(scenario.requests ?? {}), (step) =>
+    max(Object.values(usersTimeout(scenario, step))),
+  );
+  if (limits.every(({ ms }) => ms >= (patienceMs ?? Number.POSITIVE_INFINITY))) return [];
   const timeout = limits.find(({ sets }) => sets.length > 0);
   return [
     {
       what: `${timeout === undefined ? "" : `a time-out of ${timeout.text} and `}one retry for calls to ${to}`,
-      // A partner may have done the work whose answer was lost, also behind the called service.
-      ...([to, ...partsMet([to], scenario.services)].some(
-        (part) => scenario.partners?.[part] !== undefined,
-      ) && { condition: `${to} recognises a repeated call` }),
       sets: [
         ...limits.flatMap(({ sets }) => sets),
         ...some.map(({ from }) => `services.${from}.calls.${to}.retries=1`),
@@ -128,3 +134,12 @@ const earlierRetries = (scenario: Scenario, calls: readonly BlockingCalls[]): Se
     scenario,
     calls.filter(({ terms }) => (terms?.retries ?? 0) > 0),
   );
+
+/** A partner may have done the work whose answer was lost or late, also behind the called service. */
+export const conditionOfRepeats = (
+  { services, partners }: Scenario,
+  to: string,
+): Pick<SettingChange, "condition"> =>
+  [to, ...partsMet([to], services)].some((part) => partners?.[part] !== undefined)
+    ? { condition: `${to} recognises a repeated call` }
+    : {};

@@ -5,10 +5,12 @@ import type { Result } from "../../result/result.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import { retriesOf, usualCallTimeout } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { serviceOf } from "../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { duration } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
+import { conditionOfRepeats } from "./partial-failures.ts";
 import { queueSizes } from "./queue-sizes.ts";
 
 /** From this many attempts for each request on, retries and hedged calls are a load of their own. */
@@ -93,7 +95,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
   const full = partsWithoutHeadroom(result, "queues");
   const poisoned = queuesWithPoison(scenario, result).flatMap(([name, { retries }]) =>
     GIVEN_UP.filter((fewer) => fewer < retries).map((fewer) => ({
-      what: `giving up a message of ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)}`,
+      what: `giving up a message in the queue ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)}`,
       sets: [`queues.${name}.retries=${fewer}`],
     })),
   );
@@ -107,12 +109,13 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
         ]
       : [],
   );
-  const givenUp = [...queuesByName(scenario.queues)].flatMap(([name, { poison, replayAfter }]) =>
+  const givenUp = [...queuesByName(scenario.queues)].flatMap(([name, { poison, replayAfter, calls = "" }]) =>
     poison === 0 && replayAfter === undefined && (result.books?.[name]?.dead ?? 0) > 0
       ? [
           {
             what: `putting the dead letters of ${name} back into the queue after ${durationText(REPLAY_MS)}`,
             sets: [`queues.${name}.replayAfter=${duration.print(REPLAY_MS)}`],
+            ...conditionOfRepeats(scenario, serviceOf(calls)),
           },
         ]
       : [],

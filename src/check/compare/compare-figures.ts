@@ -1,5 +1,5 @@
 import type { ComparedFigure, Comparison } from "../../result/compare/comparison.ts";
-import { LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../../result/figure-text.ts";
+import { LATER_FAULT_APART, LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../../result/figure-text.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { tBeyond, tQuantile } from "../../stats/student.ts";
 import { jackknifeError } from "../bounds.ts";
@@ -60,12 +60,15 @@ function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[
   }));
 }
 
-/** Only a side with losses says how its figure counts them, or that they did not end. */
+/** Remarks at the end of a figure's text. They tell how a run went, not what the figure measures. */
+const OF_LOSSES = new RegExp(`, (?:${[NO_ANSWER_COUNTS, LOST_COUNTS].join("|")}).*`);
+const OF_RECOVERY = new RegExp(`, (?:${[LATER_FAULT_APART, NOT_RECOVERED].join("|")}).*`);
+
+/** Only a side with losses says how its figure counts them. If both sides say so, they have to count alike. */
 const isSameText = (a: string, b: string): boolean =>
-  a === b ||
-  [NO_ANSWER_COUNTS, LOST_COUNTS, NOT_RECOVERED].some(
-    (counts) => a.startsWith(`${b}, ${counts}`) || b.startsWith(`${a}, ${counts}`),
-  );
+  a.replace(OF_RECOVERY, "") === b.replace(OF_RECOVERY, "") ||
+  a.replace(OF_LOSSES, "") === b ||
+  b.replace(OF_LOSSES, "") === a;
 
 function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][number] {
   const [ofA] = a;

@@ -30,7 +30,7 @@ export const checkDocument = (report: CheckReport, title = "hongbao check"): Rep
       ];
     });
     const broken = error === null ? undefined : `${brokenText(scenario)}: ${error}`;
-    const notes = [caveat, onlyIf?.text, confidenceText(scenario, report), broken];
+    const notes = [caveat, onlyIf?.text, confidenceText(scenario), broken];
     return { ...table, notes: notes.filter((note) => note !== undefined) };
   }),
 });

@@ -176,7 +176,7 @@ function harmMarkup(
   }
   // A run without the fault had about as much harm in all, so the harm at its time has another cause.
   if (finding?.kind === "harmless" && harm !== undefined)
-    return html`<span class="muted">${harm.harm.kind === "unanswered" ? "no fewer requests are lost without it" : "no verdict changes without it"}</span>`;
+    return html`<span class="muted">${harm.harm.kind === "unanswered" ? "as many requests are lost without it" : "no verdict changes without it"}</span>`;
   if (harm === undefined && fault !== undefined && isHiddenByOutage(result, fault))
     return html`<span class="muted">not known: most requests were already being lost</span>`;
   if (harm === undefined)
@@ -189,9 +189,9 @@ function harmMarkup(
 
 /** Follows "because of it", unless runs have shown that the fault alone is the cause. */
 function otherCausesText({ isEachEnough, isAmbiguous, faults, partner }: FindingOf<"cause">): string {
-  if (isEachEnough || isAmbiguous) return ", or of another fault";
-  if (faults.length > 1) return ", together with another fault";
-  return partner === undefined ? "" : ", only together with another cause";
+  if (isEachEnough || isAmbiguous) return " or another fault";
+  if (faults.length > 1) return " and another fault";
+  return partner === undefined ? "" : " and another cause";
 }
 
 /** A share of a count that chance may explain. */

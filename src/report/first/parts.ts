@@ -1,6 +1,5 @@
 import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
-import { judgementOf } from "../../result/judgement.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, constant, msg, type Sentence, sumAt, times, withText } from "../../result/message.ts";
@@ -25,7 +24,7 @@ const NAMED_MAX = 2;
 /** Parts that are less busy at their peak have no row. */
 const IDLE = 0.01;
 
-/** The utilisation of the busiest part of each kind. The busiest part is overloaded first if the load grows. */
+/** The utilisation of the busiest part of each kind. One run does not show which part is overloaded first if the load grows. */
 export function parts(view: View): Markup | null {
   const { result } = view;
   const families = new Map<string, Headroom>();
@@ -51,8 +50,7 @@ export function parts(view: View): Markup | null {
     first === undefined
       ? ["What was used"]
       : fullNames.length === 0
-        ? // Requests may fail, and messages be late, although no part is full.
-          msg`${judgementOf(result).tone === "bad" || judgementOf(result).doubt !== undefined ? "The busiest part" : "The next to fill up"}: ${{ name: nameOf(result, first).name }}`
+        ? msg`The busiest part: ${{ name: nameOf(result, first).name }}`
         : fullNames.length <= NAMED_MAX
           ? msg`Full at times: ${{ name: listText(fullNames) }}`
           : ["Several parts were full at times"];

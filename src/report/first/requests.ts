@@ -46,7 +46,7 @@ export function requests({ result }: View): Markup | null {
       isNone && share.value < MANY
         ? msg`${withText(lost, (count) => (count === 0 ? "all" : "nearly all"))} answered`
         : isNone || share.value < MANY
-          ? msg`all but ${withText(lost, (count) => countText(count, 2))} answered`
+          ? msg`${withText(lost, (count) => countText(count, 2))} unanswered`
           : msg`${shareText(share)} unanswered`;
     const bar = share.value < MANY || isNone ? "" : barOf(share.value, "cost");
     return [

@@ -4,14 +4,16 @@ import {
   doubtText,
   ifText,
   lastingText,
+  outcome,
   overText,
   withoutText,
   worseText,
 } from "../../result/findings/change-text.ts";
-import type { Comparison, Measure } from "../../result/findings/comparison.ts";
+import { type Comparison, type Measure, recounted } from "../../result/findings/comparison.ts";
 import { kinds, lateWords, pairOf } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { findingText } from "../../result/findings/finding-text.ts";
+import { findingsOf } from "../../result/findings/findings.ts";
 import { goalsText as namedGoals, verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { askCommand } from "../../result/first/next-question.ts";
@@ -54,7 +56,8 @@ const MEASURES: Readonly<Record<Exclude<Measure, "late" | "slow">, string>> = {
 
 /** A run with one change, as a row. */
 interface Row {
-  readonly name: Markup;
+  /** Returns the change in words, above these notes and its own notes. */
+  readonly name: (first: readonly Sentence[]) => Markup;
   readonly comparison: Comparison;
   readonly goals: readonly string[];
   /** Goals that are known to be missed with it. */
@@ -78,13 +81,13 @@ export function why(
   if (first === undefined) return null;
   // Some rows may count only one kind of requests.
   const counted = rows.filter((row) => !isByGoals(row));
+  const ofAll = counted.filter(({ comparison }) => comparison.only === undefined);
+  // The column counts what the headline counts.
+  const harm = findingsOf(result, ["what"]).find(({ kind }) => kind !== "goals");
   const { comparison: whole } =
-    counted.find(({ comparison }) => comparison.only === undefined) ?? counted[0] ?? first;
+    ofAll.find(({ comparison }) => comparison.measure === harm?.kind) ?? ofAll[0] ?? counted[0] ?? first;
   const { measure, before } = whole;
-  // A run without some requests is compared by the others.
-  const isMixed = counted.some(
-    ({ comparison }) => comparison.measure !== measure || comparison.before.value !== before.value,
-  );
+  const isOther = (one: Comparison) => one.measure !== measure || one.before.value !== before.value;
   // A row that needs more digits is compared with as many.
   const exact = counted
     .flatMap(({ comparison: one }) =>
@@ -118,7 +121,7 @@ ${tableMarkup({
   caption: "",
   columns: [
     "",
-    isMixed || counted.length === 0 ? "" : plainText(capitaliseSentence(unitOf(whole))),
+    counted.length === 0 ? "" : plainText(capitaliseSentence(unitOf(whole))),
     ...(missed.value > 0 ? ["Goals missed"] : []),
   ],
   rows: [
@@ -126,14 +129,17 @@ ${tableMarkup({
       html`As it was${lasting.length === 0 ? null : html`<small>${sentence(joined(lasting, " "), TEXT_MAX)}</small>`}`,
       counted.length === 0
         ? html`<span class="by-goals">${sentence(msg`Misses ${{ name: namedGoals(missedIds) }}`, TEXT_MAX)}</span>`
-        : html`${barOf(LONGEST, "cost")}${sentence(msg`${exact ?? withText(before, roundedCountText)}${isMixed ? msg` ${unitOf(whole)}` : []}`)}`,
+        : html`${barOf(LONGEST, "cost")}${sentence(msg`${exact ?? withText(before, roundedCountText)}`)}`,
       ...(missed.value > 0 ? [[withText(missed, goalsText)]] : []),
     ],
     ...rows.map((row): PageCell[] => [
-      row.name,
+      // A change may help by another count than that of the column.
+      row.comparison.effect !== "none" && isOther(row.comparison)
+        ? row.name([msg`Then ${outcome(result, row.comparison)}.`])
+        : row.name([]),
       isByGoals(row)
         ? html`<span class="by-goals">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals, row.missed) }]), TEXT_MAX)}</span>`
-        : cell(row.comparison, isMixed),
+        : cell(row.comparison),
       ...(missed.value > 0 ? [stillMissed(row)] : []),
     ]),
   ],
@@ -143,7 +149,7 @@ ${tableMarkup({
       row.comparison.effect === "none" && !isByGoals(row) ? { tone: "same" as const } : {},
     ),
   ],
-  look: `why${missed.value > 0 ? " counted" : ""}${isMixed ? " mixed" : ""}`,
+  look: `why${missed.value > 0 ? " counted" : ""}`,
 })}
 ${rest.length === 0 ? null : html`<p>${sentence(joined(rest, " "), REST_MAX)}</p>`}
 ${open.map((question) => html`<p class="note">${question === "why" ? "To try more causes" : "To try more changes"}, with more seeds: <code>${askCommand(result, question)}</code></p>`)}</section>`;
@@ -155,13 +161,18 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       case "cause": {
         const hasRow = findings.some((other) => other.kind === "cause" && other.what === finding.partner);
         return {
-          name: html`${badges(all, hit)}${named(withoutText(finding), finding.without, contextText(result, hasRow ? { ...finding, partner: undefined } : finding))}`,
+          name: named(
+            withoutText(finding),
+            finding.without,
+            contextText(result, hasRow ? { ...finding, partner: undefined } : finding),
+            hit,
+          ),
           ...{ comparison: finding.without, goals: finding.goals },
         };
       }
       case "harmless":
         return {
-          name: html`${badges(all, hit)}${named(msg`Without ${joined(finding.what, " and ")}`, finding.without, [])}`,
+          name: named(msg`Without ${joined(finding.what, " and ")}`, finding.without, [], hit),
           ...{ comparison: finding.without, goals: [], missed: finding.missed },
         };
       case "tooSmall":
@@ -173,7 +184,8 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
         return {
           name: named(
             msg`${finding.what}${ifText(finding)}`,
-            finding.changed,
+            // The number of unlucky runs says more than "not in every run".
+            finding.chance ? { ...finding.changed, unconfirmedGoals: [] } : finding.changed,
             conditionsText(result, finding as FindingOf<"remedy">),
           ),
           ...{
@@ -211,14 +223,19 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
           : !known.includes(id)),
     ).length;
     if (open === 0 || (goals.length === 0 && comparison.effect === "none"))
-      return [withText(left, goalsText)];
+      return msg`${met.some(({ id }) => comparison.closeGoals.includes(id)) ? "probably " : ""}${withText(left, goalsText)}`;
     const undecided = msg`${withText(constant(open), countText)} undecided`;
     return left.value === open
       ? undecided
       : msg`${withText(minus(left, constant(open)), countText)}, and ${undecided}`;
   }
 
-  function named(what: Sentence, comparison: Comparison, more: readonly Sentence[]): Markup {
+  function named(
+    what: Sentence,
+    comparison: Comparison,
+    more: readonly Sentence[],
+    hit: readonly FaultGroup[] = [],
+  ): Row["name"] {
     const { unconfirmedGoals: unconfirmed = [] } = comparison;
     const notes = [
       ...more,
@@ -228,21 +245,21 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
         ? []
         : [msg`This ${{ name: verdictText("remedy", comparison, unconfirmed) }}.`]),
     ];
-    return html`${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${notes.length === 0 ? null : html`<small>${sentence(joined(notes, " "), TEXT_MAX)}</small>`}`;
+    return (first) =>
+      html`${badges(faults, hit)}${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${first.length + notes.length === 0 ? null : html`<small>${sentence(joined([...first, ...notes], " "), TEXT_MAX)}</small>`}`;
   }
 
-  function cell(comparison: Comparison, isMixed: boolean): Markup {
-    const { before, after, effect, only } = comparison;
+  /** The count of a row, in the unit of the column. */
+  function cell(comparison: Comparison): Markup {
+    const after = isOther(comparison) ? recounted(result, comparison, whole) : comparison.after;
+    if (after === undefined) return html`<span class="same">not counted</span>`;
     const bar = before.value === 0 ? null : barOf((LONGEST * after.value) / before.value, "cost");
-    const [now, was] = pairOf(after, before);
-    if (effect !== "none")
-      return html`${bar}${sentence(isMixed ? msg`${now} instead of ${was} ${unitOf(comparison)}` : [now])}`;
-    const isSame = after.value === before.value;
-    // "The same" would refer to the first row, which may count other requests.
+    if (comparison.effect !== "none")
+      return html`${bar}${sentence([isOther(comparison) ? withText(after, roundedCountText) : pairOf(after, before)[0]])}`;
     const text =
-      isSame && only === undefined
+      after.value === before.value
         ? [withText(after, () => "the same")]
-        : msg`${withText(after, roundedCountText)}${only === undefined ? [] : msg` ${unitOf(comparison)}`}, ${isSame ? "as before" : "within chance"}`;
+        : msg`${withText(after, roundedCountText)}${isOther(comparison) ? "" : ", within chance"}`;
     return html`<span class="same">${bar}${sentence(text)}</span>`;
   }
 

@@ -119,6 +119,14 @@ const recoverySchema = z.strictObject({
 
 export type Recovery = z.infer<typeof recoverySchema>;
 
+/** Why met goals say less than they seem to: "most answers to page requests were degraded". */
+const caveatSchema = z.strictObject({
+  kind: z.enum(["untested", "saturated", "unanswered", "degraded", "missing", "harm"]),
+  text: z.string(),
+});
+
+export type Caveat = z.infer<typeof caveatSchema>;
+
 /** A run with one seed, reduced to the data that is merged, compared and judged. */
 export const replicationSchema = z.strictObject({
   seed: z.string(),
@@ -137,8 +145,7 @@ export const replicationSchema = z.strictObject({
   people: peopleSchema.optional(),
   /** Whether many calls to a service were sent again. With another seed, such a system may collapse. */
   isRetrying: z.literal(true).optional(),
-  /** Why met goals say less than they seem to: "most answers to page requests were degraded". */
-  caveat: z.string().optional(),
+  caveats: z.array(caveatSchema).optional(),
   /** Loads of parts without a limit in the scenario. */
   needs: z.array(needSchema).optional(),
 });

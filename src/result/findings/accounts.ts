@@ -78,6 +78,13 @@ export function accountAt(
   };
 }
 
+export const accountOfCure = (result: Result, at: number): Account =>
+  accountAt(result, ["cures", at], result.scale.k, {
+    unanswered: "unansweredBy",
+    asked: "askedBy",
+    waited: "waitedBy",
+  });
+
 /** The counts of a rerun at the run's own scale, and those of the unchanged run at the rerun's scale. Undefined if the latter is missing. */
 export function accountsOf(result: Result, at: number): { after: Account; unchanged: Account } | undefined {
   const { reruns = [] } = result;

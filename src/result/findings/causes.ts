@@ -81,19 +81,24 @@ export function causes(result: Result): Finding[] {
   );
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
   const blamed = changes.flatMap((change) => change.groups);
+  // Requests and messages may each lack another size.
+  const sizes = [false, true].flatMap((areMessages) =>
+    tooSmall(
+      result,
+      helping.filter((size) => size.isSize && isOfMessages(size.comparison) === areMessages),
+      changes,
+    ),
+  );
+  const hasOthers = changes.length + sizes.length > 1;
   const proven = [
     ...withContext(
       result,
-      changes.map((change) => causeOf(result, change, tried, changes)),
+      changes.map((change) => ({
+        ...causeOf(result, change, tried, hasOthers),
+        ...asRest(result, change, changes),
+      })),
     ),
-    // Requests and messages may each lack another size.
-    ...[false, true].flatMap((areMessages) =>
-      tooSmall(
-        result,
-        helping.filter((size) => size.isSize && isOfMessages(size.comparison) === areMessages),
-        changes,
-      ),
-    ),
+    ...sizes,
   ];
   const unblamed = groups.filter((group) => !blamed.includes(group));
   // If harm is left without each cause, other faults may have done it.
@@ -139,8 +144,10 @@ function lossesUnexplained(result: Result, proven: readonly Finding[], tried: re
     );
     const saved = sum(ofRequests, (run) => (run.measure === "unanswered" ? savedBy(run) : 0));
     const isCounted = saved > 0 && !runs.some(({ measure }) => measure === "answered");
-    const isMissed = goalsLeft(result, proven);
-    return isCounted && isMissed && saved < TOGETHER * lost.value ? [{ ...found, harm: "rest" }] : [];
+    // The rest may be the requests of a burst that was left out.
+    const isOpen =
+      goalsLeft(result, proven) || proven.every((cause) => "faults" in cause && cause.faults.length > 0);
+    return isCounted && isOpen && saved < TOGETHER * lost.value ? [{ ...found, harm: "rest" }] : [];
   }
   const [slow] = slowAnswers(result);
   if (slow === undefined) return [];
@@ -318,7 +325,7 @@ function causeOf(
   result: Result,
   { rerun, comparison, groups, goals }: Tried,
   tried: readonly Tried[],
-  changes: readonly Tried[],
+  hasOthers: boolean,
 ): FindingOf<"cause"> {
   const places = groups.flatMap((group) => group.places);
   const names = faultNames(result, groups);
@@ -342,14 +349,14 @@ function causeOf(
   );
   // If other causes explain the rest of the harm, no sentence has to say that goals are still missed.
   const isSomeLeft =
-    changes.length > 1 &&
+    hasOthers &&
     (comparison.measure === "answered" ||
       (comparison.measure === "unanswered" && comparison.after.value > 0));
   // Beside other causes, one of late messages need not say that it meets no goal on requests, and vice versa.
   const isItsOwn = (id: string) => {
     const goal = result.goals?.find((one) => one.id === id);
     const isOfRequests = budgetFigure(goal && figureOfGoal(result, goal))?.tells !== undefined;
-    return changes.length === 1 || isOfRequests !== isOfMessages(comparison);
+    return !hasOthers || isOfRequests !== isOfMessages(comparison);
   };
   const isList = rerun.what === undefined ? groups.length > 1 : left.includes(" and ");
   const isByChance =
@@ -370,6 +377,18 @@ function causeOf(
       (!isEachTried && (groups.length + rules.length > 1 || (isList && parts.length > 0))) || areActions,
     goals,
   };
+}
+
+/** Of two faults that were left out together, one may be a cause of its own. The other one then weighs only the harm that is left. */
+function asRest(result: Result, both: Tried, changes: readonly Tried[]) {
+  const [main, ...others] = changes.filter(({ rerun }) => isWithin(rerun, both.rerun));
+  const second = both.groups.find((group) => !main?.groups.includes(group));
+  const isPair = both.groups.length === 2 && both.rerun.what === undefined && others.length === 0;
+  if (!isPair || !main?.goals.length || second === undefined) return {};
+  const weight = weightOf(both.comparison) - weightOf(main.comparison);
+  return weight > 0 && weight < weightOf(main.comparison)
+    ? { weight, rest: clauseOf(result, second) ?? faultName(result, second) }
+    : {};
 }
 
 /** Missed goals that a rerun meets. The unchanged run at its scale must miss them, too. */
@@ -405,7 +424,7 @@ function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, la
 /** Faults of one kind on one part are counted if there are more than this. */
 const REPEATS_NAMED = 2;
 
-/** Several faults as nouns. Repeats of a fault have one: "22 locked tables (pg)". */
+/** Several faults as nouns. Repeats of a fault have one: "22 faults of pg (locked table)". */
 function faultNames(result: Result, all: readonly FaultGroup[]): string[] {
   const incidentOf = ({ places }: FaultGroup) =>
     places.length === 1 ? result.incidents?.[places[0] ?? 0] : undefined;
@@ -413,7 +432,7 @@ function faultNames(result: Result, all: readonly FaultGroup[]): string[] {
     const incident = incidentOf(fault);
     return incident === undefined
       ? fault
-      : `${faultWordsIn(result, incident).many} (${partLabel(result, incident.part)})`;
+      : `faults of ${partLabel(result, incident.part)} (${faultWordsIn(result, incident).one})`;
   });
   return [...sorts].flatMap(([sort, faults]) =>
     faults.length > REPEATS_NAMED

@@ -1,10 +1,13 @@
+import { greatest, min } from "d3-array";
+import type { Caveat } from "../figures/figure.ts";
 import { failuresOf, optionalCalls } from "../first/gone-without.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { requestNoun } from "../first/words.ts";
 import { queuesWithGoal } from "../late-messages.ts";
-import { REPORTED_MIN } from "../loss-windows.ts";
+import { RECOVERY_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
-import { msg, type Sentence, sumAt } from "../message.ts";
+import { constant, minus, msg, plainText, type Sentence, sumAt, withText } from "../message.ts";
+import { durationText } from "../number-text.ts";
 import { repeatedMessages } from "../people-of.ts";
 import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
@@ -14,13 +17,83 @@ import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { partOf } from "./count-text.ts";
 import { cutOffText } from "./cut-off.ts";
+import { endOfFault } from "./harm-at-time.ts";
 import { idleFaultText } from "./idle-fault.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
 
-/** Why met goals say less than they seem to, as a clause that fits after "but". */
+interface Source {
+  readonly kind: Caveat["kind"];
+  /** Returns a clause that fits after "but". */
+  readonly textOf: (result: Result) => Sentence | undefined;
+}
+
+/** Caveats for which a run has no other finding. */
+const OF_RUN: readonly Source[] = [
+  { kind: "untested", textOf: idleFaultText },
+  { kind: "harm", textOf: standstillText },
+  { kind: "untested", textOf: cutOffText },
+  { kind: "degraded", textOf: lenientCheckText },
+  { kind: "harm", textOf: stillDegradedText },
+];
+
+const atEnd = (what: Sentence | undefined) => what && msg`at the end, ${what}`;
+
+/** Caveats that `hongbao run` tells as findings of their own. */
+const OF_CHECK: readonly Source[] = [
+  { kind: "harm", textOf: (result) => atEnd(blockedThreadsText(result)) },
+  { kind: "unanswered", textOf: unjudgedLossesText },
+  {
+    kind: "missing",
+    textOf: (result) =>
+      atEnd(hasPackets(result) ? undefined : undeliveredText(result, queuesWithGoal(result))),
+  },
+  { kind: "saturated", textOf: (result) => atEnd(saturatedAtEndText(result)) },
+  { kind: "harm", textOf: repeatsText },
+  { kind: "degraded", textOf: mostlyDegradedText },
+];
+
+/** The first reason why the met goals of a run say less than they seem to. */
 export const caveatText = (result: Result): Sentence | undefined =>
-  idleFaultText(result) ?? standstillText(result) ?? cutOffText(result) ?? lenientCheckText(result);
+  OF_RUN.map(({ textOf }) => textOf(result)).find((text) => text !== undefined);
+
+/** All reasons why met goals say less than they seem to, for commands that print no other findings of a run. */
+export const caveatsOf = (result: Result): Caveat[] =>
+  [...OF_RUN, ...OF_CHECK].flatMap(({ kind, textOf }) => {
+    const text = textOf(result);
+    return text === undefined ? [] : [{ kind, text: plainText(text) }];
+  });
+
+/** Maximum number of caveats in a warning. */
+const TOLD_MAX = 2;
+
+/** Caveats as one warning, without its last full stop; undefined if there are none. */
+export const warningText = (caveats: readonly Caveat[] = []): string | undefined =>
+  caveats
+    .slice(0, TOLD_MAX)
+    .map(({ text }) => text)
+    .join(". Also, ") || undefined;
+
+/** An optional call that began to fail with a fault, and never worked again. Degraded answers meet a goal on recovery. */
+export function stillDegradedText(result: Result): Sentence | undefined {
+  const { incidents = [], clock } = result;
+  const ends = incidents.map((_, place) => endOfFault(result, place) ?? constant(clock.toMs));
+  const over = greatest(ends, ({ value }) => value);
+  if (over === undefined || over.value + RECOVERY_MS > clock.toMs) return undefined;
+  const found = optionalCalls(result).find((call) => {
+    const failures = failuresOf(result, call, 0, LOSS_SHARES.most);
+    const beganMs = min(failures, ({ toMs }) => toMs) ?? 0;
+    return (
+      incidents.some(({ atMs }) => atMs < beganMs) &&
+      failures.some(({ fromMs, toMs }) => fromMs < clock.toMs && toMs >= clock.toMs)
+    );
+  });
+  const since = withText(minus(sumAt(result, "clock", "toMs"), over), (ms) => durationText(ms));
+  return (
+    found &&
+    msg`most calls from ${{ name: found.caller }} to ${{ name: found.to }} still failed at the end, ${since} after the ${ends.length > 1 ? "last " : ""}fault`
+  );
+}
 
 /** A health check makes its call as requests do, so it survives a failure that a real probe may not survive. */
 function lenientCheckText(result: Result): Sentence | undefined {
@@ -31,15 +104,9 @@ function lenientCheckText(result: Result): Sentence | undefined {
   );
   return (
     found &&
-    msg`${LENIENT_CHECKS} ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
+    msg`this assumes that the health checks of ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
   );
 }
-
-/** The beginnings of the caveats on degraded answers. */
-export const [MOSTLY_DEGRADED, LENIENT_CHECKS] = [
-  "most answers to",
-  "this assumes that the health checks of",
-];
 
 /** Many messages of one of the scenario's own queues that were handled twice. */
 function repeatsText(result: Result): Sentence | undefined {
@@ -51,17 +118,15 @@ function repeatsText(result: Result): Sentence | undefined {
     ) ?? [];
   if (queue === undefined) return undefined;
   const part = { count: repeatedMessages(result, queue), of: sumAt(result, "books", queue, "owed") };
-  return msg`${partOf(result, part)} messages of ${{ name: queue }} were handled twice`;
+  return msg`${partOf(result, part)} messages in the queue ${{ name: queue }} were handled twice`;
 }
-
-/** The end of the caveat on losses. A fix needs no such caveat, because its own sentence counts its losses. */
-export const UNJUDGED_LOSSES = "went unanswered, and no goal on availability covers them";
 
 /** Many unanswered requests of a core kind that no goal on availability covers. */
 function unjudgedLossesText(result: Result): Sentence | undefined {
   const isJudged = (step: Step) =>
     scenarioList(result, "budgets").some(
-      ({ figure, steps }) => figure === "availability" && (!Array.isArray(steps) || steps.includes(step)),
+      ({ figure, steps, severity }) =>
+        figure === "availability" && severity !== "off" && (!Array.isArray(steps) || steps.includes(step)),
     );
   const found = (hasPackets(result) ? [] : coreStepsOf(result))
     .map((step) => ({
@@ -73,23 +138,17 @@ function unjudgedLossesText(result: Result): Sentence | undefined {
       ({ step, count, of }) =>
         count.value > Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.many * of.value) && !isJudged(step),
     );
-  return found && msg`${partOf(result, found)} ${requestNoun(result, found.step)} ${UNJUDGED_LOSSES}`;
+  return (
+    found &&
+    msg`${partOf(result, found)} ${requestNoun(result, found.step)} went unanswered, and no goal on availability covers them`
+  );
 }
 
-/** The caveat of a check, which prints no other findings of a run. */
-export function caveatOfCheck(result: Result): Sentence | undefined {
+function mostlyDegradedText(result: Result): Sentence | undefined {
   const most = mostReduced(result);
-  const isMostlyDegraded = most !== undefined && most.share.value > LOSS_SHARES.most;
-  const lost = hasPackets(result) ? undefined : undeliveredText(result, queuesWithGoal(result));
-  const atEnd = blockedThreadsText(result) ?? saturatedAtEndText(result) ?? lost;
-  return (
-    caveatText(result) ??
-    (atEnd && msg`at the end, ${atEnd}`) ??
-    repeatsText(result) ??
-    (isMostlyDegraded
-      ? msg`${MOSTLY_DEGRADED} ${requestNoun(result, most.step)} were degraded`
-      : unjudgedLossesText(result))
-  );
+  if (most === undefined || most.share.value <= LOSS_SHARES.most) return undefined;
+  const isAll = result.totals[most.step].answered.full === 0;
+  return msg`${isAll ? "all" : "most"} answers to ${requestNoun(result, most.step)} were degraded`;
 }
 
 /** Whether services repeat calls. Retries may bring down a few runs, of which the other runs show nothing. */

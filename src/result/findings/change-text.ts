@@ -45,7 +45,7 @@ export const overText = ({ limit }: Pick<Comparison, "limit">): Sentence =>
   msg`over ${withText(limit?.limitMs ?? constant(LONG_MS), (ms) => durationText(ms))}${limit?.isAtServers ? " at the servers" : ""}`;
 
 /** What changed requests would have gone through: "1,200 requests would have gone unanswered instead of 11,000". */
-function outcome(result: Result, comparison: Comparison): Sentence {
+export function outcome(result: Result, comparison: Comparison): Sentence {
   const { before, after, measure, only } = comparison;
   const [is, was] = pairOf(after, before);
   const about = comparison.isEstimate === true ? "about " : "";
@@ -59,15 +59,17 @@ function outcome(result: Result, comparison: Comparison): Sentence {
   const [repeating, ...alsoRepeating] = queues.filter((queue) => repeatedMessages(result, queue).value > 0);
   const ofQueue =
     repeating && queues.length > 1 && alsoRepeating.length === 0 && !hasPackets(result)
-      ? msg` of ${{ name: repeating }}`
+      ? msg` in the queue ${{ name: repeating }}`
       : [];
   const ofAll =
-    troubled.length > 1 && !hasPackets(result) && !isNone ? msg`${messages} of all queues` : messages;
+    troubled.length > 1 && !hasPackets(result) && !isNone ? msg`${messages} in all queues` : messages;
   switch (measure) {
     case "answered":
       return msg`${counted(which)} would have been answered instead of ${was}${after.value > sumAt(result, "totals", "*", "offered").value ? ", because clients would have sent more" : ""}`;
     case "degraded":
-      return msg`${counted(["answers"])} would have been degraded instead of ${was}`;
+      return isNone
+        ? msg`the ${was} degraded answers would have been complete`
+        : msg`${counted(["answers"])} would have been degraded instead of ${was}`;
     case "late":
       return msg`${ofAll} would have been ${lateWords(result)}${isNone ? [] : msg` instead of ${was}`}`;
     case "missing":
@@ -175,12 +177,13 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
   const then = outcomeAndGoals(result, without, goals, finding.isPart ? "And" : "But");
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
+  if (finding.rest !== undefined) return msg`Second cause: ${finding.rest}. Without both faults, ${then}`;
   if (finding.isPart === true)
     return msg`Leaving out only ${what} ${without.closeGoals.length > 0 ? "may not be" : "is not"} enough${without.after.value === 0 ? ", although" : ":"} ${then}`;
   const them =
     (faults.length > 1 && happened === what) ||
     finding.isList ||
-    /^the (“[^”]+” requests$|retries )/.test(plainText(happened))
+    /^the (“[^”]+” requests$|retries |hedged |messages |\d+ bursts )/.test(plainText(happened))
       ? "them"
       : "that";
   return joined(
@@ -194,19 +197,14 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 }
 
 /** What else the runs show about a cause. */
-export function contextText(
-  { goals = [] }: Result,
-  { partner, missed, without }: FindingOf<"cause">,
-): Sentence[] {
+export function contextText({ goals = [] }: Result, { partner, missed }: FindingOf<"cause">): Sentence[] {
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
     ...(partner === undefined
       ? []
-      : [
-          msg`Another cause is ${partner}. Removing either of the two avoids nearly all ${COUNTED[without.measure]}.`,
-        ]),
+      : [msg`Another cause is ${partner}. Leaving that out instead helps about as much.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -232,7 +230,7 @@ const COUNTED = {
 };
 
 /** Whether another seed has hardly any harm without the change. */
-const hasMildSeed = (comparison: Comparison): boolean =>
+const hasSeedWithoutHarm = (comparison: Comparison): boolean =>
   comparison.doubt !== undefined &&
   !isRefuted(comparison) &&
   comparison.measure !== "answered" &&
@@ -243,7 +241,7 @@ export function doubtText(comparison: Comparison): Sentence[] {
   const { doubt } = comparison;
   if (doubt === undefined) return [];
   const { before, after } = doubt;
-  if (hasMildSeed(comparison))
+  if (hasSeedWithoutHarm(comparison))
     return [
       msg`The harm depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${inNumber(before, [COUNTED[comparison.measure]])}.`,
     ];
@@ -335,9 +333,11 @@ export function conditionsText(
             missed.length + undecided.length + changed.worse.length > 0 ? "And" : "But",
           ),
         ]),
-    ...(stillFailing.length === 0
+    ...(stillFailing.steps.length === 0
       ? []
-      : [msg`Most ${kinds(result, stillFailing)} would still have gone unanswered.`]),
+      : [
+          msg`${stillFailing.areAll ? "All" : "Most"} ${kinds(result, stillFailing.steps)} would still have gone unanswered.`,
+        ]),
     ...(unsettled === undefined
       ? []
       : [
@@ -435,7 +435,7 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
       effectText(result, finding),
       ...conditionsText(result, finding),
       // The cause has said that the harm depends on chance.
-      ...(result.reruns?.length && hasMildSeed(finding.changed) ? [] : doubtText(finding.changed)),
+      ...(result.reruns?.length && hasSeedWithoutHarm(finding.changed) ? [] : doubtText(finding.changed)),
     ],
     " ",
   );

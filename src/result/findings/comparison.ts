@@ -6,7 +6,15 @@ import type { OtherSeed } from "../people.ts";
 import { isOnlyRepeating, type LatencyLimit } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
 import { stepsOf } from "../steps.ts";
-import { type Account, accountAt, accountsOf, ownAccount, type Path, sumOf } from "./accounts.ts";
+import {
+  type Account,
+  accountAt,
+  accountOfCure,
+  accountsOf,
+  ownAccount,
+  type Path,
+  sumOf,
+} from "./accounts.ts";
 import { type Change, RunPair, WORTH_SAYING, type Worse, worseOf } from "./run-pair.ts";
 import { lossWeight, SLOW_WEIGHT, slowAnswers } from "./slow-answers.ts";
 
@@ -83,15 +91,26 @@ export function savedLike(result: Result, at: number, like: Comparison): number 
   return after === undefined ? 0 : savedBy({ ...like, after: countLike(result, after, like) });
 }
 
+/** The changed run of a comparison, counted as in another comparison. Undefined if the result lacks that count. */
+export function recounted(result: Result, { set }: Comparison, like: Comparison): SourcedNumber | undefined {
+  const isSame = (run: Pick<Comparison, "set">) => run.set.join() === set.join();
+  const [cure = -1, rerun = -1] = [result.cures?.findIndex(isSame), result.reruns?.findIndex(isSame)];
+  const account = cure < 0 ? accountsOf(result, rerun)?.after : accountOfCure(result, cure);
+  return account && knownCount(result, account, like);
+}
+
+const countLike = (result: Result, account: Account, like: Comparison): SourcedNumber =>
+  knownCount(result, account, like) ?? constant(0);
+
 /** The count of a run that a comparison is about. */
-function countLike(
+function knownCount(
   result: Result,
   { asked, unanswered, waited, tooSlow, late, missing, twice, degraded }: Account,
   { measure, limit, only = stepsOf(result) }: Comparison,
-): SourcedNumber {
-  if (limit !== undefined) return tooSlow(limit.id) ?? constant(0);
+): SourcedNumber | undefined {
+  if (limit !== undefined) return tooSlow(limit.id);
   if (measure === "late" || measure === "missing" || measure === "twice" || measure === "degraded")
-    return { late, missing, twice, degraded }[measure] ?? constant(0);
+    return { late, missing, twice, degraded }[measure];
   const lost = sumOf(measure === "slow" ? (waited ?? unanswered) : unanswered, only);
   return measure === "answered" && asked !== undefined ? minus(sumOf(asked, only), lost) : lost;
 }
@@ -101,10 +120,8 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
   const cure = result.cures?.[at];
   if (cure?.unansweredBy === undefined) return undefined;
   const { set, closeGoals = [], others = [], unconfirmedGoals } = cure;
-  const { k } = result.scale;
-  const names = { unanswered: "unansweredBy", asked: "askedBy", waited: "waitedBy" };
   const comparison = {
-    ...compare(result, accountAt(result, ["cures", at], k, names), set, true, cure.refuses),
+    ...compare(result, accountOfCure(result, at), set, true, cure.refuses),
     closeGoals,
     ...(unconfirmedGoals && { unconfirmedGoals }),
   };
@@ -380,4 +397,5 @@ export const isMinor = (comparison: Comparison, goals: readonly string[]): boole
 
 /** The weight of a finding about this change. */
 export const weightOf = (comparison: Comparison): number =>
-  (comparison.measure === "slow" ? SLOW_WEIGHT : 1) * savedBy(comparison);
+  (comparison.measure === "slow" || comparison.measure === "degraded" ? SLOW_WEIGHT : 1) *
+  savedBy(comparison);

@@ -104,7 +104,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "tooSmall":
       return msg`Cause: ${finding.what}. With ${moreText(finding)}, ${outcomeAndGoals(result, finding.enlarged, finding.goals)}`;
     case "during":
-      return msg`At the time of ${finding.what}${aftermathText(finding)}, ${count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
+      return msg`At the time of ${finding.what}${aftermathText(finding)}, ${finding.harm.kind === "slow" ? "at least " : ""}${count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
     case "harmless":
       return msg`${finding.missed.length > 0 ? "Even" : savedBy(finding.without) < 0 ? "Not a cause:" : "Hardly a cause:"} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
@@ -205,6 +205,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     areAlike(finding) && during.length === spells.length
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
+  if (finding.isStandstill) sentences.push(["Nearly all others had to wait until the outage was over."]);
   if (earlier !== undefined)
     sentences.push(
       msg`Earlier, ${count(earlier.count)} ${kinds(result, steps)} had gone unanswered, the first at ${withTimeText(result, earlier.fromMs)}.`,
@@ -241,7 +242,7 @@ export const isAfterTraffic = ({ clock }: Result, { spells }: FindingOf<"unanswe
   spells.every(({ fromMs }) => fromMs.value >= clock.toMs);
 
 const messages = (result: Result, queue: string): Sentence =>
-  hasPackets(result) ? ["payments"] : msg`messages of ${{ name: partLabel(result, queue) }}`;
+  hasPackets(result) ? ["payments"] : msg`messages in the queue ${{ name: partLabel(result, queue) }}`;
 
 function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const { missed, undecided, areClaims, of, busiest, peak, partly, whyOpen } = finding;
@@ -251,10 +252,12 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
     return msg`${metText(of, noun)}${atScaleText(result)}, at up to ${perSecond(peak)} ${kinds(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
   const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
-  const others =
-    missed.length > 0 && undecided.length > 0 ? msg`. Undecided: ${{ name: listText(undecided) }}` : [];
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${others}${reason}.${measuredText(finding)}`;
+  const others =
+    missed.length > 0 && undecided.length > 0
+      ? msg` Undecided: ${{ name: listText(undecided) }}${reason}.`
+      : [];
+  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${others}`;
 }
 
 function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
@@ -266,8 +269,8 @@ function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sente
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   if (measured.good !== undefined)
-    return msg` The last second with under ${withText(measured.good, (share) => figureText(share, "share"))} of the requests answered${measured.isOfFull ? " in full" : ""} came ${text(measured.value)} after the trouble began, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
-  return msg` The ${measured.what} was ${text(measured.value)}, and the limit of ${{ name: goalsText([measured.id]) }} is ${text(measured.limit)}.${measured.countsLosses ? " Unanswered requests count as too slow." : ""}`;
+    return msg` It took ${text(measured.value)} until ${withText(measured.good, (share) => figureText(share, "share"))} of the requests were answered${measured.isOfFull ? " in full" : ""} in every second, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
+  return msg` The ${measured.what} was ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} ${measured.value.value < measured.limit.value ? "needs" : "allows"} ${text(measured.limit)}.${measured.lossTime === undefined ? [] : msg` In this mean, an unanswered request counts as ${{ name: measured.lossTime }}.`}`;
 }
 
 /** Follows "missed" if a finer scale may decide differently. */

@@ -51,6 +51,8 @@ export type Finding = {
       readonly isOnAndOff: boolean;
       /** Whether requests still went unanswered when the traffic ended. */
       readonly isOpenEnded: boolean;
+      /** Whether hardly any request got an answer during a single spell, although many did not fail. */
+      readonly isStandstill: boolean;
       /** Many requests that went unanswered well before the first spell, and the time of the first of them. */
       readonly earlier?: { readonly count: SourcedNumber; readonly fromMs: SourcedNumber };
       /** A short time within a single spell that has most of its losses. */
@@ -117,8 +119,8 @@ export type Finding = {
         readonly unit: Goal["unit"];
         readonly value: SourcedNumber;
         readonly limit: SourcedNumber;
-        /** Whether unanswered requests are part of a mean latency. */
-        readonly countsLosses: boolean;
+        /** The time with which unanswered requests are part of a mean latency: "15 s". */
+        readonly lossTime: string | undefined;
         /** Of a goal on recovery: the share of requests that a good second answers. */
         readonly good?: SourcedNumber;
         readonly isOfFull?: boolean;
@@ -167,6 +169,8 @@ export type Finding = {
       readonly isList: boolean;
       /** Whether it is one of several changes of another cause in the list, and meets no goal alone. */
       readonly isPart?: boolean;
+      /** The second of its two faults, if the first one is a cause of its own with most of the harm. */
+      readonly rest?: Sentence;
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
       /** A cause before it in the list, if nearly no harm is left without either of them. */
@@ -223,7 +227,7 @@ export type Finding = {
       /** Ids of missed goals that it neither meets nor clearly misses. */
       readonly undecided: readonly string[];
       /** Kinds of requests of which most still go unanswered, while others are answered. */
-      readonly stillFailing: readonly Step[];
+      readonly stillFailing: { readonly steps: readonly Step[]; readonly areAll: boolean };
       /** Degraded answers with it, if it degrades clearly more answers. */
       readonly degraded?: SourcedNumber;
       /** Why a longer run with it would fare worse. */

@@ -108,9 +108,12 @@ function firstRemedies(all: readonly Finding[]): Finding[] {
   const remedies = all.filter((finding) => finding.kind === "remedy");
   const first = [remedies[0], remedies.find(({ condition }) => condition === undefined)];
   const most = Math.max(...first.map((remedy) => remedy?.goals.length ?? 0));
+  const better = remedies.filter(({ goals }) => goals.length > most);
   const shown = [
     ...first,
-    remedies.find(({ goals }) => goals.length > most),
+    better.find(
+      ({ condition, goals }) => condition === undefined && goals.length >= (better[0]?.goals.length ?? 0),
+    ) ?? better[0],
     remedies.find(({ changed }) => changed.measure === "missing"),
   ];
   const met = shown.flatMap((remedy) => remedy?.goals ?? []);

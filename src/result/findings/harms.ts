@@ -150,10 +150,7 @@ function blockedThreads(result: Result): Finding[] {
 /** A missed goal, or one without a verdict, is warning enough. */
 function saturatedAtEnd(result: Result): Finding[] {
   const { tone, doubt } = judgementOf(result);
-  const what =
-    tone === "bad" || doubt !== undefined || blockedThreadsText(result)
-      ? undefined
-      : saturatedAtEndText(result);
+  const what = tone === "bad" || doubt !== undefined ? undefined : saturatedAtEndText(result);
   return what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];
 }
 
@@ -240,7 +237,7 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
   if (goal === undefined) return {};
   const side = goal.max !== null && (goal.value ?? 0) > goal.max ? "max" : "min";
   const [value, limit] = [sumAt(result, "goals", place, "value"), sumAt(result, "goals", place, side)];
-  const countsLosses = goal.text.includes(NO_ANSWER_COUNTS);
+  const lossTime = goal.text.split(`${NO_ANSWER_COUNTS} `)[1]?.split(",")[0];
   const budget = goal.figure === "recovery" ? budgetOf(result, goal) : undefined;
   const good = budget && budgetNumber(result, budget, "good");
   return {
@@ -250,7 +247,7 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
       unit: goal.unit,
       value,
       limit,
-      countsLosses,
+      lossTime,
       ...(good && { good, isOfFull: budget.answers === "full" }),
     },
   };

@@ -25,6 +25,7 @@ import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { clauseOf, smallestOf } from "./causes.ts";
+import { stillDegradedText } from "./caveat.ts";
 import { unluckyRunsText } from "./chance-text.ts";
 import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
 import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
@@ -33,6 +34,7 @@ import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 import { idleFaultText } from "./idle-fault.ts";
+import { standstillText } from "./standstill.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** A headline that a person would say aloud has at most this many words. */
@@ -136,7 +138,9 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       )
         return [all];
       // Without its time, the share would be read as that of the whole run.
-      const some = msg`${shareText(share)} ${kinds(result, steps)} went unanswered`;
+      const some = finding.isStandstill
+        ? msg`hardly any ${kinds(result, steps)} were answered`
+        : msg`${shareText(share)} ${kinds(result, steps)} went unanswered`;
       const lasted = spells.map(({ fromMs, toMs }) => minus(toMs, fromMs)).reduce(plus);
       // A duration would say that it is over.
       const [first, ...later] = spells;
@@ -150,7 +154,7 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       return hasPackets(result)
         ? [msg`${count(finding.count)} payments came late`]
         : [
-            msg`${count(finding.count)} messages of ${{ name: partLabel(result, finding.queue) }} were ${how}`,
+            msg`${count(finding.count)} messages in the queue ${{ name: partLabel(result, finding.queue) }} were ${how}`,
             msg`${count(all)} messages were ${all.value === finding.count.value ? how : lateWords(result)}`,
           ];
     }
@@ -184,11 +188,14 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
     const isDegraded =
       !hasPackets(result) &&
       sumAt(result, "totals", "*", "answered", "degraded").value > LOSS_SHARES.most * all.value;
-    return isDegraded ? [msg`${met}, but most answers were degraded`] : requestsAnswered(all, isNearly);
+    const most = sumAt(result, "totals", "*", "answered", "full").value === 0 ? "all" : "most";
+    return isDegraded ? [msg`${met}, but ${most} answers were degraded`] : requestsAnswered(all, isNearly);
   }
   const untested = idleFaultText(result) ?? unfinishedUpdateText(result);
   if (untested !== undefined) return [msg`${met}, but ${untested}`, untested];
   if (blockedThreadsText(result)) return [msg`${met}, but threads were still blocked at the end`];
+  if (standstillText(result)) return [msg`${met}, but for a while no answers came`];
+  if (stillDegradedText(result)) return [msg`${met}, but answers were still degraded at the end`];
   const clause = clauseOf(result, first);
   if (groups.length === 1)
     return [
@@ -251,7 +258,9 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
     main.flatMap(({ faults }) => faults),
   );
   const areFaults = main.every(({ faults }) => faults.length > 0);
+  const hasRush = main.some(({ what }) => plainText(what).startsWith("the burst "));
   return [
+    ...(hasRush ? clauses.map((clause) => msg`${clause} in a rush: `) : []),
     ...(clauses.length === main.length ? [msg`${joined(clauses, " and ")}: `] : []),
     ...(areFaults && parts.length === 2 ? [troubleWith(parts)] : []),
     ...(areFaults ? [msg`${faultGroupsOf(result).length > 2 ? "mainly " : ""}two faults: `] : []),

@@ -51,7 +51,13 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
   // A frequent kind of requests may have had an outage at another time, which is a small share of its whole run.
   const isElsewhere = (step: Step) =>
     lostOf(step) - lostDuring(step, ofWorst.spells) > OTHER_OUTAGE * count.value;
-  const elsewhere = lostSteps.filter((step) => !ofWorst.steps.includes(step) && isElsewhere(step));
+  // A short outage may also lie within the long one of another kind.
+  const isWithin = (step: Step) =>
+    lostOf(step) > Math.max(OTHER_OUTAGE * count.value, REPORTED_MIN * result.scale.k) &&
+    lastedMs(timesOf(result, [step])) < OTHER_OUTAGE * lastedMs(ofWorst);
+  const elsewhere = lostSteps.filter(
+    (step) => !ofWorst.steps.includes(step) && (isElsewhere(step) || isWithin(step)),
+  );
   const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
   // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
   const { hardHit: _, ...times } = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
@@ -65,7 +71,19 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
     ...restOf(result, times),
     ...peakIn(result, times),
     ...earlierLosses(result, times),
+    isStandstill: isStandstill(result, times),
   };
+}
+
+/** A total outage has a small share of unanswered requests if clients wait until it is over. */
+function isStandstill(
+  result: Result,
+  { steps, spells: [spell, ...others], isOpenEnded }: Omit<Times, "hardHit">,
+): boolean {
+  if (spell === undefined || others.length > 0 || isOpenEnded || spell.share.value > WAITED) return false;
+  const span = spellOf(result, spell);
+  const offered = sum(steps, (step) => sumAt(result, "series", "steps", step, "offered", span).value);
+  return sum(steps, (step) => answeredIn(result, step, span).value) < (TENTH / 2) * offered;
 }
 
 /** Beside a collapse, the outage that led to it is too small for a spell. But somebody on call needs its time. */
@@ -129,6 +147,8 @@ function lostShare(result: Result, spells: readonly Spell[], steps: readonly Ste
 }
 
 type Times = ReturnType<typeof timesOf>;
+
+const lastedMs = ({ spells }: Times): number => sum(spells, ({ fromMs, toMs }) => toMs.value - fromMs.value);
 
 /** Adds the outage of other kinds of requests, unless there are too many times to name. */
 function withOutage(main: Times, other: Times): Times {
@@ -243,14 +263,14 @@ const STALL_MS = 3000;
 
 /** The window from which on hardly any request got an answer. Requests fail only when their clients give up, which may be much later. */
 function startOfStall(result: Result, steps: readonly Step[], from: number, earliest: number): number {
-  const countIn = (name: "offered" | "full" | "degraded", span: Spell) =>
-    sum(steps, (step) => sum(result.series.steps[step][name].slice(...span)));
+  const offeredIn = (span: Spell) =>
+    sum(steps, (step) => sum(result.series.steps[step].offered.slice(...span)));
   const isStalled = (span: Spell) =>
-    countIn("full", span) + countIn("degraded", span) < TENTH * countIn("offered", span);
+    sum(steps, (step) => answeredIn(result, step, span).value) < TENTH * offeredIn(span);
   let first = from;
   while (first > earliest && isStalled([first - 1, first])) first--;
   const isLong = (from - first) * result.series.stepWindowMs >= STALL_MS;
-  return isLong && countIn("offered", [first, from]) >= REPORTED_MIN * result.scale.k ? first : from;
+  return isLong && offeredIn([first, from]) >= REPORTED_MIN * result.scale.k ? first : from;
 }
 
 /** A calm time separates two outages if it is this many times as long as any other calm time. */

@@ -27,6 +27,7 @@ export type RecoveryFinding =
       readonly kind: "overload";
       readonly trouble: string;
       readonly rps: number;
+      readonly part?: string | undefined;
       readonly wellAt: number | null;
     }
   /** The scenario's own run still fails at its end, and also if its last traffic goes on for this long [ms]. */
@@ -48,8 +49,8 @@ export function recoveryText(finding: RecoveryFinding): string {
       const well =
         finding.wellAt === null
           ? ""
-          : ` At ${percentText(finding.wellAt, 2)} of that load, it keeps up, and answers at least 19 in 20 requests.`;
-      return `If a load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for the system, even without ${finding.trouble}.${well}`;
+          : ` At ${percentText(finding.wellAt, 2)} of that load, ${finding.part?.startsWith("the queue ") ? "the queue keeps up" : "at least 19 in 20 requests get a full answer"}.`;
+      return `If a load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for ${finding.part ?? "the system"}, even without ${finding.trouble}.${well}`;
     }
     case "staysDown":
       return `The system does not recover in the scenario’s own run. If its last traffic goes on, requests still fail ${durationText(finding.forMs)} later. Ask “why” and “cure”, if need be about a longer run.`;

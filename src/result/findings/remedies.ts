@@ -9,7 +9,6 @@ import type { Result, Step } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
 import { stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { LENIENT_CHECKS, MOSTLY_DEGRADED } from "./caveat.ts";
 import { chanceOfCure } from "./chance-text.ts";
 import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import { NAMED_MAX } from "./count-text.ts";
@@ -59,21 +58,9 @@ function found(result: Result): Finding[] {
       !met.some((id) => !changed.unconfirmedGoals?.includes(id))
     )
       return [];
-    const degraded = sumAt(result, "cures", at, "degraded");
-    const moreDegraded = degraded.value - sumAt(result, "totals", "*", "answered", "degraded").value;
-    const isDegrading =
-      moreDegraded >
-      Math.min(
-        LOSS_SHARES.some * sumAt(result, "cures", at, "askedBy", "*").value,
-        Math.max(REPORTED_MIN * result.scale.k, savedInAll / 2),
-      );
-    const { caveat } = cure;
-    // Degraded answers and growing waits have sentences of their own, and a missed goal is warning enough.
-    const isWarned =
-      caveat !== undefined &&
-      cure.unsettled === undefined &&
-      !cure.missed?.length &&
-      !(isDegrading && [MOSTLY_DEGRADED, LENIENT_CHECKS].some((start) => caveat.startsWith(start)));
+    const failing = stillFailing(result, cure).filter(
+      (step) => !changed.worse.some((worse) => worse.step === step),
+    );
     const unit = result.costs?.unit;
     return [
       {
@@ -85,11 +72,12 @@ function found(result: Result): Finding[] {
           isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
         goals: met,
         chance: chanceOfCure(result, at),
-        stillFailing: stillFailing(result, cure).filter(
-          (step) => !changed.worse.some((worse) => worse.step === step),
-        ),
-        ...(isDegrading && { degraded }),
-        ...(isWarned && { caveat }),
+        stillFailing: {
+          steps: failing,
+          areAll: failing.every((step) => cure.unansweredBy?.[step] === cure.askedBy?.[step]),
+        },
+        ...(isDegrading(result, cure) && { degraded: sumAt(result, "cures", at, "degraded") }),
+        ...(cure.caveat !== undefined && { caveat: cure.caveat }),
         missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
         undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
           isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],
@@ -104,6 +92,18 @@ function found(result: Result): Finding[] {
       },
     ];
   });
+}
+
+/** Whether a fix degrades enough further answers for a sentence. */
+export function isDegrading(result: Result, { degraded = 0, askedBy = {}, unanswered }: Cure): boolean {
+  const saved = unansweredRequests(result).value - unanswered;
+  return (
+    degraded - sumAt(result, "totals", "*", "answered", "degraded").value >
+    Math.min(
+      LOSS_SHARES.some * sum(Object.values(askedBy)),
+      Math.max(REPORTED_MIN * result.scale.k, saved / 2),
+    )
+  );
 }
 
 /** A small count of unanswered requests may be nearly all requests of a rare kind. */

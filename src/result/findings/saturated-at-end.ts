@@ -1,22 +1,30 @@
+import { mean } from "d3-array";
 import { lastPartWindow } from "../last-window.ts";
 import { msg, type Sentence } from "../message.ts";
+import { consumerSkew } from "../parts/headroom.ts";
 import { FULL, partLoads } from "../parts/part-loads.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
+import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
 /** A service, item or queue that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
 export function saturatedAtEndText(result: Result): Sentence | undefined {
   // Clients that wait for their answers keep a service busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return undefined;
+  // Blocked threads have a sentence of their own.
+  if (blockedThreadsText(result)) return undefined;
   const last = lastPartWindow(result);
   const found = partLoads(result).find(
     ({ kind, full }) => ["services", "items"].includes(kind.family) && (full[last] ?? 0) > FULL,
   );
   const queue = stuckQueue(result, last);
-  const what = found
-    ? msg`${{ name: found.name }} was`
-    : queue && msg`the consumers of ${{ name: queue }} were`;
+  const hot = hotQueue(result, last);
+  const what =
+    (found && msg`${{ name: found.name }} was`) ??
+    (queue && msg`the consumers of ${{ name: queue }} were`) ??
+    (hot && msg`the hot partition of ${{ name: hot }} was nearly`);
   return what ? msg`${what} saturated, so a longer run may miss goals` : undefined;
 }
 
@@ -31,5 +39,20 @@ function stuckQueue(result: Result, last: number): string | undefined {
       all.slice(last + 1 - WINDOWS, last + 1).map(Number),
     );
     return busy.length > 0 && busy.every((share) => share > FULL) && (ages.at(-1) ?? 0) >= (ages[0] ?? 0);
+  });
+}
+
+/** A single consumer that is busier has long backlogs now and then. */
+const NEARLY_FULL = 0.9;
+
+/** A queue whose largest partition keeps its owner busy, while the other consumers may be idle. */
+function hotQueue(result: Result, last: number): string | undefined {
+  return Object.keys(result.books ?? {}).find((queue) => {
+    const { utilisation = [] } = result.series.parts.queues?.[queue] ?? {};
+    const busy = mean(utilisation.slice(0, last + 1).slice(-WINDOWS)) ?? 0;
+    return (
+      scenarioValue(result, "queues", queue, "largest") !== undefined &&
+      (consumerSkew(result, queue) ?? 0) * busy > NEARLY_FULL
+    );
   });
 }

@@ -1,9 +1,11 @@
 import { greatest, median } from "d3-array";
 import { requestNoun } from "../first/words.ts";
+import { LONG_MS } from "../loss-windows.ts";
 import { minus, msg, type Sentence, withText, withTimeText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
-import { stepsOf } from "../steps.ts";
+import { hasPackets, stepsOf } from "../steps.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 
@@ -11,13 +13,15 @@ import { startOf, windowAt } from "./moments/moment.ts";
 const [LASTS_MS, ANSWERS_MIN] = [3000, 30];
 
 /**
- * The longest time without any answer for clients that wait for their answers. They send nothing meanwhile, so shares and percentiles hardly
+ * The longest time without any answer, if clients sat it out. Closed clients send nothing meanwhile, so shares and percentiles hardly
  * change (coordinated omission).
  */
 export function standstillText(result: Result): Sentence | undefined {
   const { series, clock, scale } = result;
   const all = stepsOf(result).flatMap((step) => {
-    if (!hasClosedClients(result, step)) return [];
+    const isClosed = hasClosedClients(result, step);
+    // Unanswered requests have a finding of their own.
+    if (!isClosed && (hasPackets(result) || unansweredRequests(result, step).value > 0)) return [];
     const { full, degraded, inFlight } = series.steps[step];
     const answers = full.slice(0, windowAt(result, clock.toMs)).map((count, w) => count + (degraded[w] ?? 0));
     const usual = (median(answers.filter((count) => count > 0)) ?? 0) / scale.k;
@@ -29,7 +33,11 @@ export function standstillText(result: Result): Sentence | undefined {
       else spans.push({ step, from: w, to: w + 1 });
     });
     return spans.filter(
-      ({ from, to }) => (to - from) * series.stepWindowMs >= LASTS_MS && (to - from) * usual >= ANSWERS_MIN,
+      ({ from, to }) =>
+        (to - from) * series.stepWindowMs >= (isClosed ? LASTS_MS : LONG_MS) &&
+        (to - from) * usual >= ANSWERS_MIN &&
+        (isClosed ||
+          (answers.slice(0, from).some(Boolean) && (inFlight[to - 1] ?? 0) >= ANSWERS_MIN * scale.k)),
     );
   });
   const longest = greatest(all, ({ from, to }) => to - from);
@@ -38,5 +46,5 @@ export function standstillText(result: Result): Sentence | undefined {
     startOf(result, "stepWindowMs", longest.from),
     startOf(result, "stepWindowMs", longest.to),
   ];
-  return msg`from ${withTimeText(result, from)} on, no ${requestNoun(result, longest.step)} were answered for ${withText(minus(to, from), (ms) => durationText(ms))}. Their clients sent no others meanwhile, so the goals hardly count this time`;
+  return msg`from ${withTimeText(result, from)} on, no ${requestNoun(result, longest.step)} were answered for ${withText(minus(to, from), (ms) => durationText(ms))}${hasClosedClients(result, longest.step) ? ". Their clients sent no others meanwhile, so the goals hardly count this time" : ""}`;
 }

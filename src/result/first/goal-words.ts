@@ -114,7 +114,9 @@ function bound({ result, goal: { max, unit }, place }: GoalPlace): FormattedNumb
 function figureOf({ result, goal: { value, max, min, unit, between, figure }, place }: GoalPlace): Sentence {
   if (value === null) return figure === "latency" ? ["too few requests"] : NO_DATA;
   const rough = (...path: Key[]) =>
-    withText(sumAt(result, "goals", place, ...path), (figure) => roughFigureText(figure, unit, max, min));
+    withText(sumAt(result, "goals", place, ...path), (figure) =>
+      roughFigureText(figure, unit, max, min, unit === "factor" ? 1 : null),
+    );
   return between === undefined
     ? [rough("value")]
     : msg`between ${rough("between", 0)} and ${rough("between", 1)}`;
@@ -356,7 +358,7 @@ function failingLater(context: GoalContext): Sentence | undefined {
   if (!goal.value || goal.worst?.atMs == null || hasPackets(result)) return undefined;
   const last = Math.floor((goal.worst.atMs - result.series.fromMs) / result.series.stepWindowMs);
   const later = sumAt(result, "series", "steps", "*", "failed", [last + LATER.from, last + LATER.to]);
-  return later.value > 0 ? msg`${figureOf(context)}, by the time at which requests were sent` : undefined;
+  return later.value > 0 ? msg`${figureOf(context)}, until the last lost request was sent` : undefined;
 }
 
 /** Seconds after a recovery in which a failure would surprise a reader. */

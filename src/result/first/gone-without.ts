@@ -20,7 +20,12 @@ export function optionalCalls(result: Result): OptionalCall[] {
 }
 
 /** When calls between two services failed, in any region. Starts no earlier than the fault, which may begin within a window. */
-export function failuresOf({ series }: Result, { caller, to }: OptionalCall, sinceMs = 0): Span[] {
+export function failuresOf(
+  { series }: Result,
+  { caller, to }: OptionalCall,
+  sinceMs = 0,
+  shareMin: number = REPORTED_SHARE_MIN,
+): Span[] {
   const { fromMs, partWindowMs, parts } = series;
   const call = `${caller} > ${to}`;
   const all = Object.entries(parts.calls ?? {}).filter(
@@ -30,9 +35,7 @@ export function failuresOf({ series }: Result, { caller, to }: OptionalCall, sin
     failShare.flatMap((share, window) => {
       const atMs = fromMs + window * partWindowMs;
       const toMs = atMs + partWindowMs;
-      return (share ?? 0) > REPORTED_SHARE_MIN && toMs > sinceMs
-        ? [{ fromMs: Math.max(sinceMs, atMs), toMs }]
-        : [];
+      return (share ?? 0) > shareMin && toMs > sinceMs ? [{ fromMs: Math.max(sinceMs, atMs), toMs }] : [];
     }),
   );
 }

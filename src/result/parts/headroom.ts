@@ -161,16 +161,21 @@ function whileFull(
       };
 }
 
-/** If each partition has an owner, idle consumers cannot help the one with the largest partition. */
 function ofBusiestConsumer(result: Result, { name }: PartLoad, mean: NonNullable<FullestSpan>): FullestSpan {
+  const skew = consumerSkew(result, name);
+  return skew === undefined ? mean : { ...mean, full: times(mean.full, constant(skew)) };
+}
+
+/** The load of a queue's busiest consumer, as a multiple of the mean. Undefined unless partitions have owners, which cannot help each other. */
+export function consumerSkew(result: Result, name: string): number | undefined {
   const setting = (...keys: string[]) => scenarioValue(result, "queues", name, ...keys);
   const [partitions, largest = 0] = [setting("partitions"), setting("largest")];
   const consumers = setting("consumers", "all") ?? setting("consumers");
   if (setting("readBy") !== "owner" || typeof partitions !== "number" || typeof consumers !== "number")
-    return mean;
+    return undefined;
   const working = Math.min(consumers, partitions);
   const share = Number(largest) + ((1 - Number(largest)) * Math.ceil(partitions / working)) / partitions;
-  return { ...mean, full: times(mean.full, constant(share * working)) };
+  return share * working;
 }
 
 /** A steady load can grow only until the consumers are busy all the time, whatever lag is allowed. */

@@ -4,8 +4,11 @@ import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import type { Span } from "../../result/span.ts";
 import { countIn, outcomesIn } from "./request-outcomes.ts";
 
+/** A shorter time without answers is an outage only if requests fail [s]. */
+const STALL_S = 10;
+
 /**
- * The seconds of a fault in which a step that has lost requests gives no answer at all. Requests that arrive shortly before the end of a lock
+ * The seconds of a fault in which a step gives no answer at all. Requests that arrive shortly before the end of a lock
  * are answered after it, but the system has not recovered while they wait.
  */
 export function stalledSeconds(
@@ -21,7 +24,7 @@ export function stalledSeconds(
     const outcomes = stall.map((second) => outcomesIn(counts, [step], second));
     return (
       sum(outcomes, ({ offered }) => offered) >= REPORTED_MIN &&
-      outcomes.some(({ refused, failed }) => refused + failed > 0)
+      (stall.length >= STALL_S || outcomes.some(({ refused, failed }) => refused + failed > 0))
     );
   };
   return new Set(stalls.filter(isOutage).flat());

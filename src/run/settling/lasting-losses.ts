@@ -31,7 +31,7 @@ export function lastingLosses(budget: Budget, figure: Figure, seen: ObservedRun)
     const value = last && comparedValue(budget, last);
     if (last === undefined || typeof value !== "number" || isKeptWell(budget, last)) return undefined;
     if (isMissed(last, budget) && lossesIn(last) >= REPORTED_MIN)
-      return `“${figure.id}” is met over the whole run, but is at ${figureText(value, last.unit)} in its last ${durationText(ms)}, so a longer run may miss it`;
+      return `“${figure.id}” is met over the whole run, but not in its last ${durationText(ms)} (${figureText(value, last.unit)} ${budget.figure === "availability" ? `answered${budget.answers === "full" ? " in full" : ""}` : budget.figure}), so a longer run may miss it`;
   }
   return undefined;
 }

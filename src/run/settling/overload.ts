@@ -17,8 +17,6 @@ import {
 } from "../../scenario/flow/flow.ts";
 import { operationsOf } from "../../scenario/flow/operations.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
-import { activeActions } from "../../scenario/names.ts";
-import { namedSetting } from "../../scenario/parts/actions.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { callGraphOf, maxWaiting } from "../../scenario/services/notes-on-waiting.ts";
@@ -30,6 +28,7 @@ import {
   shardShares,
 } from "../../scenario/services/work.ts";
 import { type Demand, demandsOf } from "./demand.ts";
+import { isHelped } from "./helped.ts";
 import { serversWanted } from "./scale-down.ts";
 
 /** A sentence for each overloaded part of a lab, with its maximum load. Empty for an architecture. */
@@ -107,7 +106,7 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
   if (isBurst !== true)
     return `${label} receives ${asked} and can serve ${can}, so ${queue === undefined ? "its queue" : `the queue ${queue}`} grows ${Number.isFinite(room) ? "until it is full" : "without limit"}`;
   const lastsMs = (1000 * room) / (leastRps - capacityRps);
-  return `${id} receives ${asked} and accepts ${can}: its quota of ${countText(room)} calls (\`burst\`) runs out after ${durationText(lastsMs, 2)}`;
+  return `${id} receives ${asked} with a limit of ${can}, so its quota of ${countText(room)} calls (\`burst\`) runs out after ${durationText(lastsMs, 2)}`;
 }
 
 /** The message if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
@@ -139,14 +138,6 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
   const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));
   return `${calls}, which the consumers of ${queue} call, receives ${asked} and can serve ${can}`;
-}
-
-/** Whether an operator's action may relieve a part: by changing it, by admitting fewer requests, or by reducing their work. */
-function isHelped(id: string, scenario: Scenario): boolean {
-  return activeActions(scenario).some(({ set }) => {
-    const setting = namedSetting(set);
-    return setting === undefined || /admit|share/.test(setting.pattern) || setting.names.includes(id);
-  });
 }
 
 function accessAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {

@@ -1,8 +1,10 @@
+import { sum } from "d3-array";
 import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
+import { busyCores, busyPlaces, estimateLoad, type LoadEstimate } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ServiceSpec, serverCount } from "../../scenario/services/work.ts";
+import { isHelped } from "./helped.ts";
 
 /** The most servers that a rule which measures cores wants for this number of busy cores. Any other rule may want any number. */
 export function serversWanted(
@@ -21,18 +23,26 @@ export function serversWanted(
  * no cores, so a rule that measures cores does not see them.
  */
 export function harmfulScaleDowns(scenario: Scenario, { clock, timeline }: Result) {
+  let flow: LoadEstimate | undefined;
   return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
     const { scaling, threads } = service;
-    if (scaling?.by !== "cores" || threads === "none") return [];
-    if (timeline.some(({ kind, part }) => kind === "action" || (kind === "scale" && part === name)))
-      return [];
-    const load = estimateLoad(scenario, { fromMs: clock.toMs - 1, toMs: clock.toMs }).services.get(name);
+    if (scaling?.by !== "cores" || threads === "none" || isHelped(name, scenario)) return [];
+    flow ??= estimateLoad(scenario, { fromMs: clock.toMs - 1, toMs: clock.toMs });
+    const load = flow.services.get(name);
     if (load === undefined) return [];
     const kept = serversWanted(scenario, service, busyCores(load));
     const needed = Math.ceil(busyPlaces(load) / threads);
-    return kept < needed && needed <= serverCount(service, scenario) ? [{ name, kept, needed }] : [];
+    const running = serverCount(service, scenario) + serversAdded(timeline, name);
+    return kept < needed && needed <= running ? [{ name, kept, needed }] : [];
   });
 }
+
+/** The servers that the scaling rule of a service has started, less the servers that it has stopped. */
+const serversAdded = (timeline: Result["timeline"], name: string): number =>
+  sum(timeline, ({ kind, part, text }) => {
+    const [verb, count] = text.split(" ");
+    return kind === "scale" && part === name ? (verb === "stops" ? -1 : 1) * Number(count) : 0;
+  });
 
 export const scaleDownMessage = (scenario: Scenario, result: Result): string | undefined =>
   harmfulScaleDowns(scenario, result).map(

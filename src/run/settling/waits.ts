@@ -53,7 +53,7 @@ export class Waits {
       "queue" in budget ? budget.queue : "book" in budget ? budget.book : "of" in budget ? budget.of : "";
     return [
       ...this.requestsOf(budget).map((step) => this.once(`${step} requests`, () => this.ofRequest(step))),
-      this.once(`messages of ${queue}`, () => this.ofQueue(queue)),
+      this.once(`messages in the queue ${queue}`, () => this.ofQueue(queue)),
     ].flatMap((wait) => wait ?? []);
   }
 

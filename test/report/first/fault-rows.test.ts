@@ -103,6 +103,6 @@ test("a fault that is hardly a cause is not charged with the losses at its time,
   const columns = columnsOf(result, "shake", result.clock.endedMs);
   const told = { faults: faultGroupsOf(result), findings: [harmless] };
   const text = faultRows(result, told, columns, []).text.replace(/<[^>]*>/g, " ");
-  expect(text).toMatch(/line-5 is cut\s+no fewer requests are lost without it/);
+  expect(text).toMatch(/line-5 is cut\s+as many requests are lost without it/);
   expect(text).toMatch(/line-9 is cut\s+nobody/);
 });

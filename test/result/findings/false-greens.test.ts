@@ -50,7 +50,7 @@ budgets: [{id: soon, figure: queueAge, queue: outbox, max: 60s}]`);
   );
 });
 
-test("A check that passes says so if most answers were degraded.", async () => {
+test("A check that passes says so if all answers were degraded.", async () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-caveat-"));
   const checked = async (failures: string) => {
     const [file, terminal] = [join(folder, "shop.yaml"), fakeTerminal()];
@@ -69,7 +69,7 @@ budgets: [{id: up, figure: availability, min: 90%}]`,
   };
   try {
     expect(await checked("100%")).toMatch(
-      /But all 20 runs have this warning: most answers to page requests were degraded\./,
+      /But all 20 runs have this warning: all answers to page requests were degraded\./,
     );
     expect(await checked("10%")).not.toMatch(/degraded/);
   } finally {

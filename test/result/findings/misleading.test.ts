@@ -184,7 +184,7 @@ requests: {act: {does: [publish: audit]}}
 queues: {audit: {consumers: {all: 8}, serviceTime: 10ms, depthMax: 100, whenFull: dropOldest}}
 faults: [{kind: stopConsumers, queue: audit, at: 10s, for: 20s}]
 `);
-  expect(all).toContainEqual(matching(/^\d+ of [\d,]+ messages of audit were never handled\.$/));
+  expect(all).toContainEqual(matching(/^\d+ of [\d,]+ messages in the queue audit were never handled\.$/));
   expect(all.filter((text) => text.startsWith("At the end"))).toEqual([]);
 });
 
@@ -275,7 +275,7 @@ faults: [${gray("sales", "silent: 2%", 10, 5)}]
 `);
   expect(all).toContainEqual(
     matching(
-      / of crm were not handled within 5 s\. Of these messages, \d+ were still not handled at the end\.$/,
+      / crm were not handled within 5 s\. Of these messages, \d+ were still not handled at the end\.$/,
     ),
   );
 });

@@ -170,7 +170,7 @@ test("events include late messages of a custom queue, and the time from which no
   const { k } = result.scale;
   expect(eventsIn({ ...result, books: books(19 * k) })).toEqual([]);
   expect(eventsIn({ ...result, books: books(20 * k) })).toEqual([
-    "120 No message of wages is late any more; about 200 came late",
+    "120 No message in the queue wages is late any more; about 200 came late",
   ]);
 });
 

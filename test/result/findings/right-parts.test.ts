@@ -12,7 +12,7 @@ queues: {clicks: {partitions: 6, readBy: owner, largest: 25%, consumers: {all: 6
 budgets: [{id: lag, figure: queueAge, queue: clicks, max: 2min}]`,
     "to: 120s",
   );
-  expect(first).toMatch(/^No verdict: messages of clicks wait longer and longer/);
+  expect(first).toMatch(/^No verdict: messages in the queue clicks wait longer and longer/);
 });
 
 test("The rates of an overloaded shard are not called those of its service.", async () => {
@@ -159,7 +159,7 @@ partners: {api: {serviceTime: 5ms}}
 faults: [{kind: grayPartner, partner: api, failures: 20%, at: 50s}]
 budgets: [{id: up, figure: availability, min: 90%}]`);
   expect(first).toMatch(
-    /^No verdict: “up” is met over the whole run, but is at [78]\d.* % in its last 10 s, so /,
+    /^No verdict: “up” is met over the whole run, but not in its last 10 s \([78]\d.* % answered\), so /,
   );
 });
 

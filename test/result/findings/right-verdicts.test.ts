@@ -140,7 +140,9 @@ partners: {sales: {serviceTime: 100ms}}
 queues: {crm: {consumers: {all: 4}, calls: sales, retries: 5, retryPause: 5s, poison: 1%}}
 faults: [{kind: grayPartner, partner: sales, failures: 100%, at: 30s, for: 20s}]
 `);
-  expect(all.filter((text) => text.includes("falling behind"))).toEqual([matching(/^12:00:30 /)]);
+  expect(all.filter((text) => text.includes("so far behind that messages are late"))).toEqual([
+    matching(/^12:00:30 /),
+  ]);
 });
 
 test("Calls of consumers that a partner rejects are in its series, and late messages are blamed on their retries.", async () => {
@@ -152,7 +154,7 @@ queues: {mails: {consumers: {all: 12}, calls: post, retries: 3, retryPause: 3s}}
 `);
   expect(series.parts.partners.post.crowdedOutShare[4]).toBeGreaterThan(0.5);
   expect(findings.map(({ text }: { text: string }) => text)).toContainEqual(
-    matching(/falling behind; messages fail, and wait for their next try$/),
+    matching(/so far behind that messages are late; messages fail, and wait for their next try$/),
   );
 });
 

@@ -28,7 +28,7 @@ queues: {mails: {consumers: 20, serviceTime: 20ms}}
 faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 30s}]
 budgets: [{id: soon, figure: queueAge, queue: mails, max: 20s}]
 `);
-  expect(all[0]).toMatch(/^2\d0 of 1,\d00 messages of mails were not handled within 20 s\.$/);
+  expect(all[0]).toMatch(/^2\d0 of 1,\d00 messages in the queue mails were not handled within 20 s\.$/);
 });
 
 test("The short outage of a frequent kind of requests is told beside the long one of a rare kind.", async () => {
@@ -74,7 +74,9 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
 `),
     "why",
   );
-  expect(all).toEqual([matching(/^Cause: 3 failing partners \(bank\)\. Without them, all requests/)]);
+  expect(all).toEqual([
+    matching(/^Cause: 3 faults of bank \(failing partner\)\. Without them, all requests/),
+  ]);
 });
 
 test("A switch that drops only requests which are not core requests, and meets the goals, is advised.", async () => {
@@ -146,6 +148,6 @@ partners: {bank: {serviceTime: 500ms}}
 budgets: [{id: mean, figure: meanLatency, step: get, max: 400ms, clock: service}]
 `);
   expect(all).toContainEqual(
-    matching(/ The mean latency of \w+ requests was 50\d ms, and the limit of the goal “mean” is 400 ms\.$/),
+    matching(/ The mean latency of \w+ requests was 50\d ms, and the goal “mean” allows 400 ms\.$/),
   );
 });

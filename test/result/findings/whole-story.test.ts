@@ -41,7 +41,7 @@ faults:
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
     matching(
-      /^Cause: second failed\. .* Another cause is the failing partner first\. Removing either of the two avoids nearly all /,
+      /^Cause: second failed\. .* Another cause is the failing partner first\. Leaving that out instead helps about as much/,
     ),
   );
 });
@@ -151,7 +151,9 @@ faults: [{kind: grayService, service: pay, delay: 1900ms, at: 20s, for: 30s}]
 budgets: [{id: up, figure: availability, min: 99%}]
 `);
   // 20 requests a second for 30 s.
-  expect(all).toContainEqual(matching(/^At the time of .+, (5[5-9]|6[0-5])0 buy requests took over 1 s\.$/));
+  expect(all).toContainEqual(
+    matching(/^At the time of .+, at least (5[5-9]|6[0-5])0 buy requests took over 1 s\.$/),
+  );
 });
 
 test("Degraded answers are counted for every kind of requests that has many.", async () => {

@@ -29,7 +29,7 @@ test("A short run passes no check if calls that are never answered will block al
   // 0.2 threads a second are lost, so 40 threads last for 200 s, of which the run has 120.
   const why = (await whyOf(shop())) ?? "";
   const [, minutes = "0", seconds = "0"] =
-    /^shop runs out of threads (?:(\d+) min )?(?:(\d+) s )?after the run’s end: /.exec(why) ?? [];
+    /^shop runs out of threads (?:(\d+) min )?(?:(\d+) s )?after the run’s end, /.exec(why) ?? [];
   expect(60 * Number(minutes) + Number(seconds)).toBeGreaterThan(0);
   expect(60 * Number(minutes) + Number(seconds)).toBeLessThan(180);
   expect(why).toContain("`services.shop.calls.post.timeout`");
@@ -40,7 +40,7 @@ test("Calls without an answer also block the callers of their callers.", async (
     .replace("does: [call: shop]", "does: [call: front]")
     .replace("services:", "services:\n  front: {servers: 1, threads: 10, cores: 4, does: [call: shop]}");
   expect(await whyOf(through)).toMatch(
-    /^front has run out of threads: each call from shop to post without an answer/,
+    /^front has run out of threads, because calls from shop to post keep waiting/,
   );
 });
 

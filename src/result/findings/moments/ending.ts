@@ -9,7 +9,7 @@ import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
 import { areGivenUp, unprocessedMessages } from "../../undelivered.ts";
-import { count } from "../count-text.ts";
+import { count, inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { isAfterTraffic } from "../finding-text.ts";
 import { lostBetween, type Trouble } from "./losses.ts";
@@ -50,7 +50,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
     return [moment(result, sumAt(result, "clock", "toMs"), "open", waits)];
   }
   if (!isLater && (lost?.isOpenEnded === true || (troubled.some(hasTrafficEnd) && !isOver)))
-    return [moment(result, endOfTraffic(result), "open", ["The traffic ends while requests still fail"])];
+    return [stillFailing(result, lost)];
   if (isWaiting) return stillWaiting;
   const trafficEnd = windowAt(result, clock.toMs);
   const next = windows[windows.indexOf(last) + 1];
@@ -83,6 +83,18 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
     ? []
     : msg`${withText(share, (share) => `about ${percentText(share, 2)}`)} of them`;
   return [moment(result, firstAnswer(result, end), "end", ["Requests are answered again"], detail)];
+}
+
+/** If the first finding has an end time, the losses after that time are counted. Otherwise the two sentences would disagree. */
+function stillFailing(result: Result, lost: Trouble["lost"]): Moment {
+  const end = endOfTraffic(result);
+  const since = lost?.isOpenEnded || lost?.rest ? undefined : lost?.spells.at(-1)?.toMs;
+  const later = since && lostBetween(result, since.value, end.value);
+  const text =
+    since && later?.value
+      ? msg`The traffic ends; ${count(later)} more ${inNumber(later, ["requests"])} went unanswered since ${withTimeText(result, since)}`
+      : ["The traffic ends while requests still fail"];
+  return moment(result, end, "open", text);
 }
 
 /** If requests are rare, or clients wait for their answers, the last failure may come long before the first answer. */
@@ -162,14 +174,14 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     const ends = msg`The run ends${endedMs.value > result.clock.toMs ? msg`, ${waited} after the traffic` : []}`;
     const state =
       left.value > 0 && areGivenUp(result, queue)
-        ? msg`${count(left)} ${noun} of ${name} ${verb} lost or given up`
+        ? msg`${count(left)} ${noun} in the queue ${name} ${verb} lost or given up`
         : missing.value > 0
-          ? msg`${count(left)} ${noun} of ${name} ${verb} still not handled`
+          ? msg`${count(left)} ${noun} in the queue ${name} ${verb} still not handled`
           : msg`not all records of ${name} are right`;
     return moment(result, endedMs, "open", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
   const came = msg`${withText(late, approximateCountText)} came late`;
   const when = right.value > result.clock.toMs ? "With the traffic over, no" : "No";
-  return moment(result, right, "end", msg`${when} message of ${name} is late any more`, came);
+  return moment(result, right, "end", msg`${when} message in the queue ${name} is late any more`, came);
 }

@@ -136,7 +136,11 @@ function overloadsOf(
   if (!lateQueues.includes(part)) return [];
   const isWorse = (window: number) => !catchesUp(result, load, window) && hasBacklog(result, load, window);
   const window = first(late, 1, isWorse);
-  const text = isShrinking(result, load, window) ? "catching up, but its messages are late now" : how;
+  // Any backlog shrinks once the traffic is over.
+  const isCatchingUp = window <= lastPartWindow(result) && isShrinking(result, load, window);
+  const text = isCatchingUp
+    ? "catching up, but its messages are late now"
+    : "so far behind that messages are late";
   return since(window, "oldestAgeMs", allowedLagMs(result, part).value, text);
 }
 

@@ -40,6 +40,7 @@ const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
   if (text.includes(" missing messages would have arrived"))
     return countOf(own, "messages", "been missing at the end");
+  if (text.includes(" would have been complete")) return countOf(own, "answers", "been degraded");
   if (text.includes(" would have been faster")) return countOf(own, "answers", "taken over 10 s");
   const [, count = "", who = "requests", verb = "gone unanswered"] =
     new RegExp(String.raw`(all|no|\d|illion) ([^\d.]+?) would have ${VERBS}`).exec(text) ?? [];
@@ -161,6 +162,10 @@ const OUTCOMES: readonly Form<Compared>[] = [
       if (!isBetter && /^(Minor c|C)ause/.test(compared.text)) return "it is no better";
       return areCounts(compared, countOf(compared.own, who, verb), now, was);
     },
+  ],
+  [
+    `the ${COUNT} degraded answers would have been complete`,
+    (compared, was) => areCounts(compared, (run) => degradedOf(run), "0", was),
   ],
   [
     `the ${COUNT} missing messages would have arrived`,
@@ -292,16 +297,27 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Cause: (.+)", namesFaults],
   [
+    "Second cause: (.+)",
+    (compared, what) => {
+      const { own, set } = compared;
+      const first = own.findings?.find(
+        (one) => one.text.startsWith("Cause: ") && one.set?.every((change) => set.includes(change)),
+      )?.set;
+      return first === undefined
+        ? "there is no first cause"
+        : namesFaults({ ...compared, set: set.filter((change) => !first.includes(change)) }, what);
+    },
+  ],
+  [
     "Chance decides: with this change, (\\d+) of (\\d+) runs missed the goals? (.+)",
     async ({ own, set, simulate }, runs, of, list) => {
       const missed: boolean[] = [];
-      for (let n = 2; n <= Number(of) + 1; n++) {
+      for (let n = 2; n <= Number(of); n++) {
         const { goals = [] } = await simulate(set, { seed: `${own.seed}/${n}`, k: own.scale.k });
         missed.push(goals.some(({ id, isKept }) => isKept === false && list.includes(`“${id}”`)));
       }
-      // The run's own seed may be one of the runs, instead of the last one.
-      const counts = [missed, missed.slice(0, -1)].map((some) => some.filter(Boolean).length);
-      return counts.includes(Number(runs)) || `${counts[0]} runs miss it`;
+      const { length } = missed.filter(Boolean);
+      return length === Number(runs) || `${length} runs miss it`;
     },
   ],
   [
@@ -358,7 +374,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
   ],
   [
-    "A warning from the run with this change: (.+)",
+    "(?:A warning from the run with this change:|Also,(?!.* would have )) (.+)",
     ({ changed }, warnings) => isWarningOf(changed, warnings),
   ],
   ["Their clients sent no others meanwhile, .+", () => true],
@@ -367,10 +383,14 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,
   ],
   [
-    "Most (.+) would still have gone unanswered",
-    ({ changed }, who) =>
-      lostOf(changed, kindsIn(changed, who)) > answeredOf(changed, kindsIn(changed, who)) ||
-      "most are answered",
+    "(Most|All) (.+) would still have gone unanswered",
+    ({ changed }, many, who) => {
+      const answered = answeredOf(changed, kindsIn(changed, who));
+      return (
+        (lostOf(changed, kindsIn(changed, who)) > answered && (many === "All") === (answered === 0)) ||
+        `${answered} are answered`
+      );
+    },
   ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
@@ -406,13 +426,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Unanswered requests count as too slow", ({ own }) => lostOf(own) > 0 || "all requests are answered"],
   [
-    "Removing either of the two avoids nearly all .+",
+    "Leaving that out instead helps about as much",
     async (compared) => {
       const { own, changed, simulate } = compared;
       const count = measureIn(compared);
       const { set = [] } =
         own.findings?.find(
-          ({ text, set }) => text.includes(" avoids nearly all ") && set?.join() !== compared.set.join(),
+          ({ text, set }) => text.includes(" helps about as much") && set?.join() !== compared.set.join(),
         ) ?? {};
       const left = [count(changed), count(await simulate(set))];
       return (
@@ -471,9 +491,21 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return (isNear(is, stockIn(changed)) && isNear(was, stockIn(own))) || "another stock";
     },
   ],
+  [
+    "Another cause is (.+)",
+    (compared, what) =>
+      compared.own.findings?.some(
+        ({ text, set = [] }) =>
+          text.startsWith("Cause: ") &&
+          set.join() !== compared.set.join() &&
+          (set.some((change) => change.startsWith("faults."))
+            ? namesFaults({ ...compared, set }, what) === true
+            : text.includes(what)),
+      ) || "no run has left that out",
+  ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Another cause is .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|A smaller increase may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

@@ -1,4 +1,5 @@
 import { range } from "d3-array";
+import { allOf } from "./answer-runs.ts";
 import {
   answeredOf,
   between,
@@ -169,6 +170,16 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    "Nearly all others had to wait until the outage was over",
+    (own) => {
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" had to wait until ")) ?? {};
+      const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
+      const [from = 0, to = 0] = when.split(" to ").map((time) => msAt(own, time));
+      const { answered, offered, lost } = between(own, from, to, kindsIn(own, who));
+      return answered < 0.25 * (offered - lost) || `${answered} were answered meanwhile`;
+    },
+  ],
+  [
     `Earlier, ${COUNT} (.+) had gone unanswered, the first at ${TIME}`,
     (own, count, who, first) => {
       const { text = "" } = own.findings?.find((one) => one.text.includes(" Earlier, ")) ?? {};
@@ -248,7 +259,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `${PART} (?:payments|messages of (.+)) (?:was|were) not handled within ${DURATION}`,
+    `${PART} (?:payments|messages in the queue (.+)) (?:was|were) not handled within ${DURATION}`,
     (own, part, whole, queue) => {
       const { late = 0, missing = 0, owed = 0 } = own.books?.[queue || "wallet"] ?? {};
       return isPart(own, [part, whole], queue === "" ? lateOf(own) : late + missing, owed);
@@ -259,7 +270,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => JSON.stringify(own.scenario.resolved).includes('"closed":') || "no client waits",
   ],
   [
-    "(?:For the goals? .+, u|U)nanswered requests count as too slow",
+    "(?:For the goals? .+, u|U)nanswered requests count as too slow|In this mean, an unanswered request counts .+",
     (own) =>
       (own.goals?.some(({ isKept, max }) => isKept === false && max !== null) && lostOf(own) > 0) ||
       "none is lost",
@@ -271,14 +282,14 @@ export const COUNTS: readonly Form<Json>[] = [
       "no queue lacks as many",
   ],
   [
-    `${PART} messages of (.+) (?:was|were) handled twice`,
+    `${PART} messages in the queue (.+) (?:was|were) handled twice`,
     (own, part, whole, queue) => {
       const { writtenTwice = 0, publishedTwice = 0, owed = 0 } = own.books?.[queue] ?? {};
       return isPart(own, [part, whole], writtenTwice + publishedTwice, owed);
     },
   ],
   [
-    `${PART} messages of (.+) (?:was|were) never handled`,
+    `${PART} messages in the queue (.+) (?:was|were) never handled`,
     (own, part, whole, queue) => {
       const { missing = 0, owed = 0 } = own.books?.[queue] ?? {};
       return isPart(own, [part, whole], missing, owed);
@@ -309,7 +320,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => own.goals?.every(({ isKept }) => isKept === true) || "not all were met",
   ],
   [
-    `At the time of .+?, ${COUNT} .+`,
+    `At the time of .+?, (?:at least )?${COUNT} .+`,
     (own, count) => {
       const harms = (own.incidents ?? []).map(({ harm }) => harm?.count ?? 0);
       return (
@@ -318,15 +329,15 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    "The .+ was (.+), and the limit of the goal “(.+)” is (.+)",
+    "The .+ was (.+), and the goal “(.+)” (?:needs|allows) (.+)",
     (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
   [
-    "The last second with under .+ answered(?: in full)? came (.+) after the trouble began, and the goal “(.+)” allows (.+)",
+    "It took (.+) until .+ answered(?: in full)? in every second, and the goal “(.+)” allows (.+)",
     (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
   [
-    `At the end, ${COUNT} messages? of (.+) (?:was|were) (?:lost or given up|still not handled)`,
+    `At the end, ${COUNT} messages? in the queue (.+) (?:was|were) (?:lost or given up|still not handled)`,
     (own, count, queue) => {
       const { owed = 0, written = 0 } = own.books?.[queue] ?? {};
       return isNear(count, owed - written) || `${owed - written} are left`;
@@ -350,6 +361,18 @@ export const COUNTS: readonly Form<Json>[] = [
     String.raw`At the end, the consumers of (\S+) were saturated, so a longer run may miss goals`,
     (own, queue) =>
       lastValues(own, "queues", queue, /^utilisation$/).some((share) => share > 0.95) || "they had time",
+  ],
+  [
+    String.raw`At the end, the hot partition of (\S+) was nearly saturated, so a longer run may miss goals`,
+    (own, queue) =>
+      lastValues(own, "queues", queue, /^peakAgeMs$/).some((ms) => ms > 0) || "no message waits",
+  ],
+  [
+    String.raw`But most calls from (\S+) to (\S+) still failed at the end, (.+) after the (?:last )?fault`,
+    (own, from, to, time) =>
+      (lastValues(own, "calls", `${from} > ${to}`, /^failShare$/).some((share) => share > 0.5) &&
+        own.incidents?.every(({ untilMs }) => (untilMs ?? 0) + msIn(time) < own.clock.toMs + 1000)) ||
+      "they work, or a fault ended later",
   ],
   [
     "But no request needed (.+) during its fault",
@@ -412,19 +435,26 @@ export const COUNTS: readonly Form<Json>[] = [
   ],
 ];
 
-/** Most warnings have the words of `hongbao run`. */
-export async function isWarningOf(run: Json, warnings: string): Promise<Verdict> {
-  const { totals } = run;
-  const [, step, rest = ""] =
-    /^(?:judged alone, the (\S+) requests would miss the goal “[^”]+”(?:; )?)?(.*?)(?:\. Their .+)?$/.exec(
-      warnings,
-    ) ?? [];
-  const kind = totals[step ?? ""];
-  if (step !== undefined && kind?.answered.full === kind?.offered) return "these requests are all answered";
-  if (rest.startsWith("most answers to "))
-    return (
-      Object.values(totals).some(({ answered }) => answered.degraded > answered.full) || "few are degraded"
-    );
-  if (rest.endsWith(" handled twice")) return checked(COUNTS, run, rest);
-  return rest === "" || checked(COUNTS, run, `But ${rest}`.replace("But at the end", "At the end"));
-}
+/** Warnings that `hongbao run` has other words for. */
+const WARNINGS: readonly Form<Json>[] = [
+  [
+    "judged alone, the (\\S+) requests would miss the goal .+",
+    ({ totals }, step) =>
+      totals[step]?.answered.full !== totals[step]?.offered || "these requests are all answered",
+  ],
+  [
+    "(most|all) answers to (.+) were degraded",
+    (run, many, who) => {
+      const share = degradedOf(run, kindsIn(run, who)) / answeredOf(run, kindsIn(run, who));
+      return (share > 0.5 && (many === "all") === (share === 1)) || `${share} are degraded`;
+    },
+  ],
+  ["(.+ handled twice)", (run, text) => checked(COUNTS, run, text)],
+  [
+    "(.+?)(?:\\. Their .+)?",
+    (run, text) => checked(COUNTS, run, `But ${text}`.replace("But at the end", "At the end")),
+  ],
+];
+
+export const isWarningOf = (run: Json, warnings: string): Promise<Verdict> =>
+  allOf(...warnings.split(". Also, ").map((warning) => () => checked(WARNINGS, run, warning)));

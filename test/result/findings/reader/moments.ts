@@ -104,6 +104,13 @@ export const MOMENTS: readonly Form<Moment>[] = [
       return isNear(count, lost - waiting) ? isOver(moment) : `${lost} since then`;
     },
   ],
+  [
+    `The traffic ends; ${COUNT} more requests? went unanswered since ${TIME}`,
+    ({ own, atMs }, count, since) => {
+      const { lost, waiting } = between(own, msAt(own, since), atMs);
+      return isNear(count, lost - waiting) || `${lost} since then`;
+    },
+  ],
   ["Nearly all requests are answered|Requests are answered again", isOver],
   [
     "The traffic ends while requests still fail",

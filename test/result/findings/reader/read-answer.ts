@@ -146,7 +146,7 @@ const FORMS: readonly Form<Asked>[] = [
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["At the lower loads that were tried, some runs may still miss (.+), so no limit was found", areMissed],
   [
-    "But even [^,]+ load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages of (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
+    "But even [^,]+ load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages in the queues? (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
     ({ own }, steps, queues) =>
       [steps, queues].every(
         (list, i) => list === "" || idsIn(list).ids.every((id) => id in ([own.totals, own.books][i] ?? {})),
@@ -209,7 +209,7 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "If a load of .+ went on, it would be too much for the system, even without (.+?)(?:\\. At (\\d+) % of that load, it keeps up, and answers at least 19 in 20 requests)?",
+    "If a load of .+ went on, it would be too much for [^,]+, even without (.+?)(?:\\. At (\\d+) % of that load, (?:the queue keeps up|at least 19 in 20 requests get a full answer))?",
     isOverloaded,
   ],
   ["The system does not recover in the scenario’s own run\\. .+ still fail (.+) later\\. Ask .+", failsLater],
