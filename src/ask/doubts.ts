@@ -1,6 +1,7 @@
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
 import { warningText } from "../result/findings/caveat.ts";
+import { hasLastingOutage } from "../result/findings/harms.ts";
 import { capitalised } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { SEEDS_MAX } from "./base-run.ts";
@@ -30,6 +31,17 @@ export async function doubtsAboutOwnRun(
     ...(missedByChance ? findingsOn("sure", { ...(await trials.result()), missedByChance }) : []),
     ...(caveat ? [{ kind: "caveat", run: OWN_RUN, caveat } as const] : []),
   ];
+}
+
+/** The outcome of the same trial with more seeds, and with many if the system may collapse. */
+export async function withManySeeds(
+  trials: Trials,
+  own: TrialOutcome,
+  outcome: TrialOutcome,
+): Promise<TrialOutcome> {
+  const mayTip = outcome.mayBeLucky || (own.isQuick && hasLastingOutage(await trials.result()));
+  const seeds = mayTip ? SEEDS_MAX : own.seedsAtLimit;
+  return (trials.hasRunsToSpare && (await trials.runIfAffordable({ ...outcome.trial, seeds }))) || outcome;
 }
 
 /** Tries a fix with many seeds. Returns its record without the goals that some seed misses, and all runs; undefined if no seed misses one. */

@@ -8,6 +8,7 @@ import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import { coarseScale } from "./coarse-scale.ts";
+import { withManySeeds } from "./doubts.ts";
 import { disturbancesOf } from "./edge/trouble.ts";
 import { ownOutcome } from "./losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
@@ -120,8 +121,10 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
 
   const found: SwitchEffect[] = [];
   for (const [i, one] of available.entries()) {
-    const outcome = close[active.indexOf(one)] ?? (first[i] as TrialOutcome);
-    const effect = active.includes(one) ? effectOf(own, outcome) : NOTHING;
+    const few = close[active.indexOf(one)] ?? (first[i] as TrialOutcome);
+    const likely = active.includes(one) ? effectOf(own, few) : NOTHING;
+    const outcome = likely.saved.length > 0 ? await withManySeeds(trials, own, few) : few;
+    const effect = { ...likely, saved: likely.saved.filter((goal) => outcome.stateOf(goal) === "kept") };
     const helps = effect.does === "helps";
     const early = first[i] as TrialOutcome;
     const thrownMs = moments[i] as number;
@@ -132,9 +135,14 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
         return (await isGoodWith(1)) && isGoodWith(most);
       });
     const keepsSavedGoals = (late: TrialOutcome) =>
-      effect.saved.every(
-        (goal) => late.stateOf(goal) === "kept" && (early.isClose(goal) || !late.isClose(goal)),
-      );
+      effect.saved.every((goal) => late.stateOf(goal) === "kept");
+    const keepsMargin = (late: TrialOutcome) =>
+      keepsSavedGoals(late) && effect.saved.every((goal) => early.isClose(goal) || !late.isClose(goal));
+    // "No time to react" needs a run that misses a goal.
+    const deadline = async () => {
+      const ms = await lastUsefulMoment(keepsMargin, own.seedsAtLimit);
+      return ms > thrownMs ? ms : lastUsefulMoment(keepsSavedGoals, own.seedsAtLimit);
+    };
     const [harm] = reducedHarms(as, early, WORTH);
     found.push({
       ...{
@@ -145,10 +153,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
         isOnlyLater: onlyLater.has(one),
         ...effect,
       },
-      keepsUntilMs:
-        helps && effect.saved.length > 0 && keepsSavedGoals(early)
-          ? await lastUsefulMoment(keepsSavedGoals, own.seedsAtLimit)
-          : undefined,
+      keepsUntilMs: helps && effect.saved.length > 0 && keepsSavedGoals(early) ? await deadline() : undefined,
       helpsUntilMs:
         helps && harm !== undefined
           ? await lastUsefulMoment((late) => 2 * late.people(harm) <= as.people(harm) + early.people(harm))
@@ -176,7 +181,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     beginsMs,
     endsMs: toMs,
     switches: [...helpers, ...others],
-    together,
+    together: together && (await withManySeeds(trials, own, together)),
     combined: some,
     harmless,
   };

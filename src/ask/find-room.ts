@@ -198,7 +198,7 @@ export async function roomOf(
   if (unclearBelow.length > 0) return roomOf(trials, scenario, also, [...close, ...unclearBelow]);
   // A miss just above the current load would leave open what the user's own run has shown.
   const isMissedNow =
-    wide.about === undefined &&
+    (wide.about ?? 0) < 1 &&
     wide.safe < 1 &&
     brokenFirst.every((goal) => [...missed, ...own.missedInRun].includes(goal));
   const limit = isMissedNow ? { ...wide, unsafe: Math.min(1, wide.unsafe) } : wide;

@@ -5,6 +5,7 @@ import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
+import { withManySeeds } from "./doubts.ts";
 import { lossesOf } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { type Overrides, pathOf } from "./overrides.ts";
@@ -234,9 +235,11 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
 
   /** Confirms a change at the scenario's own scale with several seeds, if necessary a larger one. */
   async function confirmed(candidate: Candidate): Promise<DecisiveGuess | undefined> {
-    const [outcome] = (await trials.run([{ sets: setsOf(candidate), k: own.trial.k, seeds: SEEDS }])) as [
+    const [first] = (await trials.run([{ sets: setsOf(candidate), k: own.trial.k, seeds: SEEDS }])) as [
       TrialOutcome,
     ];
+    const meetsGoal = changedGoals(first, own, screen.goals).some((goal) => first.stateOf(goal) === "kept");
+    const outcome = meetsGoal ? await withManySeeds(trials, own, first) : first;
     const goals = changedGoals(outcome, own, screen.goals);
     if (goals.length > 0) return decisiveGuess(candidate, outcome, goals);
     if (candidate.high >= WIDE) return undefined;

@@ -1,4 +1,5 @@
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { warningText } from "../result/findings/caveat.ts";
 import { findingsOf as findingsOfRun } from "../result/findings/findings.ts";
 import type { Tested } from "../result/findings/limit-text.ts";
 import { plainText } from "../result/message.ts";
@@ -64,9 +65,16 @@ const triesOf = (room: Room | undefined, loadText: LoadText, given: string): Ans
     load === 1 ? [] : [{ what: `${loadText(load)}${given}`, outcome }],
   );
 
-/** The warning of the run at the highest load. Near a limit, nobody needs a warning of a saturated part. */
+/** The warning of the run at the highest load that meets the goals. */
 const caveatOf = (room: Room): string | undefined =>
-  room.beyond === "most" && !hasUncoveredHarm(room) ? room.shown?.[0]?.outcome.caveat : undefined;
+  hasUncoveredHarm(room)
+    ? undefined
+    : warningText(
+        // The warnings of the current load have a finding of their own.
+        room.shown?.[0]?.outcome.caveats.filter(
+          ({ kind }) => room.beyond === "most" || !room.own.caveats.some((own) => own.kind === kind),
+        ),
+      );
 
 const hasUncoveredHarm = ({ uncovered, uncoveredNow }: Room): boolean =>
   uncoveredNow.length + (uncovered?.harms.length ?? 0) > 0;
@@ -74,7 +82,8 @@ const hasUncoveredHarm = ({ uncovered, uncoveredNow }: Room): boolean =>
 function toneOf(room: Room): AnswerDetails["tone"] {
   const { never, byChance, close, limit, beyond } = room;
   if (never.length + missedNow(room).length > 0) return "bad";
-  if (byChance.length + close.length > 0 || hasUncoveredHarm(room) || caveatOf(room)) return "warn";
+  if (byChance.length + close.length > 0 || hasUncoveredHarm(room)) return "warn";
+  if (caveatOf(room) && (limit?.at ?? 1) >= 1) return "warn";
   if (limit === undefined) return beyond === "most" ? "good" : "bad";
   return isAtOwn(limit) ? "warn" : limit.at >= 1 ? "good" : "bad";
 }
@@ -101,14 +110,16 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
           {
             ...held(words.met),
             ...above,
-            isWide: limit.about === undefined && limit.unsafe > WIDE * limit.safe,
-            isAroundCurrent:
-              first.length > 0 && limit.about === undefined && limit.safe < 1 && limit.unsafe > 1,
+            estimate: words.estimate,
+            isWide: limit.unsafe > WIDE * limit.safe,
+            isAroundCurrent: first.length > 0 && limit.safe < 1 && limit.unsafe > 1,
           },
         ]
       : []),
     ...(room.tippingRuns === undefined ? [] : [{ kind: "tipping", runs: room.tippingRuns } as const]),
-    ...(caveat === undefined ? [] : [{ kind: "caveat", run: "the run at that load", caveat } as const]),
+    ...(caveat === undefined
+      ? []
+      : [{ kind: "caveat", run: `the run ${loadText(room.shown?.[0]?.load ?? MOST)}`, caveat } as const]),
     { kind: "uncovered", all: room.uncoveredNow, tried: "even at the current load" },
     {
       kind: "uncovered",
@@ -136,16 +147,20 @@ function missedAnyway(room: Room): Tested[] {
     .goalsThatAre("missed")
     .filter((goal) => ![never, byChance, room.close, room.judged].flat().includes(goal));
   const now = "at the current load";
+  const atLowest = testedAt("even at an eighth of the current load", least, atAny);
+  // A low load may have too few requests for a verdict. Without a limit, no other sentence says that goals are missed.
+  const untold = own
+    .goalsThatAre("missed")
+    .filter((goal) => beyond === "least" && room.judged.includes(goal) && !atLowest.missed.includes(goal));
   return [
-    testedAt("even at an eighth of the current load", least, atAny),
+    atLowest,
     testedAt("at an eighth of the current load, though not at the current one", least, metNow),
     {
       ...testedAt(now, own, missedNow(room)),
-      missed: [...ofRate, ...missedNow(room), ...skipped],
+      missed: [...ofRate, ...missedNow(room), ...skipped, ...untold],
       undecided: byChance,
     },
-    // A low load may have too few requests for a verdict.
-    ...(beyond === "least" && first.length === 0 ? [testedAt(now, own)] : []),
+    ...(beyond === "least" && first.length + untold.length === 0 ? [testedAt(now, own)] : []),
   ].filter(({ missed, undecided = [] }) => missed.length + undecided.length > 0);
 }
 
@@ -153,22 +168,21 @@ function missedAnyway(room: Room): Tested[] {
 const isAtOwn = ({ at, low, high }: Pick<Bracket, "at" | "low" | "high">): boolean =>
   low < 1 && high > 1 && Math.abs(at - 1) < NEAR;
 
-/** Where the goals are met, and where some are missed: by a precise estimate, or else by two loads that were run. */
-function limitWords(
-  limit: NonNullable<Room["limit"]>,
-  loadText: LoadText,
-  hasGap: boolean,
-): { met: string; missed: string } {
+/** Two loads that were run. Goals are never called met at the estimate, because half of the runs there miss one. */
+function limitWords(limit: NonNullable<Room["limit"]>, loadText: LoadText, hasGap: boolean) {
   const { about, safe, unsafe } = limit;
-  if (about === undefined)
-    return {
-      met: loadText(safe, hasGap ? "" : "up to "),
-      missed: safe < 1 && unsafe > 1 && unsafe < 2 ? shareOfLoadText(unsafe) : loadText(unsafe),
-    };
-  if (hasGap) return { met: `just below ${percentText(about, 2)} of the current load`, missed: "above that" };
-  const met =
-    isAtOwn(limit) || about === 1 ? "up to about the current load" : loadText(about, "up to about ");
-  return { met, missed: "above that" };
+  // The loads of one finding have one unit.
+  const text = safe < 1 && unsafe > 1 && unsafe < 2 ? shareOfLoadText : loadText;
+  return {
+    met: text(safe, hasGap ? "" : "up to "),
+    missed: text(unsafe),
+    estimate:
+      about === undefined
+        ? undefined
+        : isAtOwn(limit) || about === 1
+          ? "at about the current load"
+          : text(about, "about "),
+  };
 }
 
 /** "at 91 % of the current load", "with 17 % more load", "at 2.4 times the current load" */
@@ -176,15 +190,13 @@ type LoadText = (load: number, before?: string) => string;
 
 /** Words for the loads of an answer. If any limit is twice the current load or more, all are factors, so that readers can compare them. */
 function loadWords(rooms: readonly Room[]): LoadText {
-  const areFactors = rooms.some(
-    ({ limit, beyond }) => beyond === "most" || (limit?.about ?? limit?.unsafe ?? 0) >= 2,
-  );
+  const areFactors = rooms.some(({ limit, beyond }) => beyond === "most" || (limit?.unsafe ?? 0) >= 2);
   return (load, before = "") => {
     if (load === 1) return `${before || "at "}the current load`;
     if (load < 1) return shareOfLoadText(load, before);
     return areFactors
       ? `at ${before}${factorText(load, load < 2 ? 3 : 2)} times the current load`
-      : `with ${before.replace("up to about", "about")}${percentText(load - 1, 2)} more load`;
+      : `with ${before}${percentText(load - 1, 2)} more load`;
   };
 }
 

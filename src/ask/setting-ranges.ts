@@ -6,6 +6,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
 import { harmsQuietDay } from "./cures/quiet-day.ts";
+import { withManySeeds } from "./doubts.ts";
 import { onlyBuffers } from "./lacking.ts";
 import { findEdge } from "./limit/edge.ts";
 import { lossesOf, withMissesOfRun } from "./losses.ts";
@@ -241,7 +242,10 @@ export async function settings(
         // A goal that a fault misses anyway hides the harm of a value on all other days.
         const isHarmful = () =>
           Number.isFinite(lostMax) && harmsQuietDay({ trials, scenario }, value.sets, screen.k);
-        if (isGood(value.outcome) && !(await isHarmful())) return value;
+        // With blocked threads or a saturated part, a few runs may collapse.
+        const isSure = async () =>
+          value.outcome.caveat === undefined || isGood(await withManySeeds(trials, own, value.outcome));
+        if (isGood(value.outcome) && !(await isHarmful()) && (await isSure())) return value;
       }
       return valueAt(dial, isIn ? 1 : middle);
     };

@@ -168,9 +168,12 @@ function processSpace(): string {
   }
 }
 
-/** Name of an incomplete file. A later run deletes it if its writer was killed. */
+/** Two searches of one process may write the same run at the same time. */
+let temporaryFiles = 0;
+
+/** A new name for an incomplete file. A later run deletes it if its writer was killed. */
 export function temporaryName(name: string): string {
-  return `.hongbao-${HERE}-${process.pid}-${name}.tmp`;
+  return `.hongbao-${HERE}-${process.pid}-${temporaryFiles++}-${name}.tmp`;
 }
 
 /**

@@ -139,3 +139,14 @@ budgets: [{id: fresh, figure: queueAge, max: 30s${queue}}]`),
   expect(notesWith("")).toContain("Set budgets.fresh.queue=sms");
   expect(notesWith(", queue: sms")).not.toContain("wallet");
 });
+
+test("Headroom names a goal that is missed now, even if a low load has too few requests to judge it.", async () => {
+  const { headline } = await questioned(
+    system(`traffic: {track: ${steady(24)}}
+requests: {track: {does: [call: eta]}}
+services: {eta: {servers: 3, threads: 9, does: [logic: {exponential: 100ms}]}}
+faults: [{kind: grayService, service: eta, servers: 1, slower: 16, at: 20s, for: 20s}]
+budgets: [{id: fast, figure: latency, step: track, quantile: 0.95, max: 1s}]`),
+  ).ask("room");
+  expect(headline).toMatch(/^(?!Without).*the goal “fast” is missed\.$/);
+});

@@ -19,7 +19,8 @@ services:
   api: {threads: 1000, cores: 4, does: [logic: 1ms, call: db], calls: {db: {timeout: 500ms, retries: 3}}}
   db: {threads: 1, cores: 1, queue: 5000, does: [logic: {exponential: 10ms}]}
 budgets: [{id: up, figure: availability, min: 90%}]`;
-const IN_DOUBT = /^Near this limit, some runs fare far worse than others\. Within the limit, all 20 runs met/;
+const IN_DOUBT =
+  /^Near this limit, some runs fare far worse than others\. Within the limit, all 20 runs passed/;
 
 test("A duration near a collapse keeps its margin, even if the first seed is the one that collapses.", async () => {
   const text = system(

@@ -33,9 +33,10 @@ test("Headroom is measured with the faults and without, at the own scale of the 
   expect(new Set(scales)).toEqual(new Set([1000, 4000]));
   expect(found).toMatchObject({
     tone: "good",
-    headline: "All goals are met with about 17 % more load. Above that, the goal “core” is missed.",
+    headline:
+      "All goals are met with up to 6 % more load. With 29 % more load, the goal “core” is missed. The limit is reached with about 17 % more load.",
     told: [
-      "Without the faults, all goals are met with about 56 % more load. Above that, the goal “core” is missed.",
+      "Without the faults, all goals are met with up to 41 % more load. With 72 % more load, the goal “core” is missed. The limit is reached with about 56 % more load.",
     ],
   });
 });
@@ -51,7 +52,7 @@ test("Headroom is negative if a goal is missed at the current load, and goals mi
     tone: "bad",
     headline: "Even at an eighth of the current load, the goal “packets” is missed.",
     told: [
-      "The goal “core” is met at up to about 91 % of the current load. Above that, the goal “core” is missed.",
+      "The goal “core” is met at up to 82 % of the current load. At the current load, the goal “core” is missed. The limit is reached at about 91 % of the current load.",
     ],
   });
 });
@@ -63,7 +64,8 @@ test("If seeds disagree whether the current load is too high, the answer calls t
   });
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "warn",
-    headline: "All goals are met up to about the current load. Above that, the goal “core” is missed.",
+    headline:
+      "All goals are met at up to 90 % of the current load. At 110 % of the current load, the goal “core” is missed. The limit is reached at about the current load.",
   });
 });
 

@@ -169,3 +169,9 @@ test("an output file is refused if it is an input, has the name of a scenario, o
   // Even if a shell has redirected it to a file.
   await expect(prepareFile("/dev/stdout")).rejects.toThrow("it is a device or a pipe, not a file");
 });
+
+test("a file can be written twice at the same time", async () => {
+  const write = () => writeFiles(folder, [{ name: "run.json", text: () => "{}" }]);
+  await Promise.all([write(), write()]);
+  expect(readdirSync(folder)).toEqual(["run.json"]);
+});

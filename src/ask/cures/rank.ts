@@ -48,6 +48,8 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
   const placeOf = placesOf(found);
   const cures = found
     .filter((one) => !found.some((other) => replacesServers(other, one)))
+    // Beside a fix, nobody needs a change that costs more goals than it meets.
+    .filter((one) => worthOf(one) >= 0 || !found.some((other) => worthOf(other) > 0))
     .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b));
   for (const [i, cure] of cures.slice(0, PROVEN).entries()) cures[i] = await stressTested(search, own, cure);
   const fitsOnlyThis = ({ cure }: Found) => Number(cure.fitsOnlyThis === true);

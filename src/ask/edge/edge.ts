@@ -148,7 +148,9 @@ function findingsOf(
   // A run may end before its goals show that the system stays down.
   const isHidden = above !== null && (goal.kept?.ms ?? 0) > (isBelowSure ? (below ?? 0) : 0);
   const given = [
-    ...(isAlone(found) ? ["without the other faults"] : []),
+    ...(isAlone(found) || (isAssumed && activeFaults(scenario).length > 0)
+      ? ["without the other faults"]
+      : []),
     ...(isHidden ? [`within the run of ${durationText(goal.runMs)}`] : []),
   ];
   return [

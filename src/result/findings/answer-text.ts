@@ -106,11 +106,11 @@ const LISTED = {
   risky: (all) =>
     `Another value of ${names(all, "or")} met a goal in one run. It is not advised, because retries and queues can prolong an overload.`,
   /** Settings whose range has only the current value. */
-  noLeeway: (all) => `No other value of ${names(all)} was found to be safe.`,
+  noLeeway: (all) => `Keep ${names(all)}: other values may do harm.`,
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
   /** Goals that all seeds meet, close to their limits. */
   narrow: (all, at = "") =>
-    `${capitalised(at)}, the margin is so small that a single run may leave ${goals(all)} undecided.`,
+    `${capitalised(at)}, the margin is so small that a single run may miss ${goals(all)}.`,
   /** Goals with too few requests for a figure. */
   unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */
@@ -210,7 +210,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "caveat":
       return `A warning from ${finding.run}: ${finding.caveat}.`;
     case "tipping":
-      return `Near this limit, some runs fare far worse than others. Within the limit, all ${finding.runs} runs met the goals, but a rare run may not.`;
+      return `Near this limit, some runs fare far worse than others. Within the limit, all ${finding.runs} runs passed, but a rare run may not.`;
     case "noWorse":
       return `Nothing gets much worse ${finding.holds}.`;
     case "helpless":

@@ -22,7 +22,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { type Comparison, isMinor, isRefuted } from "./comparison.ts";
+import { type Comparison, isMinor, isRefuted, recounted } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import type { Change } from "./run-pair.ts";
@@ -138,9 +138,17 @@ export function outcomeAndGoals(
   // Of several changes, some may be needed only for a goal on latency or on messages. Other causes may meet only some of the goals.
   const hasOtherGoal =
     missed.some(({ unit }) => unit !== "share") && (comparison.set.length > 1 || missed.length > 1);
+  // Beside another cause that is said to meet the goals, silence would read as a miss.
+  const hasRival = result.reruns?.some(
+    (other) =>
+      !other.set.some((set) => comparison.set.includes(set)) &&
+      goals.every((goal) => !other.missed.includes(goal)) &&
+      (recounted(result, other, comparison)?.value ?? 0) > 0,
+  );
   const isObvious =
     after.value === 0 &&
     goals.length === missed.length &&
+    !hasRival &&
     !hasOtherGoal &&
     unconfirmed.length === 0 &&
     (measure === "unanswered" || unansweredRequests(result).value < REPORTED_MIN);
@@ -434,8 +442,10 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
       msg`What would help: ${finding.what}${ifText(finding)}.`,
       effectText(result, finding),
       ...conditionsText(result, finding),
-      // The cause has said that the harm depends on chance.
-      ...(result.reruns?.length && hasSeedWithoutHarm(finding.changed) ? [] : doubtText(finding.changed)),
+      // The number of unlucky runs, or the cause, has said that the harm depends on chance.
+      ...(finding.chance || (result.reruns?.length && hasSeedWithoutHarm(finding.changed))
+        ? []
+        : doubtText(finding.changed)),
     ],
     " ",
   );

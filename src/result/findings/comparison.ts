@@ -92,7 +92,11 @@ export function savedLike(result: Result, at: number, like: Comparison): number 
 }
 
 /** The changed run of a comparison, counted as in another comparison. Undefined if the result lacks that count. */
-export function recounted(result: Result, { set }: Comparison, like: Comparison): SourcedNumber | undefined {
+export function recounted(
+  result: Result,
+  { set }: Pick<Comparison, "set">,
+  like: Comparison,
+): SourcedNumber | undefined {
   const isSame = (run: Pick<Comparison, "set">) => run.set.join() === set.join();
   const [cure = -1, rerun = -1] = [result.cures?.findIndex(isSame), result.reruns?.findIndex(isSame)];
   const account = cure < 0 ? accountsOf(result, rerun)?.after : accountOfCure(result, cure);

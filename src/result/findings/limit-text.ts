@@ -29,6 +29,8 @@ export type LimitFinding = {
   readonly kind: "limit";
   /** A condition of all these runs: "without the faults". */
   readonly given?: string;
+  /** Where the limit lies between the two values: "with about 17 % more load". */
+  readonly estimate?: string | undefined;
   /** Whether the two values are far apart. */
   readonly isWide?: boolean;
   /** Whether the current load lies between two loads. */
@@ -44,19 +46,22 @@ const NAMED_GOALS = 3;
 const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 const isAre = (all: readonly string[]) => (all.length === 1 ? "is" : "are");
 
-/** "All goals are met with about 17 % more load. Above that, the goal “core” is missed." */
-export function limitText({ given, holds, fails, isWide, isAroundCurrent }: LimitFinding): string {
+/** "All goals are met with up to 6 % more load. With 29 % more load, the goal “core” is missed." */
+export function limitText(finding: LimitFinding): string {
+  const { given, holds, fails } = finding;
   const [first = "", ...others] = [
     ...(holds ? [heldText(holds)] : []),
     ...(fails ? [testedText(fails)] : []),
-    ...(isAroundCurrent
-      ? ["the current load lies in between, so it may not be safe"]
-      : holds && fails && isWide
-        ? ["the limit lies in between"]
-        : []),
+    ...betweenText(finding),
   ];
   const sentences = [given === undefined ? first : `${given}, ${first}`, ...others].map(capitalised);
   return `${sentences.join(". ")}.`;
+}
+
+function betweenText({ holds, fails, estimate, isWide, isAroundCurrent }: LimitFinding): string[] {
+  if (estimate !== undefined) return [`the limit is reached ${estimate}`];
+  if (isAroundCurrent) return ["the current load lies in between, so it may not be safe"];
+  return holds && fails && isWide ? ["the limit lies in between"] : [];
 }
 
 /** Names the goals that are met, or the others if they are fewer. */

@@ -42,7 +42,7 @@ function inTimeText({
     ...(keepsUntil !== null
       ? [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]
       : helpsUntil !== null && helpsUntil !== thrownAt
-        ? [`If the switch is thrown by ${helpsUntil}, it still has half of this effect or more.`]
+        ? [`If the switch is thrown by ${helpsUntil}, it still helps at least half as much.`]
         : []),
     ...((keepsUntil ?? helpsUntil) === thrownAt ? ["A few seconds later may be too late."] : []),
   ];

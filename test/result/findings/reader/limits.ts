@@ -13,8 +13,6 @@ import {
 import { checked, DURATION, type Form, lostOf, msIn, type Verdict } from "./figures.ts";
 import { LASTING, namesPart, troubleIn } from "./troubles.ts";
 
-/** "About" may be off by this factor. */
-const ABOUT = 1.1;
 /** Shares of a limit that "up to" promises, too. No search tries them. */
 const BELOW = [0.7, 0.35];
 const NUMBER = String.raw`([\d.]+)`;
@@ -22,7 +20,7 @@ const NUMBER = String.raw`([\d.]+)`;
 /** Loads in words, and their factors. */
 const LOADS: readonly (readonly [string, (number: number) => number])[] = [
   [`with ${NUMBER} % more load`, (more) => 1 + more / 100],
-  [`(?:at|just below) ${NUMBER} % of the current load`, (share) => share / 100],
+  [`at ${NUMBER} % of the current load`, (share) => share / 100],
   [`(?:even )?at ${NUMBER} times the current load`, (factor) => factor],
   ["(?:at )?the current load", () => 1],
 ];
@@ -69,9 +67,9 @@ function heldVariants(asked: Asked, at: string): Changes[] | string {
   const low = loadIn(at);
   if (low === undefined) return settingsIn(at) ?? `no form of limit: ${at}`;
   return [
-    /about|just below/.test(at) ? low / ABOUT : low,
-    ...(/up to|about|even/.test(at) ? BELOW.map((share) => share * low) : []),
-    ...(low > ABOUT ? [1] : []),
+    low,
+    ...(/up to|even/.test(at) ? BELOW.map((share) => share * low) : []),
+    ...(low > 1 ? [1] : []),
   ].map(atLoad);
 }
 
@@ -81,7 +79,6 @@ function failedVariant(asked: Asked, at: string, held: string): Changes | undefi
     new RegExp(`^(?:(?:even )?${LASTING}(?: as in the file)?|with ${DURATION})$`).exec(at) ?? [];
   if (time !== undefined) return troubleIn(asked, words).lasting(msIn(time));
   if (at.startsWith("even without ")) return troubleIn(asked, at).lasting(0);
-  if (at === "above that") return atLoad(ABOUT * (loadIn(held) ?? Number.NaN));
   if (/^(even )?at an eighth of the current load/.test(at)) return atLoad(1 / 8);
   const load = loadIn(at);
   if (load !== undefined) return atLoad(load);
@@ -117,7 +114,7 @@ async function isUnsettled(asked: Variant): Promise<Verdict> {
 const HELD =
   /^(?:all goals(?: except (.+?))? are met|(the goals? .+?) (?:is|are) met|no goal is clearly missed) (.+)$/;
 
-/** "Without the faults, all goals are met with about 17 % more load. Above that, the goal “core” is missed." */
+/** "Without the faults, all goals are met with up to 6 % more load. With 29 % more load, the goal “core” is missed." */
 export function isLimit(asked: Asked, text: string): Promise<Verdict> {
   const [, given, rest = ""] =
     /^(?:Without the (other )?faults(?: and within [^,]+)?, |Within the run of [^,]+, )?(.+)\.$/.exec(text) ??
@@ -135,7 +132,12 @@ export function isLimit(asked: Asked, text: string): Promise<Verdict> {
       ? goalsOf(asked.own).filter((goal) => !goalsIn(except).includes(goal))
       : goalsIn(named);
   const failing = sentences[held === "" ? 0 : 1];
+  const estimate = loadIn(sentences.at(-1)?.split("the limit is reached ")[1] ?? "");
   return allOf(
+    () =>
+      estimate === undefined ||
+      ((loadIn(held) ?? 0) <= estimate && estimate <= (loadIn(failing?.split(", ")[0] ?? "") ?? 0)) ||
+      "the estimate is not between these loads",
     () => {
       const variants = held === "" ? [] : heldVariants(asked, held);
       return typeof variants === "string"

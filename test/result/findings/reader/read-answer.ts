@@ -253,7 +253,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|No other value of .+|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|Keep .+: other values may do harm|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];
