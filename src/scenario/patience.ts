@@ -154,9 +154,9 @@ export function triesForMs(scenario: Scenario, step: string): number {
   return (1 + retries) * Math.max(wifi, cellular) + (1 + jitter) * pausesMs;
 }
 
-/** Mean time of a call to a partner or service without queueing [ms]; for a service, that of its longest kind of work. */
-export function usualMs(scenario: Scenario, called: string): number {
+/** Mean time of a call to a partner or service without queueing [ms]; for a service, that of its longest kind of work. `msOf` may take a quantile instead. */
+export function usualMs(scenario: Scenario, called: string, msOf = meanMs): number {
   const does = scenario.services?.[called]?.does ?? [];
   const kinds = Array.isArray(does) ? [called] : Object.keys(does).map((kind) => `${called}/${kind}`);
-  return Math.max(...kinds.map(timesNeeded(scenario, meanMs).ofCall));
+  return Math.max(...kinds.map(timesNeeded(scenario, msOf).ofCall));
 }

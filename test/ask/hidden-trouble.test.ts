@@ -150,3 +150,15 @@ budgets: [{id: fast, figure: latency, step: track, quantile: 0.95, max: 1s}]`),
   ).ask("room");
   expect(headline).toMatch(/^(?!Without).*the goal “fast” is missed\.$/);
 });
+
+test("An advised time-out outlasts the rare slow calls of a healthy service.", async () => {
+  const { cures } = await resultOf(`client: {retries: 1, timeout: {wifi: 5s, cellular: 5s}}
+traffic: {search: ${steady(12)}}
+requests: {search: {does: [call: api]}}
+services:
+  api: {threads: 40, does: [call: solr]}
+  solr: {servers: 2, threads: 20, does: [logic: {mixture: [{weight: 97%, of: 30ms}, {weight: 3%, of: 3s}]}]}
+faults: [{kind: grayService, service: solr, servers: 1, silent: 100%, at: 10s, for: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(cures[0].set).toContain("services.api.calls.solr.timeout=3.9s");
+});

@@ -3,6 +3,7 @@ import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
 import { maxAt } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { quantileMs } from "../../scenario/flow/times.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
 import { usualMs } from "../../scenario/patience.ts";
@@ -23,7 +24,9 @@ const TIMEOUT_MIN = 50;
 /** A timeout that is long enough for usual answers [ms]. */
 export function enoughFor(scenario: Scenario, to: string): number {
   const usual = usualMs(scenario, to);
-  return twoDigits(Math.min(PATIENCE * usual, usual + LONGER_MAX_MS));
+  // The mean hides rare slow calls. A shorter timeout would fail them every day.
+  const slowMs = SLOWED_MARGIN * usualMs(scenario, to, quantileMs(0.99));
+  return twoDigits(Math.min(Math.max(PATIENCE * usual, slowMs), usual + LONGER_MAX_MS));
 }
 
 const longerTimeout = (from: string, to: string, timeout: number, enoughMs: number) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compareFigures } from "../../../src/check/compare/compare-figures.ts";
-import { NOT_RECOVERED } from "../../../src/result/figure-text.ts";
+import { LATER_FAULT_APART, NOT_RECOVERED } from "../../../src/result/figure-text.ts";
 import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
 import { figureOf, level } from "../figure-of.ts";
 import { side } from "./pairs.ts";
@@ -111,8 +111,11 @@ test("A latency is compared although only one side has requests without an answe
   expect(figures).toMatchObject([{ id: "fast", move: "better" }]);
 });
 
-test("A recovery is compared even if one side never recovers.", () => {
-  const recovery = (ms: number, text: string) => side([figureOf(level(ms), { id: "back", text })]);
-  const [a, b] = [recovery(12, "time to recover"), recovery(140, `time to recover, ${NOT_RECOVERED}`)];
-  expect(compareFigures(a, b, true)).toMatchObject({ figures: [{ id: "back" }], leftOut: [] });
-});
+test.each([NOT_RECOVERED, LATER_FAULT_APART])(
+  "A recovery is compared even if one side adds “%s”.",
+  (remark) => {
+    const recovery = (ms: number, text: string) => side([figureOf(level(ms), { id: "back", text })]);
+    const [a, b] = [recovery(12, "time to recover"), recovery(140, `time to recover, ${remark}`)];
+    expect(compareFigures(a, b, true)).toMatchObject({ figures: [{ id: "back" }], leftOut: [] });
+  },
+);

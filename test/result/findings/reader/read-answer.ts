@@ -242,7 +242,12 @@ const FORMS: readonly Form<Asked>[] = [
   [
     "Another value of (.+) met a goal in one run\\. It is not advised, .+",
     async (asked, keys) => {
-      const variants = scaled(asked, anyOf(keys), [1 / 8, 1 / 4, 1 / 2, 2, 4, 8]).filter(asked.isValid);
+      const aboveZero = anyOf(keys).flatMap((key) =>
+        valueAt(asked, key) === 0 ? [1, 2, 3].map((count) => [`${key}=${count}`]) : [],
+      );
+      const variants = [...aboveZero, ...scaled(asked, anyOf(keys), [1 / 8, 1 / 4, 1 / 2, 2, 4, 8])].filter(
+        asked.isValid,
+      );
       const missed = goalsOf(asked.own).filter((goal) => verdictOn(asked.own, goal) !== true);
       for (const set of variants) {
         const run = await asked.simulate(set);
