@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
 import { warningText } from "../../result/findings/caveat.ts";
+import { compareCure } from "../../result/findings/comparison.ts";
 import { TENTH } from "../../result/findings/count-text.ts";
 import { isDegrading } from "../../result/findings/remedies.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
@@ -234,8 +235,7 @@ export function cureRecord(
     degraded: isDegrading(result, cure),
     saturated: isBad,
     untested: isBad,
-    // Messages that are missing without the fix, too, would read as its side effect.
-    missing: missing > 0 && missing <= own.totalOf("missing"),
+    missing: missing > 0 && compareCure({ ...result, cures: [cure] }, 0)?.stillLost !== undefined,
     harm: false,
   };
   const caveat = warningText(outcome.caveats.filter(({ kind }) => !isTold[kind]));

@@ -177,9 +177,9 @@ async function addCheapest(
     outcome.people("unanswered") <= NEARLY_PAID * list.own.people("unanswered");
   for (const [place, untrimmed] of ranked.entries()) {
     // Without a goal, the smallest size would be one that still loses half as much.
-    const hasPrice = list.missed.length > 0 && !isUnpaid(untrimmed);
+    const costsMoney = list.missed.length > 0 && !isUnpaid(untrimmed);
     const isForLosses =
-      (isWaiting(untrimmed) || hasPrice || !isQuick) &&
+      (isWaiting(untrimmed) || costsMoney || !isQuick) &&
       untrimmed.goals.every((goal) => goal === MOST_ANSWERED_GOAL);
     const least =
       (isForLosses ? await size.unfitted({ ...untrimmed, factor: triedFactor }) : undefined) ??

@@ -2,6 +2,7 @@ import { greatest, max, sum } from "d3-array";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
 import { areManyRequests } from "../../result/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { plus, sumAt } from "../../result/message.ts";
 import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
 import type { Result } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
@@ -54,7 +55,7 @@ export interface EdgeFound {
   readonly k: number;
   /** The largest load at which the system is well without trouble, and the smallest at which it is not. */
   readonly well: Edge;
-  /** If it is not well today: what fails, in words. */
+  /** The part that fails without any trouble, in words. */
   readonly overloaded?: string | undefined;
   /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
   readonly limit?: Edge & CheckedLimit;
@@ -96,8 +97,8 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
   const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
   const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
     const well = await findEdge(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
-    const overloaded = overloadedIn(await runs.quietResult());
-    return { ...common, k: runs.k, well, overloaded, safe: { holds: null, fails: null }, remedies: [] };
+    const part = overloadedIn(await runs.quietResult());
+    return { ...common, k: runs.k, well, overloaded: part, safe: { holds: null, fails: null }, remedies: [] };
   };
   if (!(await runs.isWell())) return overloaded((load) => runs.isWell(load));
   const limit = await recoveryLimit(runs);
@@ -126,7 +127,8 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
 function overloadedIn(result: Result): string | undefined {
   const depthOf = (queue: string) => max(result.series.parts.queues?.[queue]?.depth ?? [], Number) ?? 0;
   const queue = greatest(Object.keys(result.books ?? {}), depthOf);
-  if (queue && depthOf(queue) >= REPORTED_MIN && !areManyRequests(result, unansweredRequests(result)))
+  const harmed = plus(unansweredRequests(result), sumAt(result, "totals", "*", "answered", "degraded"));
+  if (queue && depthOf(queue) >= REPORTED_MIN * result.scale.k && !areManyRequests(result, harmed))
     return `the queue ${queue}`;
   return saturatedBottlenecks(result).find(({ load }) => ["services", "partners"].includes(load.kind.family))
     ?.load.name;

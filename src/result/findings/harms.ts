@@ -1,4 +1,4 @@
-import { LOST_COUNTS, NO_ANSWER_COUNTS } from "../figure-text.ts";
+import { LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { budgetNumber } from "../first/goal-scope.ts";
@@ -229,7 +229,7 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
       goal.isKept === false &&
       goal.value !== null &&
       (UNCOUNTED.includes(goal.figure ?? "") ||
-        (goal.figure === "recovery" && seemsRecovered(goal)) ||
+        (goal.figure === "recovery" && seemsRecovered(goal) && !goal.text.includes(NOT_RECOVERED)) ||
         (goal.figure === "queueAge" && late(result).length === 0 && !goal.text.includes(LOST_COUNTS))) &&
       !isClaim(result, goal),
   );

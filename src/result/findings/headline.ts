@@ -258,7 +258,9 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
     main.flatMap(({ faults }) => faults),
   );
   const areFaults = main.every(({ faults }) => faults.length > 0);
-  const hasRush = main.some(({ what }) => plainText(what).startsWith("the burst "));
+  const hasRush = main.some(
+    ({ what, partner }) => partner !== undefined && plainText(what).startsWith("the burst "),
+  );
   return [
     ...(hasRush ? clauses.map((clause) => msg`${clause} in a rush: `) : []),
     ...(clauses.length === main.length ? [msg`${joined(clauses, " and ")}: `] : []),

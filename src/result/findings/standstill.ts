@@ -1,6 +1,6 @@
 import { greatest, median } from "d3-array";
 import { requestNoun } from "../first/words.ts";
-import { LONG_MS } from "../loss-windows.ts";
+import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { minus, msg, type Sentence, withText, withTimeText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import type { Result } from "../result.ts";
@@ -20,8 +20,9 @@ export function standstillText(result: Result): Sentence | undefined {
   const { series, clock, scale } = result;
   const all = stepsOf(result).flatMap((step) => {
     const isClosed = hasClosedClients(result, step);
-    // Unanswered requests have a finding of their own.
-    if (!isClosed && (hasPackets(result) || unansweredRequests(result, step).value > 0)) return [];
+    // Many unanswered requests have a finding of their own.
+    if (!isClosed && (hasPackets(result) || unansweredRequests(result, step).value >= REPORTED_MIN * scale.k))
+      return [];
     const { full, degraded, inFlight } = series.steps[step];
     const answers = full.slice(0, windowAt(result, clock.toMs)).map((count, w) => count + (degraded[w] ?? 0));
     const usual = (median(answers.filter((count) => count > 0)) ?? 0) / scale.k;
