@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { readlinkSync } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat } from "node:fs/promises";
 import { hostname } from "node:os";
@@ -168,12 +169,10 @@ function processSpace(): string {
   }
 }
 
-/** Two searches of one process may write the same run at the same time. */
-let temporaryFiles = 0;
-
 /** A new name for an incomplete file. A later run deletes it if its writer was killed. */
 export function temporaryName(name: string): string {
-  return `.hongbao-${HERE}-${process.pid}-${temporaryFiles++}-${name}.tmp`;
+  // Two searches of one process may write the same run at the same time.
+  return `.hongbao-${HERE}-${process.pid}-${randomBytes(4).toString("hex")}-${name}.tmp`;
 }
 
 /**
