@@ -53,7 +53,9 @@ test.each(["why", "cure", "duration", "plan"] as const)(
   "The answer to %s is no greener than the run.",
   async (question) => {
     const { tone, told } = await questioned(CATALOGUE).ask(question);
-    expect(told).toContainEqual(matching(/^A warning from .+ at the end, db was saturated/));
+    expect(told).toContainEqual(
+      matching(/^A warning from .+: (?:most calls from web to db .+ Also, )?at the end, db was saturated/),
+    );
     expect(tone).toBe("warn");
   },
 );

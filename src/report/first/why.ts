@@ -76,7 +76,7 @@ export function why(
   faults: readonly FaultGroup[],
   findings: readonly Finding[],
 ): Markup | null {
-  const rows = findings.flatMap((finding) => rowOf(faults, finding) ?? []);
+  const rows = findings.flatMap((finding) => rowOf(finding) ?? []);
   const [first] = rows;
   if (first === undefined) return null;
   // Some rows may count only one kind of requests.
@@ -154,9 +154,11 @@ ${tableMarkup({
 ${rest.length === 0 ? null : html`<p>${sentence(joined(rest, " "), REST_MAX)}</p>`}
 ${open.map((question) => html`<p class="note">${question === "why" ? "To try more causes" : "To try more changes"}, with more seeds: <code>${askCommand(result, question)}</code></p>`)}</section>`;
 
-  function rowOf(all: readonly FaultGroup[], finding: Finding): Row | undefined {
+  function rowOf(finding: Finding): Row | undefined {
     const hit =
-      "faults" in finding ? all.filter(({ places }) => places.some((at) => finding.faults.includes(at))) : [];
+      "faults" in finding
+        ? faults.filter(({ places }) => places.some((at) => finding.faults.includes(at)))
+        : [];
     switch (finding.kind) {
       case "cause": {
         const hasRow = findings.some((other) => other.kind === "cause" && other.what === finding.partner);

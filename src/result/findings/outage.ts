@@ -82,8 +82,9 @@ function isStandstill(
 ): boolean {
   if (spell === undefined || others.length > 0 || isOpenEnded || spell.share.value > WAITED) return false;
   const span = spellOf(result, spell);
-  const offered = sum(steps, (step) => sumAt(result, "series", "steps", step, "offered", span).value);
-  return sum(steps, (step) => answeredIn(result, step, span).value) < (TENTH / 2) * offered;
+  return (
+    sum(steps, (step) => answeredIn(result, step, span).value) < (TENTH / 2) * offeredIn(result, steps, span)
+  );
 }
 
 /** Beside a collapse, the outage that led to it is too small for a spell. But somebody on call needs its time. */
@@ -134,6 +135,9 @@ function restOf(
     ? { rest: { forMs: constant(REST_MS), share } }
     : {};
 }
+
+const offeredIn = ({ series }: Result, steps: readonly Step[], spell: Spell): number =>
+  sum(steps, (step) => sum(series.steps[step].offered.slice(...spell)));
 
 const answeredIn = (result: Result, step: Step, spell: Spell): SourcedNumber =>
   ["full", "degraded"].map((name) => sumAt(result, "series", "steps", step, name, spell)).reduce(plus);
@@ -263,14 +267,12 @@ const STALL_MS = 3000;
 
 /** The window from which on hardly any request got an answer. Requests fail only when their clients give up, which may be much later. */
 function startOfStall(result: Result, steps: readonly Step[], from: number, earliest: number): number {
-  const offeredIn = (span: Spell) =>
-    sum(steps, (step) => sum(result.series.steps[step].offered.slice(...span)));
   const isStalled = (span: Spell) =>
-    sum(steps, (step) => answeredIn(result, step, span).value) < TENTH * offeredIn(span);
+    sum(steps, (step) => answeredIn(result, step, span).value) < TENTH * offeredIn(result, steps, span);
   let first = from;
   while (first > earliest && isStalled([first - 1, first])) first--;
   const isLong = (from - first) * result.series.stepWindowMs >= STALL_MS;
-  return isLong && offeredIn([first, from]) >= REPORTED_MIN * result.scale.k ? first : from;
+  return isLong && offeredIn(result, steps, [first, from]) >= REPORTED_MIN * result.scale.k ? first : from;
 }
 
 /** A calm time separates two outages if it is this many times as long as any other calm time. */

@@ -130,7 +130,9 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: soon, figure: queueAg
 `,
     "5min",
   );
-  expect(await answerAbout(system, "edge")).toEqual([matching(/too much for .+, even without /)]);
+  expect(await answerAbout(system, "edge")).toEqual([
+    matching(/too much for the queue thumbs, even without /),
+  ]);
   expect(await answerAbout(system, "why")).toEqual([
     matching(/^Cause: too few consumers of thumbs\./),
     matching(/^Here, the goal “soon” counts as missed: thumbs receives /),
