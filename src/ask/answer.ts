@@ -14,7 +14,7 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
   const { tone, findings, tries, more } = await answer(experiment);
   const assumed = question === "alerts" ? [] : addedGoals(scenario);
   const found = findings.flatMap(answerRecords);
-  if (found.length === 0) found.push(...answerRecords({ kind: "noneMissed" }));
+  if (found.length === 0) found.push(...answerRecords({ kind: "noneMissed", isClear: tone === "good" }));
   const isReassuring = tone !== "bad" && question !== "alerts";
   const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");

@@ -79,7 +79,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...(endless === undefined
         ? []
         : [{ kind: "caveat", run: "a run in which the fault does not end", caveat: endless } as const]),
-      ...(longestMs === null ? [] : wholeRunGoals(missed, scenario)),
+      ...(longestMs === null ? startTime(fault, scenario, quiet) : wholeRunGoals(missed, scenario)),
       { kind: "firstOnly", all: scenario.faults.filter(isTried).length > 1 ? [off] : [] },
     ],
     tries: [
@@ -90,6 +90,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       duration: { fault: faultText(fault), part: faultTarget(fault).part, longestMs, missedMs, missed },
     },
   };
+}
+
+/** The reason why the shortest loss of servers misses a goal, unless the run without that fault misses one, too. */
+function startTime(fault: Fault, { services }: Scenario, without: TrialOutcome): AnswerFinding[] {
+  const ms = fault.kind === "loseServers" ? services?.[fault.service]?.start.takes : undefined;
+  return ms && without.goalsThatAre("missed").length === 0
+    ? [{ kind: "startTime", all: [durationText(ms)] }]
+    : [];
 }
 
 /** A fault that locks a table of a service which the scenario has, if it has services. */

@@ -1,4 +1,5 @@
 import { greatest } from "d3-array";
+import { endOfFault } from "../result/findings/harm-at-time.ts";
 import { requestFindings } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
@@ -63,7 +64,8 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const k = await coarseScale(trials, own, missed);
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
   const faultMs = beginOf(scenario, faults, fromMs);
-  const troubleMs = troubleOf(await trials.result()) ?? faultMs;
+  const result = await trials.result();
+  const troubleMs = troubleOf(result) ?? faultMs;
   // An action or the load may lose requests before any fault.
   const actions = activeActions(scenario).flatMap(({ at }) => (at < troubleMs ? at : []));
   const beginsMs = troubleMs < faultMs ? 1000 * Math.ceil(Math.max(fromMs, ...actions) / 1000) : faultMs;
@@ -103,9 +105,10 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const alone = await oneByOne(faults, coarsely);
   const isTroubled = (outcome: TrialOutcome) => missed.some((goal) => outcome.stateOf(goal) === "missed");
   for (const [i, one] of available.entries()) if (!idle.includes(one)) await waitForItsFault(one, i);
-  const rush = lastRush(scenario, await trials.result());
+  const rush = lastRush(scenario, result);
   for (const [i, one] of available.entries()) {
-    if (rush === undefined || idle.includes(one)) continue;
+    if (rush === undefined || effectOf(as, first[i] as TrialOutcome).does === "nothing") continue;
+    if (idle.includes(one) && backs.has(one)) continue;
     await waitForRush(one, i, rush.fromMs);
     if (!backs.has(one)) await tryThrownBack(one, i, rush.toMs);
   }
@@ -203,9 +206,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
 
   /** The end of the last of some faults, in whole seconds; 0 without any [ms]. */
   function endOf(some: readonly Suspect[]): number {
-    const ends = some
-      .flatMap((suspect) => suspect.faults.map((i) => scenario.faults[i]))
-      .map((fault) => (fault?.at ?? 0) + (fault?.for ?? toMs));
+    const ends = some.flatMap(({ incidents }) => incidents.map((i) => endOfFault(result, i)?.value ?? toMs));
     return 1000 * Math.ceil(Math.max(0, ...ends) / 1000);
   }
 
@@ -223,7 +224,12 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
         (await coarsely([sets], SEEDS)) as [TrialOutcome],
       ];
       const isBeaten = [as, outcome].every((rival) => effectOf(rival, best).does === "helps");
-      if (isBeaten || effectOf(as, outcome).does !== "helps") continue;
+      // A warning against a switch is about its best time.
+      const isLessHarmful =
+        effectOf(as, best).does === "harms" &&
+        effectOf(best, outcome).does === "helps" &&
+        effectOf(as, outcome).saved.length > 0;
+      if (isBeaten || (effectOf(as, outcome).does !== "helps" && !isLessHarmful)) continue;
       [first[place], moments[place]] = [outcome, atMs];
       backs.set(one, backMs);
       onlyLater.delete(one);
@@ -278,12 +284,13 @@ function effectOf(
   const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
   const spoiled = brokenGoals(before, after);
   const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
-  const isShedding = saved.length > 0 && spoiled.length === 0 && after.lostCore < before.lostCore;
+  // A required goal is worth any number of warnings.
+  const isRequired = (goal: string) => !before.isOnlyWarning(goal);
+  const { length: cost } = saved.some(isRequired) ? spoiled.filter(isRequired) : spoiled;
+  const isShedding = saved.length > 0 && cost === 0 && after.lostCore <= before.lostCore;
   const harms =
-    (more.includes("unanswered") && !isShedding) ||
-    spoiled.length > saved.length ||
-    after.losesMoreMessages(before);
-  const helps = saved.length > spoiled.length || less.length > 0 || savesOneKind(before, after);
+    (more.includes("unanswered") && !isShedding) || cost > saved.length || after.losesMoreMessages(before);
+  const helps = saved.length > cost || less.length > 0 || savesOneKind(before, after);
   const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
   return { does, saved, spoiled };
 }

@@ -114,7 +114,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
           quiet.length === 0 || screen.goals.length === 0
             ? []
             : [
-                `any one of the ${quiet.length}${quiet.length + untried < all ? " other" : ""} assumed values${untried > 0 ? " that were tried" : ""}`,
+                `any one of the ${quiet.length}${quiet.length + untried < all ? " other" : ""} assumed values${untried > 0 ? " that were tried" : ""}, in one run each`,
               ],
       },
       { kind: "close", all: close },

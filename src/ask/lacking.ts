@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import { parametersOf } from "../scenario/assumptions.ts";
-import { busyCores, busyPlaces, estimateLoad, utilisationOf } from "../scenario/flow/flow.ts";
+import { busyCores, busyPlaces, estimateLoad, type PartLoad, utilisationOf } from "../scenario/flow/flow.ts";
 import { resized, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { activeFaults } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -56,10 +56,21 @@ export function onlyBuffers(
 ): boolean {
   const isAmong = sizes.some((size) => key === `services.${name}.${size}`);
   const part = isAmong ? estimateLoad(scenario).services.get(name) : undefined;
-  return (
-    part !== undefined && scenario.services?.[name]?.scaling === undefined && busyCores(part) >= part.cores
-  );
+  return part !== undefined && lacksCores(scenario, name, part);
 }
+
+/** Services with too few cores for their steady traffic. They had headroom only because a limit before them held work back. */
+export function shieldedParts(scenario: Scenario, result: Result): Headroom[] {
+  const { services } = estimateLoad(scenario, result.clock);
+  const isShielded = ({ load: { metric, name } }: Headroom) => {
+    const part = metric === "coresUtilisation" ? services.get(name) : undefined;
+    return part !== undefined && lacksCores(scenario, name, part);
+  };
+  return headroomByPart(result).filter((room) => !hasLittleHeadroom(room) && isShielded(room));
+}
+
+const lacksCores = ({ services }: Scenario, name: string, part: PartLoad): boolean =>
+  services?.[name]?.scaling === undefined && busyCores(part) >= part.cores;
 
 /** All saturated parts, or else parts with little headroom. */
 function partsWithLittleHeadroom(result: Result): Headroom[] {

@@ -80,6 +80,12 @@ export class TrialOutcome {
     return budgets.some((budget) => budget.id === budgetIdOf({ id }) && budget.figure === figure);
   }
 
+  isOnlyWarning(id: string): boolean {
+    return limitsOf(this.scenario).some(
+      (limit) => limit.id === budgetIdOf({ id }) && limit.severity === "warn",
+    );
+  }
+
   /** Whether the scenario has a goal that allows answers of over 10 s, and meets it. */
   get allowsLongWaits(): boolean {
     const { budgets = [] } = this.scenario as Partial<Scenario>;
@@ -121,7 +127,7 @@ export class TrialOutcome {
     return ofOneKind === undefined ? caveats : [{ kind: "harm", text: ofOneKind }, ...caveats];
   }
 
-  /** The first caveats in words. */
+  /** The caveats in words. */
   get caveat(): string | undefined {
     return warningText(this.caveats);
   }

@@ -2,7 +2,7 @@ import { timeOfDay } from "../result/clock-text.ts";
 import type { Cure } from "../result/cures.ts";
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import { effectText } from "../result/findings/change-text.ts";
-import type { Finding, FindingOf } from "../result/findings/finding.ts";
+import { comparisonOf, type Finding, type FindingOf } from "../result/findings/finding.ts";
 import { harmful, remedies } from "../result/findings/remedies.ts";
 import { messagesText } from "../result/findings/switch-text.ts";
 import { plainText } from "../result/message.ts";
@@ -38,9 +38,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const what = `${thrownText(scenario, effect)}${isLeftOn ? " and left on" : ""}`;
     const [hint] = notesOnGivenUp(scenario, [effect.switch]);
     const finding =
-      lostMessages(own, effect, what) ?? ofRun(findingOf(result, own, effect, { what }, hint))[0];
+      lostMessages(own, effect, what) ??
+      ofRun(findingOf(result, own, effect, { what, ...refusedBy(effect.switch) }, hint))[0];
     const does = finding === undefined ? "nothing" : effect.does;
-    return { ...effect, text, keepsUntil, helpsUntil, finding, does } as const;
+    const isUnsure = does !== effect.does;
+    return { ...effect, text, keepsUntil, helpsUntil, finding, does, isUnsure } as const;
   });
   const rowsThat = (...does: SwitchEffect["does"][]) => rows.filter((row) => does.includes(row.does));
   const findingsThat = (does: SwitchEffect["does"]) =>
@@ -66,8 +68,15 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ([name, { scaling }]) => scaling !== undefined && set === `services.${name}.servers`,
     );
   const helpful = findingsThat("helps");
+  const hasTradeOff =
+    missed.length > 0 &&
+    findingsThat("harms").some(
+      (one) => one.kind === "ofRun" && comparisonOf(one.finding)?.effect === "better",
+    );
   const unhelped: AnswerFinding =
-    missed.length === 0 ? { kind: "noneMissed" } : { kind: "helpless", tried: "switch" };
+    missed.length === 0
+      ? { kind: "noneMissed", isClear: own.marginalGoals.length === 0 }
+      : { kind: "helpless", tried: "switch" };
   const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
   const [best] = rowsThat("helps");
   const isWorseTogether =
@@ -89,11 +98,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
     findings: [
       ...(isBest ? ofAll : []),
-      ...(helpful.length > 0 ? helpful : [unhelped]),
+      ...(helpful.length > 0 || hasTradeOff ? helpful : [unhelped]),
       ...(isBest ? [] : ofAll),
       { kind: "notTogether", all: isWorseTogether ? rowsThat("helps").map(({ text }) => `"${text}"`) : [] },
       ...findingsThat("harms"),
-      { kind: "idle", tried: "with the switch", all: rowsThat("nothing").map(({ text }) => `"${text}"`) },
+      {
+        kind: "idle",
+        tried: "with the switch",
+        all: rowsThat("nothing").flatMap(({ text, isUnsure }) => (isUnsure ? [] : `"${text}"`)),
+      },
+      { kind: "unsureSwitch", all: rows.flatMap(({ text, isUnsure }) => (isUnsure ? `"${text}"` : [])) },
       {
         kind: "undone",
         all: rowsThat("nothing").flatMap((row) => (isScaled(row.switch) ? [`"${row.text}"`] : [])),
@@ -101,7 +115,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...(scenario.switches === undefined
         ? [{ kind: "lacking", what: "switches, so usual ones were tried" } as const]
         : []),
-      { kind: "harmless", all: harmless.map(({ name, noun = name }) => noun) },
+      {
+        kind: "harmless",
+        all: missed.length + own.caveats.length === 0 ? [] : harmless.map(({ name, noun = name }) => noun),
+      },
     ],
     tries: [
       { what: "nobody acts", outcome: own },
@@ -126,6 +143,12 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       },
     },
   };
+}
+
+/** A switch that sheds a kind of requests is judged by the other kinds. */
+function refusedBy({ set }: Switch): Pick<Cure, "refuses"> {
+  const [, step] = /^requests\.([^.]+)\.admit$/.exec(set) ?? [];
+  return step === undefined ? {} : { refuses: [step] };
 }
 
 /** The messages that a switch loses, or else repeats, with the first seed. */

@@ -2,7 +2,9 @@ import { group } from "d3-array";
 import { hasLastingOutage } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
+import { estimateLoad } from "../scenario/flow/flow.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Screen, screenOf } from "./coarse-scale.ts";
 import { harmsQuietDay } from "./cures/quiet-day.ts";
@@ -190,6 +192,8 @@ export async function settings(
     const isGood = (outcome: TrialOutcome) =>
       wanted.every((goal) => outcome.stateOf(goal) === "kept") &&
       outcome.people("unanswered") <= lostMax &&
+      // Goals may be met only because this run never fills the pools.
+      !(/\.(pool|maxConnections)$/.test(dial.path) && lacksConnections(outcome) && !lacksConnections(own)) &&
       outcome.totalOf("twice") <= Math.max(WORSE * own.totalOf("twice"), REPORTED_MIN * screen.k) &&
       !outcome.losesMoreMessages(outcome.trial.k === screen.k ? screen.as : own) &&
       !brokenGoals(own, outcome).some((goal) => !isDecided(goal) && !outcome.isClose(goal));
@@ -262,6 +266,11 @@ export async function settings(
     const advised = modest !== undefined && isGood(modest.outcome) ? modest : better;
     const isSwitchedOff = advised !== undefined && (await staysClosed(dial, advised));
     return { dial, from, to, isGood: isIn, better: advised, isSwitchedOff };
+  }
+
+  function lacksConnections({ trial }: TrialOutcome): boolean {
+    const changed = trials.scenarioAt(trial.sets) as Scenario;
+    return connectionDemands(changed, estimateLoad(changed)).some(exceedsLimit);
   }
 
   async function staysClosed({ path }: NumberParameter, { sets }: Value): Promise<boolean> {

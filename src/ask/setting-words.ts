@@ -34,7 +34,7 @@ function tunedText(range: Range): string {
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [
   [/^services\.([^.]+)\.queue$/, (amount, name) => `a queue of ${amount} before each server of ${name}`],
-  [/^services\.([^.]+)\.threads$/, (amount, name) => `${amount} threads of each server of ${name}`],
+  [/^services\.([^.]+)\.threads$/, (amount, name) => `${amount} threads in each server of ${name}`],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.timeout$/,
     (amount, name, to) => `a time-out of ${amount} for calls from ${name} to ${to}`,
@@ -67,6 +67,11 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.retryPause$/,
     (amount, name, to) => `a pause of ${amount} before retries from ${name} to ${to}`,
+  ],
+  [/^queues\.([^.]+)\.retries$/, (amount, name) => `${amount} retries of each message in the queue ${name}`],
+  [
+    /^queues\.([^.]+)\.retryPause$/,
+    (amount, name) => `a pause of ${amount} before retries in the queue ${name}`,
   ],
   [/^requests\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for ${name} requests`],
   [/^requests\.([^.]+)\.retries$/, (amount, name) => `${amount} retries of ${name} requests`],

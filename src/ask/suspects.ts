@@ -6,14 +6,15 @@ import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts"
 import { isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import { harmfulScaleDowns } from "../run/settling/scale-down.ts";
-import { sizeParametersOf } from "../scenario/levers.ts";
+import { type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import { usualMs } from "../scenario/patience.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
+import { serviceOf } from "../scenario/services/work.ts";
 import { faultNoun, namedFault } from "./edge/words.ts";
-import { limitsExceededBy, resizeOverrides, undersizedParameters } from "./lacking.ts";
+import { limitsExceededBy, resizeOverrides, shieldedParts, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts, TOO_SHORT } from "./setting-changes/blocking-calls.ts";
 import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
@@ -110,11 +111,11 @@ export function partsUnderSuspicion(
       ({ key, count }) =>
         lever.key.endsWith(".consumers") && key === `queues.${lever.name}.partitions` && count <= lever.count,
     );
-    if (partitions !== undefined) {
-      const both = [...sets, ...resizeOverrides(scenario, partitions, ROOMY * partitions.count)];
-      return [
-        { faults: [], incidents: [], name: `consumers and ${partitions.what}`, isMore: true, sets: both },
-      ];
+    const second = partitions ?? shieldedBy(scenario, result, lever);
+    if (second !== undefined) {
+      const both = [...sets, ...resizeOverrides(scenario, second, ROOMY * second.count)];
+      const name = `${second === partitions ? "consumers" : lever.what} and ${second.what}`;
+      return [{ faults: [], incidents: [], name, isMore: true, sets: both }];
     }
     const exceeded = limitsExceededBy(scenario, lever, ROOMY * lever.count);
     const name =
@@ -124,6 +125,18 @@ export function partsUnderSuspicion(
     const limits = exceeded.map((to) => roomyLimit(scenario, to));
     return [{ faults: [], incidents: [], name, isMore: true, sets: [...sets, ...limits] }];
   });
+}
+
+/** The size of a service that more consumers would overload. */
+function shieldedBy(
+  scenario: Scenario,
+  result: Result,
+  { key, name = "" }: SizeParameter,
+): SizeParameter | undefined {
+  const called = key.endsWith(".consumers") ? queuesByName(scenario.queues).get(name)?.calls : undefined;
+  if (called === undefined) return undefined;
+  const parts = shieldedParts(scenario, result).filter(({ load }) => load.name === serviceOf(called));
+  return undersizedParameters(scenario, result, parts)[0]?.[0];
 }
 
 const roomyLimit = ({ services }: Scenario, to: string): string =>

@@ -5,6 +5,7 @@ import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { parametersOf } from "../scenario/assumptions.ts";
 import { actionText, settingOfQueue } from "../scenario/parts/actions.ts";
+import { faultTarget } from "../scenario/parts/faults.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Action, Scenario, Switch } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
@@ -82,7 +83,7 @@ export function actionOverrides(actions: readonly Action[], scenario: Scenario):
   return [`actions=[${texts.join(", ")}]`];
 }
 
-/** Prepared switches as changes, each set at the last fault before the losses, at the first fault, and once requests are lost, because some help only then. */
+/** Prepared switches as changes, each set at the fault of its part, at the last fault before the losses, at the first fault, and once requests are lost, because some help only then. */
 export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }: Span): SettingChange[] {
   const { switches = [] } = scenario;
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
@@ -90,13 +91,22 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
   const troubleMs = troubleOf(own) ?? firstMs;
   const starts = faults.map((fault) => beginOf(scenario, [fault], fromMs));
   const lastMs = Math.max(firstMs, ...starts.filter((atMs) => atMs < troubleMs));
-  return [...new Set([lastMs, firstMs, troubleMs])].flatMap((atMs) =>
-    switches.map((preparedSwitch) => ({
-      what: thrownText(scenario, { switch: preparedSwitch, atMs }),
-      sets: switchOverrides(scenario, { switch: preparedSwitch, atMs }),
-    })),
+  const usual = [...new Set([lastMs, firstMs, troubleMs])];
+  const atOwnFault = switches.flatMap((one) => {
+    const fault = faults.find((suspect) => hitsPartOf(scenario, suspect, one));
+    const atMs = fault && beginOf(scenario, [fault], fromMs);
+    return atMs === undefined || usual.includes(atMs) ? [] : { switch: one, atMs };
+  });
+  return [...atOwnFault, ...usual.flatMap((atMs) => switches.map((one) => ({ switch: one, atMs })))].map(
+    (thrown) => ({ what: thrownText(scenario, thrown), sets: switchOverrides(scenario, thrown) }),
   );
 }
+
+const hitsPartOf = (scenario: Scenario, { faults }: Suspect, { set }: Switch): boolean =>
+  faults
+    .flatMap((place) => scenario.faults[place] ?? [])
+    .flatMap((fault) => faultTarget(fault).names)
+    .some((name) => set.split(".").includes(name));
 
 /** 'the switch "longer pause", thrown at 20:10:00' */
 export const thrownText = (scenario: Scenario, thrown: Thrown): string =>

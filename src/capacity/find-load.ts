@@ -1,5 +1,6 @@
 import { SEEDS, windowOf } from "../ask/base-run.ts";
-import { mergeOverrides } from "../ask/overrides.ts";
+import { mergeOverrides, type Overrides } from "../ask/overrides.ts";
+import { rejectionOf } from "../ask/setting-changes/regression.ts";
 import { faultsUnderSuspicion } from "../ask/suspects.ts";
 import { Trials } from "../ask/trials.ts";
 import type { Window } from "../execute/task.ts";
@@ -51,7 +52,7 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
     range,
     {
       ...searching,
-      runsMax: runsLeft,
+      runsMax: Math.max(RUNS_MIN, runsLeft - 1),
       trials: new Trials({ ...trials.setup, sets: mergeOverrides(trials.setup.sets, sets) }, trials.options),
       flags: [...flags, ...sets.flatMap((set) => ["--set", set])],
       command: changedCommand(command, sets),
@@ -61,14 +62,35 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
   const isAnswer = found.limit !== null || found.status === "all hold";
   if (!isAnswer) return whole;
   if (found.system === undefined) {
-    const most = factorText((found.limit?.at ?? found.to).number);
+    const most = factorText((found.proven?.at ?? found.limit?.low ?? found.to).number);
     return {
       ...whole,
       notes: [`without its faults, all goals are met up to about ${most} times its traffic`, ...whole.notes],
     };
   }
   const withoutFaults = brokenThroughout(whole).map(({ id }) => id);
-  return { ...found, system: { ...found.system, withoutFaults } };
+  const { larger } = found.system;
+  const harm = larger && architecture && (await harmWithFaults(trials, architecture, larger.sets));
+  return {
+    ...found,
+    notes: [
+      ...(harm ? [`with the faults, ${larger.sets.join(" and ")} is no help (${harm})`] : []),
+      ...found.notes,
+    ],
+    system: { ...found.system, withoutFaults, larger: harm ? null : larger },
+  };
+}
+
+/** A layout that was sized without the faults may fare worse with them: more consumers send a backlog to their partner faster. */
+async function harmWithFaults(
+  trials: Trials<Window>,
+  scenario: Scenario,
+  sets: Overrides,
+): Promise<string | undefined> {
+  if (!trials.isValid(sets)) return undefined;
+  const { k } = windowOf(scenario, trials.setup.window);
+  const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
+  return before && after && rejectionOf(before, after);
 }
 
 async function searchLoads(

@@ -1,5 +1,7 @@
+import { sum } from "d3-array";
 import { resizeOverrides } from "../ask/lacking.ts";
 import type { SystemPart } from "../result/capacity/system.ts";
+import type { Replication } from "../result/figures/figure.ts";
 import { aloneText, partlyMet } from "../result/first/alone-text.ts";
 import { goalWords } from "../result/first/goal-words.ts";
 import { familyWord, partLabel } from "../result/first/words.ts";
@@ -7,7 +9,6 @@ import { plainText } from "../result/message.ts";
 import { countText } from "../result/number-text.ts";
 import { inOwnWords, withName } from "../result/parts/kinds.ts";
 import type { PartLoad } from "../result/parts/part-loads.ts";
-import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import { begunTogether } from "../scenario/flow/rates.ts";
@@ -50,7 +51,6 @@ export function findingsOf(
     needs: (results[last] ?? first).needs ?? [],
     unlimited: unlimitedParts(scenario),
     tried: values.map((load, place) => ({ load, parts: parts[place] ?? new Map() })),
-    answered: results.map((result) => answeredOf(peopleOf(result))),
     sizeOf: (name) => {
       const deciding = parts.findLast((part) => part.has(name))?.get(name)?.load;
       return deciding === undefined ? null : sizeOf(scenario, levers, first, deciding);
@@ -78,13 +78,11 @@ export function findingsOf(
 export const goalsOf = (result: Result): Record<string, string> =>
   Object.fromEntries((result.goals ?? []).map(({ id }, i) => [id, plainText(goalWords(result, i).text)]));
 
-type People = Pick<ReturnType<typeof peopleOf>, "asked" | "unanswered">;
-
-/** The share of all requests that got an answer. */
-export function answeredOf({ asked, unanswered }: People): number {
-  const sum = (counts: Readonly<Record<string, number>>) =>
-    Object.values(counts).reduce((all, count) => all + count, 0);
-  return 1 - sum(unanswered) / Math.max(1, sum(asked));
+/** The share of all requests that got an answer, in all these runs together. */
+export function answeredIn(runs: readonly Replication[]): number {
+  const total = (kind: "asked" | "unanswered") =>
+    sum(runs, ({ people }) => sum(Object.values(people?.[kind] ?? {})));
+  return 1 - total("unanswered") / Math.max(1, total("asked"));
 }
 
 function sizeOf(

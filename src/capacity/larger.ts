@@ -2,6 +2,7 @@ import { mergeOverrides, type Overrides } from "../ask/overrides.ts";
 import { amountOf } from "../ask/sizing.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import {
+  BUSY_MIN,
   type Larger,
   largestUseful,
   nextFull,
@@ -15,8 +16,6 @@ import { type SearchContext, tryOnce } from "./trying.ts";
 /** Factors by which the computed sizes are enlarged, in turn, until a run meets all goals. A layout without a run gets `UNTRIED`. */
 export const MARGINS = [1, 1.06, 1.15];
 const UNTRIED = 1.06;
-/** A part that is less busy at the limit may not be the bottleneck. */
-const BUSY_MIN = 0.7;
 
 /**
  * The layout that handles the wanted load, tested by runs. If today's layout handles it, the function returns the layout that relieves the

@@ -13,6 +13,7 @@ interface Fullest {
   readonly load: PartLoad;
   /** Utilisation; 1 if it was full. */
   readonly busy: number;
+  readonly when?: NonNullable<SystemPart["full"]>["when"];
 }
 
 /** From this utilisation on, random arrivals already wait, so that callers of the part can become full. */
@@ -43,10 +44,16 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
  * @param last index of the last load that meets all goals
  */
 export function busyByLoad(results: readonly Result[], last: number): Map<string, Fullest>[] {
-  const calm = results.map((result) => busyParts(result));
+  const calm = results.map((result) => withTime(result, "calm", busyParts(result)));
   const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
   if (last < 0 || [...(calm[last + 1]?.values() ?? [])].some(isFull)) return calm;
-  const always = results.map((result) => busyParts(result, () => true));
+  const always = results.map((result) =>
+    withTime(
+      result,
+      "fault",
+      busyParts(result, () => true),
+    ),
+  );
   const busiest = Math.max(0, ...[...(calm[last + 1]?.values() ?? [])].map(({ busy }) => busy));
   const limiting = (name: string) =>
     (always[last + 1]?.get(name)?.busy ?? 0) > busiest && !isFull(always[0]?.get(name));
@@ -54,6 +61,16 @@ export function busyByLoad(results: readonly Result[], last: number): Map<string
     (parts, i) => new Map([...parts, ...[...(always[i] ?? [])].filter(([name]) => limiting(name))]),
   );
 }
+
+/** Marks the time that utilisations are of, if a run has times with a fault and times without one. */
+const withTime = (
+  result: Result,
+  when: Fullest["when"],
+  parts: Map<string, Fullest>,
+): Map<string, Fullest> =>
+  result.incidents?.length && wholeIn(result)
+    ? new Map([...parts].map(([name, part]) => [name, { ...part, when }]))
+    : parts;
 
 const idOf = ({ kind, part, metric }: PartLoad): string => `${kind.family} ${part} ${metric}`;
 
@@ -69,7 +86,7 @@ function nameOf(result: Result, { load }: Headroom): string {
 /** A tested load, and the utilisation of parts. */
 export interface TestedLoad {
   readonly load: number;
-  readonly parts: ReadonlyMap<string, Pick<Fullest, "busy">>;
+  readonly parts: ReadonlyMap<string, Pick<Fullest, "busy" | "when">>;
 }
 
 /**

@@ -4,9 +4,10 @@ import type { TestedLoad } from "./parts-full.ts";
 
 /** Findings of a search about the parts of a system, for either kind of scenario. */
 export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" | "unlimited" | "caveat"> {
-  /** The tested values in order, and the share of answered requests at each. */
+  /** The tested values in order. */
   readonly tried: readonly TestedLoad[];
-  readonly answered: readonly number[];
+  /** The share of answered requests at each value, for labs, whose runs do not count users' requests. */
+  readonly answered?: readonly number[];
   /** The size parameter that enlarges a part; null if there is none. */
   sizeOf(name: string): SystemPart["size"];
   /** The overrides that set a size parameter to `count`. */

@@ -12,7 +12,7 @@ import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import { placesAt } from "../scenario/places-at.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
-import { findingsOf } from "./findings.ts";
+import { answeredIn, findingsOf } from "./findings.ts";
 import { lastFitting } from "./fitting-range.ts";
 import { labFindings } from "./lab-findings.ts";
 import { largerFor, MARGINS } from "./larger.ts";
@@ -77,7 +77,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     ...(caveat !== undefined && { caveat }),
     ...(isOfLoad ? {} : variedIn(searching, scenario, axis, span)),
     loads: tried.map((testedLoad, place) => ({
-      answered: figure(answered[place] ?? 0),
+      answered: figure(answered?.[place] ?? answeredIn(tested.replications(testedLoad.load))),
       busy: parts.map(({ name }) => figureOr(testedLoad.parts.get(name)?.busy)),
     })),
     larger:
@@ -134,7 +134,8 @@ const namesIn = (tried: readonly TestedLoad[]): string[] => [
 
 /** The parts with the loads at which they are full, in ascending order. The first part determines the limit, unless it was full before. */
 function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven }: Limit): SystemPart[] {
-  const busyOf = (name = "") => tried.findLast(({ load }) => load <= at)?.parts.get(name)?.busy;
+  const atLimit = tried.findLast(({ load }) => load <= at)?.parts;
+  const busyOf = (name = "") => atLimit?.get(name)?.busy;
   const parts = namesIn(tried)
     .map((name): SystemPart => {
       const full = fullAt(name, tried, at);
@@ -147,8 +148,13 @@ function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven 
         (a.name < b.name ? -1 : 1),
     );
   const [first] = parts;
-  const busy = busyOf(first?.name) ?? 1;
+  const { busy = 1, when } = atLimit?.get(first?.name ?? "") ?? {};
   if (first?.full && isFound && first.full.load >= figure(at))
-    first.full = { load: figure(at), how: isProven ? "proven" : "seen", busy: figure(busy) };
+    first.full = {
+      load: figure(at),
+      how: isProven ? "proven" : "seen",
+      busy: figure(busy),
+      ...(when && { when }),
+    };
   return parts;
 }

@@ -14,7 +14,7 @@ import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import { makePlan } from "../sweep/make-plan.ts";
 import { tabulate } from "../sweep/tabulate.ts";
-import { answeredOf } from "./findings.ts";
+import { answeredIn } from "./findings.ts";
 
 /** The scenario and the options of a search. */
 export interface SearchContext {
@@ -97,11 +97,10 @@ export async function tryOnce(
   const architecture = architectureOf(trials.scenarioAt([]));
   const { k } = architecture === undefined ? { k: 1 } : windowOf(architecture, trials.setup.window);
   const [outcome] = await trials.run([{ sets, k, seeds: 1 }]);
-  const [first] = outcome?.replications ?? [];
   const required = limits.filter(({ severity }) => severity !== "warn").map(({ id }) => id);
   const missed = outcome?.goalsThatAre("missed").filter((id) => required.includes(budgetIdOf({ id })));
   return {
     holds: missed?.length === 0,
-    answered: roundFigure(answeredOf(first?.people ?? { asked: {}, unanswered: {} }), "figure"),
+    answered: roundFigure(answeredIn(outcome?.replications ?? []), "figure"),
   };
 }

@@ -3,7 +3,7 @@ import { otherSeedSchema, peopleSchema } from "./people.ts";
 
 /** A size that was increased. */
 const more = z.strictObject({
-  /** The size in words: "threads of each server of lists". */
+  /** The size in words: "threads in each server of lists". */
   what: z.string(),
   /** Whether it has whole units: "40 instead of 25" rather than "1.6 times". */
   isCounted: z.boolean(),
@@ -26,7 +26,7 @@ export const missedByChanceSchema = z.strictObject({
 export const cureSchema = z.strictObject({
   /** Ids of the missed goals that it meets; "answered" is the default goal of 99.9 % answered. Empty if it only reduces unanswered requests. */
   goals: z.array(z.string()),
-  /** Ids among these that are too close to their limits for one run to tell, and of goals that it still misses; absent in older results. */
+  /** Ids of missed goals that it meets too narrowly to be sure, and of goals that it still misses; absent in older results. */
   closeGoals: z.array(z.string()).optional(),
   missed: z.array(z.string()).optional(),
   /** Ids of missed goals that it meets with the run's seed, but not with all others. */

@@ -1,9 +1,16 @@
 import { inPlainWords } from "../lab/result/lab-figures.ts";
 import { timeOfDay } from "./clock-text.ts";
-import { figureText, intervalText, limitText, marginText } from "./figure-text.ts";
+import {
+  figureText,
+  intervalText,
+  LOST_COUNTS,
+  limitText,
+  marginText,
+  NOT_RECOVERED,
+} from "./figure-text.ts";
 import type { FigureUnit } from "./figures/figure.ts";
 import { listText } from "./listed.ts";
-import { countText, percentText } from "./number-text.ts";
+import { countText, durationText, percentText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
 
 /** The verdict of a check on one budget. */
@@ -75,10 +82,7 @@ export function verdictTable<Of extends BudgetVerdict>(
     rows: sorted.map((judged) => [
       `${LOOKS[judged.verdict].sign} ${judged.verdict}`,
       judged.id,
-      judged.estimate === null ? "-" : figureText(judged.estimate, judged.unit, judged.max, judged.min),
-      intervalText(judged.low, judged.high, judged.unit),
-      limitText(judged.max, judged.min, judged.unit),
-      marginText(judged),
+      ...figureCells(judged),
       String(judged.replications),
       countText(judged.samples),
       inPlainWords(judged.text),
@@ -93,6 +97,20 @@ export function verdictTable<Of extends BudgetVerdict>(
       };
     }),
   };
+}
+
+/** Whether the estimate is the age with which lost messages count, and not that of any message. */
+export const isOfLostMessages = ({ text, estimate }: BudgetVerdict): boolean =>
+  text.endsWith(`${LOST_COUNTS} ${durationText(estimate ?? 0)}`);
+
+/** Estimate, interval, limit and margin. A figure that only depends on the end of the run has neither interval nor margin. */
+function figureCells(judged: BudgetVerdict): string[] {
+  const { estimate, low, high, max, min, unit, text, verdict } = judged;
+  const figure = estimate === null ? "-" : figureText(estimate, unit, max, min);
+  const limit = limitText(max, min, unit);
+  if (verdict === "fail" && isOfLostMessages(judged)) return ["messages lost", "-", limit, "-"];
+  if (verdict === "fail" && text.endsWith(NOT_RECOVERED)) return [`over ${figure}`, "-", limit, "-"];
+  return [figure, intervalText(low, high, unit), limit, marginText(judged)];
 }
 
 /** Why there is no verdict, and the worst seed: "worst seed: gala/3 with 2.6 s at sz, 22:33:31 to 22:33:32". */

@@ -18,8 +18,8 @@ import { lastingLosses } from "./settling/lasting-losses.ts";
 import { overloadMessage, queueOverload } from "./settling/overload.ts";
 import { burstRunsOut } from "./settling/quota.ts";
 import { scaleDownMessage } from "./settling/scale-down.ts";
-import { caughtUpWithoutTraffic, queueOf } from "./settling/unfinished.ts";
-import { Waits } from "./settling/waits.ts";
+import { caughtUpWithoutTraffic } from "./settling/unfinished.ts";
+import { queueBehind, Waits } from "./settling/waits.ts";
 import type { runOnThreads } from "./threads/on-threads.ts";
 import { whyOpen } from "./why-open.ts";
 
@@ -74,7 +74,7 @@ export async function simulate(
         const why =
           overload ??
           (isGood ? waits.threadsRunOut(budget) : undefined) ??
-          (isGood ? queueOverload(queueOf(budget), scenario, worldOptions) : undefined) ??
+          (isGood ? queueOverload(queueBehind(budget), scenario, worldOptions) : undefined) ??
           (isGood ? caughtUpWithoutTraffic(budget, collected) : undefined) ??
           whyOpen(budget, figure, collected, scenario) ??
           lastingLosses(budget, figure, { world, result: collected });

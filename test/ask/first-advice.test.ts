@@ -210,7 +210,7 @@ faults: [{kind: grayPartner, partner: bank, delay: 1s, at: 20s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
   const [size] = cures.flatMap(({ more }) => more);
-  expect(size?.what).toBe("threads of each server of web");
+  expect(size?.what).toBe("threads in each server of web");
   expect(size?.to).toBeGreaterThan(1.3 * (size?.tooFew ?? Number.POSITIVE_INFINITY));
 });
 
@@ -265,7 +265,7 @@ partners: {bank: {serviceTime: 20ms, timeout: none}}
 faults: [{kind: grayPartner, partner: bank, delay: 4s, at: 20s, for: 15s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
-  const threads = cures.findIndex(({ more }) => more[0]?.what === "threads of each server of web");
+  const threads = cures.findIndex(({ more }) => more[0]?.what === "threads in each server of web");
   expect(cures[threads]?.fitsOnlyThis).toBe(true);
   expect(texts[threads]).toMatch(/ It helps less if the trouble is longer or worse/);
 });

@@ -94,6 +94,6 @@ budgets: [{id: up, figure: availability, steps: [get], min: 99%}]`),
     "cure",
   );
   expect(all).toContainEqual(
-    matching(/^What would help: a time-out of 12 s for calls from web to store, and \d+ threads of each /),
+    matching(/^What would help: a time-out of 12 s for calls from web to store, and \d+ threads in each /),
   );
 });

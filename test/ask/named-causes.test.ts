@@ -72,7 +72,7 @@ test("Too few servers are the cause if their cores are busy, too few threads if 
   const working = await said("120/s", "{web: {servers: 2, threads: 1, does: [logic: 20ms]}}");
   expect(working.cause).toMatch(/^Cause: too few servers of web\. /);
   const waiting = await said("120/s", "{web: {servers: 2, threads: 5, does: [wait: 100ms]}}");
-  expect(waiting.cause).toMatch(/^Cause: too few threads of each server of web\. /);
+  expect(waiting.cause).toMatch(/^Cause: too few threads in each server of web\. /);
 });
 
 test("The chain of waiting services ends at the bottleneck, which is named.", async () => {
@@ -184,7 +184,7 @@ test("A time-out that ends calls before their answers is named, with its duratio
 
 test("If threads are free, too few cores are the cause; if one shard is saturated, this shard is.", async () => {
   const cores = await said("120/s", "{web: {servers: 1, threads: 200, cores: 2, does: [logic: 20ms]}}");
-  expect(cores.cause).toMatch(/^Cause: too few cores in the servers of web\. /);
+  expect(cores.cause).toMatch(/^Cause: too few cores for web\. /);
   // Half of 120/s x 50 ms are 3 threads of one shard, and 0.4 of each other one.
   const shard = await said(
     "120/s",
@@ -237,7 +237,7 @@ test("If answers are only late, the cause is the part at which requests had to w
       goals: ", {id: fast, figure: latency, step: page, max: 450ms}",
     },
   );
-  expect(cause).toMatch(/^Cause: too few cores in the servers of web\. /);
+  expect(cause).toMatch(/^Cause: too few cores for web\. /);
 });
 
 test("A queue that catches up after its consumers had stopped is late, but does not fall behind.", async () => {

@@ -156,7 +156,7 @@ budgets: [{id: up, figure: availability, min: 99%}]`),
     "cure",
   );
   expect(lines).not.toContainEqual(matching(/a cache of/));
-  expect(lines).toContainEqual(matching(/^What would help: \d (cores of each server|servers) of db/));
+  expect(lines).toContainEqual(matching(/^What would help: \d (cores in each server|servers) of db/));
 });
 
 test("A queue that loses messages gets enough places for all of them.", async () => {

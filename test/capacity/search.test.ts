@@ -96,7 +96,7 @@ test("without a proven limit, the headline has the lower end of the limit's inte
   });
   expect(answer({ proven: { at: place(1.45), seeds: 10 } })).toMatchObject({
     tone: "good",
-    headline: "All goals are met up to 1.5 times its traffic",
+    headline: "All goals are met up to 1.45 times its traffic",
   });
   const servers = { axis: "access.servers", find: "smallest" };
   expect(answer(servers).headline).toBe("1.6 access servers are enough, by estimate");

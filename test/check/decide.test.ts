@@ -142,7 +142,7 @@ describe("a budget", () => {
     ]);
   });
 
-  test("names the seeds that would decide it, and is decided by them", () => {
+  test("names the seeds that would show whether that is chance, and is decided by them", () => {
     // 3,600 requests of each run, all answered.
     const ratio = { kind: "ratio", part: 3600, whole: 3600, samples: 3600 } as const;
     const answered = (n: number) =>

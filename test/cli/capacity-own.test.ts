@@ -90,12 +90,12 @@ test.each(SYSTEMS)(
     expect(Math.abs(printedRate / found - 1)).toBeLessThan(0.03);
     expect(said).toMatch(
       new RegExp(
-        ` The ${first} is (?:full first|the bottleneck, at \\d+ % busy)\\. To carry about \\d+ requests/s, try [^:]*${next}`,
+        ` The ${first} is (?:full first|the bottleneck, at \\d+ % busy)\\. To move the limit towards \\d+ requests/s, try [^:]*${next}`,
       ),
     );
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");
     expect(page.replace(/\s+/g, " ")).toMatch(
-      new RegExp(`Up to (about )?${printedRate} requests.* 1 ${first} `, "i"),
+      new RegExp(`(met up to|breaks at about) ${printedRate} requests.* 1 ${first} `, "i"),
     );
 
     const { sets = [], load = 0 } = system?.larger ?? {};

@@ -54,7 +54,7 @@ test("If the system cannot handle the planned load, the answer names a size that
     "--set",
     "costs.serviceServer=50 EUR/month",
   );
-  expect(stdout).toMatch(/^The plan does not fit: all goals are met only up to (about )?\d+ requests\/s\./);
+  expect(stdout).toMatch(/^The plan does not fit: the first goal breaks at about \d+ requests\/s\./);
   expect(limit.at.number).toBeLessThan(1.6);
   expect(system).toMatchObject({ own: { load: 1, perSecond: 100 }, plan: { load: 2, perSecond: 200 } });
   expect(system.parts[0]).toMatchObject({ name: "web servers", size: { count: 10, each: 50 } });
@@ -76,10 +76,10 @@ test("If the system cannot handle the planned load, the answer names a size that
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
   expect(stdout).toMatch(
-    /^All goals are met up to (about )?\d+ requests\/s, \d+ % more than today’s traffic\./,
+    /^The first goal breaks at about \d+ requests\/s, \d+ % more than today’s traffic\./,
   );
   expect(stdout.replaceAll("\n  ", " ")).toMatch(
-    /\nWeb servers are full first\. To carry about \d+ requests\/s, try \d more web servers \(not simulated\)\./,
+    /\nWeb servers are full first\. To move the limit towards \d+ requests\/s, try \d more web servers \(not simulated\)\./,
   );
   expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: null } });
   // Half of the servers are in each data centre.

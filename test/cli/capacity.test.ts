@@ -91,7 +91,7 @@ test("An answer from more runs is kept, and named; an answer to another question
 test("Without --vary a search finds the largest load, in requests a second.", async () => {
   const { code, stdout } = await here("--out", out("load"));
   expect(code).toBe(0);
-  const [, perSecond] = /^All goals are met up to ([\d.]+) requests\/s, /.exec(stdout) ?? [];
+  const [, perSecond] = /^The first goal breaks at about ([\d.]+) requests\/s, /.exec(stdout) ?? [];
   // M/M/10: nine in ten wait at most 1 s up to 8.388 customers a second (Erlang C).
   expect(Math.abs(Number(perSecond) - 8.388)).toBeLessThan(0.3);
 });

@@ -197,15 +197,16 @@ export function cureRecord(
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
   const { unsettled } = outcome;
   const unansweredBy = byStep(unanswered);
-  const closeGoals = how.goals.filter((goal) => outcome.isClose(goal));
-  const unconfirmedGoals = own
+  const unsure = own
     .goalsThatAre("missed")
-    .filter(
-      (goal) =>
-        outcome.stateOf(goal) === "edge" &&
-        outcome.isKeptInRun(goal) &&
-        outcome.replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
-    );
+    .filter((goal) => outcome.stateOf(goal) === "edge" && outcome.isKeptInRun(goal));
+  const unconfirmedGoals = unsure.filter((goal) =>
+    outcome.replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
+  );
+  const closeGoals = [
+    ...how.goals.filter((goal) => outcome.isClose(goal)),
+    ...unsure.filter((goal) => !unconfirmedGoals.includes(goal)),
+  ];
   const others = outcome.beside(own).filter(({ seed }) => seed !== outcome.replications[0]?.seed);
   const cure: Cure = {
     ...(others.length > 0 && { others }),
@@ -239,7 +240,5 @@ export function cureRecord(
     harm: false,
   };
   const caveat = warningText(outcome.caveats.filter(({ kind }) => !isTold[kind]));
-  return caveat === undefined || how.goals.length + unconfirmedGoals.length === 0
-    ? cure
-    : { ...cure, caveat };
+  return caveat === undefined || how.goals.length + unsure.length === 0 ? cure : { ...cure, caveat };
 }

@@ -9,7 +9,7 @@ import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/l
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
-import { limitsExceededBy, poolsToMatch, undersizedParameters } from "../lacking.ts";
+import { limitsExceededBy, poolsToMatch, shieldedParts, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import { ALIKE } from "../setting-changes/fixes.ts";
@@ -51,7 +51,12 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const lacked = saturated.filter(isOffered);
   const rooms = headroomByPart(result);
   const crowded = [
-    ...new Set(undersizedParameters(scenario, result, rooms.filter(hasLittleHeadroom)).flat()),
+    ...new Set(
+      undersizedParameters(scenario, result, [
+        ...rooms.filter(hasLittleHeadroom),
+        ...shieldedParts(scenario, result),
+      ]).flat(),
+    ),
   ].filter((lever) => isOffered(lever) && !lacked.some(({ key }) => key === lever.key));
   const last = saturated
     .filter(lastResorts(scenario, result))

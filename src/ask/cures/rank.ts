@@ -1,10 +1,12 @@
 import { sum } from "d3-array";
+import { isWithin } from "../../result/findings/causes.ts";
+import { isClearlyMore } from "../../result/significance.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { withUnluckySeed } from "../doubts.ts";
 import { harderTrouble } from "../harder-trouble.ts";
 import { reducedHarms, type TrialOutcome } from "../outcome.ts";
-import { mergeOverrides } from "../overrides.ts";
+import { mergeOverrides, pathOf } from "../overrides.ts";
 import { NEARLY } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
@@ -50,11 +52,19 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     .filter((one) => !found.some((other) => replacesServers(other, one)))
     // Beside a fix, nobody needs a change that costs more goals than it meets.
     .filter((one) => worthOf(one) >= 0 || !found.some((other) => worthOf(other) > 0))
-    .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b));
+    .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b))
+    .filter((one, i, all) => !all.slice(0, i).some((earlier) => repeatsSize(one, earlier)));
   for (const [i, cure] of cures.slice(0, PROVEN).entries()) cures[i] = await stressTested(search, own, cure);
   const fitsOnlyThis = ({ cure }: Found) => Number(cure.fitsOnlyThis === true);
   return cures.sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
 }
+
+/** Whether a cure only gives the sizes of an earlier cure other values, and gains nothing. Fewer servers would save money. */
+const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
+  way?.levers.every(({ size }) => size.price === undefined) === true &&
+  cure.set.map(pathOf).join() === earlier.cure.set.map(pathOf).join() &&
+  cure.goals.every((goal) => earlier.cure.goals.includes(goal)) &&
+  reducedHarms(earlier.outcome, outcome).length === 0;
 
 /** Whether a setting without a condition does all that more servers do. */
 const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean =>
@@ -71,7 +81,13 @@ const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean
 /** Returns the place of a cure in the order in which changes are tried. Larger sizes that cost nothing come before changes that users feel. */
 function placesOf(found: readonly Found[]): (cure: Found) => number {
   const felt = found.filter(({ isFeltByUsers }) => isFeltByUsers).map(({ place }) => place);
-  return ({ cure, place, way }) => {
+  return ({ cure, outcome, place, way }) => {
+    // A further change may meet a goal on latency by losing requests.
+    const worse = found.find(
+      (whole) =>
+        isWithin(cure, whole.cure) && isClearlyMore(whole.cure.unanswered, cure.unanswered, outcome.trial.k),
+    );
+    if (worse !== undefined) return Math.min(place, worse.place - 0.5);
     const isFreeSize =
       way?.levers.every(({ size }) => size.price === undefined) === true && cure.condition === undefined;
     return isFreeSize ? Math.min(place, ...felt.map((other) => other - 0.5)) : place;

@@ -1,7 +1,7 @@
 import { listText } from "../../result/listed.ts";
 import type { Result } from "../../result/result.ts";
 import type { Fault } from "../../scenario/scenario.ts";
-import type { TrialOutcome } from "../outcome.ts";
+import { reducedHarms, type TrialOutcome } from "../outcome.ts";
 import { standbysOf } from "../setting-changes/partners.ts";
 import { whollyHit } from "../setting-changes/trouble.ts";
 import { withoutFaults } from "../suspects.ts";
@@ -26,6 +26,19 @@ export async function standbyAdvice(
       if (ofFaults.some((goal) => alone?.stateOf(goal) === "missed")) parts.push(part);
     }
     const { own } = list;
+    if (parts.length === 0) return [];
+    // At best, a standby undoes these faults. Another fault may do the same harm.
+    const undone = hit.flatMap(([part, faults]) => (parts.includes(part) ? faults : []));
+    const best = await withOnly(
+      search,
+      scenario.faults.filter((fault) => !undone.includes(fault)),
+    );
+    if (
+      best &&
+      ofFaults.every((goal) => best.stateOf(goal) === "missed") &&
+      reducedHarms(own, best).length === 0
+    )
+      return [];
     const cure = {
       goals: [],
       set: [],
@@ -33,7 +46,7 @@ export async function standbyAdvice(
       more: [],
       standby: listText(parts),
     };
-    return parts.length === 0 ? [] : [{ cure, outcome: own, place: 0 }];
+    return [{ cure, outcome: own, place: 0 }];
   };
 }
 

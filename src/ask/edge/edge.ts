@@ -12,7 +12,7 @@ import { SEEDS } from "../base-run.ts";
 import { lastingFindings } from "../limit/lasting.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { segmentOf } from "../suspects.ts";
-import { type EdgeFound, edgeOfScenario } from "./find-edge.ts";
+import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-edge.ts";
 import { staysDownMs } from "./stays-down.ts";
 import { peakRateOf } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
@@ -131,6 +131,8 @@ function findingsOf(
       `${load < 1 ? `${percentText(load, 2)} of` : load === 2 ? "twice" : `${load} times`} ${traffic}`,
     );
   const between = [peakRateOf(scenario, atMs, atMs), peakRateOf(scenario, atMs, scenario.run.to)] as const;
+  // The other load has a single run. With more load, only luck lets it recover much sooner.
+  const isLucky = (otherLoad?.load ?? 1) > 1 && (otherLoad?.afterMs ?? 0) + AT_ONCE_MS < (backAfterMs ?? 0);
   const unit = billOf(scenario)?.unit ?? "";
   const isWide = below !== null && above !== null && isBelowSure && isAboveSure && above > WIDE * below;
   const ofRecovery = blocked
@@ -167,7 +169,7 @@ function findingsOf(
     ...(kind === "faults" && between[1] > HIGHER * between[0]
       ? [{ kind: "heldTraffic", rps: found.ownRps, between } as const]
       : []),
-    ...(otherLoad === undefined || found.lostMessages
+    ...(otherLoad === undefined || found.lostMessages || isLucky
       ? []
       : [{ ...atLoad(otherLoad.load), ...ifSlow(otherLoad.afterMs) }]),
     ...remedies.map(({ what, condition, cost, recoversMs, afterMs, sets }) => ({
@@ -187,7 +189,7 @@ function findingsOf(
   ];
 }
 
-/** Goals that the scenario's other faults miss, each alone. A fault that the system recovers from is not harmless for that. */
+/** Goals that the scenario's other faults miss, each alone, now or if they last longer. A fault that the system recovers from is not harmless for that. */
 async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<AnswerFinding[]> {
   const found: AnswerFinding[] = [];
   for (const other of isAssumed || goal === undefined ? [] : others) {
@@ -200,6 +202,11 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
       (await missedWith(1)).length > 0 ? await missedWith(other.trials.hasRunsToSpare ? SEEDS : 1) : [];
     const fails = { at: `if ${other.words.lasts} ${durationText(lastsMs)} as in the file`, missed };
     if (missed.length > 0) found.push({ kind: "limit", given: "without the other faults", fails });
+    else if (goal?.without.isQuick && other.trials.hasRunsToSpare) {
+      const limit = await goalLimit(other);
+      if (limit.kept && limit.missed)
+        found.push(...lastingFindings(other.words, limit, "without the other faults").slice(0, 1));
+    }
   }
   return found;
 }

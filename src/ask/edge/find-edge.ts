@@ -164,7 +164,7 @@ async function safeLoad(
 }
 
 /** Varies the duration of the trouble within the scenario's own run. */
-async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFound["goal"]>> {
+export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFound["goal"]>> {
   const { disturbance, trials } = runs;
   const { fromMs, toMs } = trials.setup.window;
   const without = await runs.ownRun(0, SEEDS);

@@ -1,6 +1,7 @@
 import { timeOfDay } from "../../result/clock-text.ts";
 import { faultWords, GRAY, serverWords } from "../../result/first/fault-words.ts";
 import { listText } from "../../result/listed.ts";
+import { percentText } from "../../result/number-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
@@ -69,7 +70,9 @@ export function faultNoun(fault: Fault): FaultPhrases {
   const [how = ""] = words.one.split(" ");
   // Services and partners have names of their own, which need no article.
   if (words.happens === GRAY) {
-    const does = HOW[how] ?? "fails";
+    const { failures = 1 } = "failures" in fault ? fault : {};
+    const does =
+      HOW[how] ?? (failures > 0 && failures < 1 ? `fails ${percentText(failures)} of its calls` : "fails");
     const hit = fault.kind === "grayService" ? (fault.servers ?? fault.shards) : undefined;
     if (fault.kind !== "grayService" || hit === undefined)
       return { one: `the ${words.one} ${part}`, happens: `${part} ${does}` };

@@ -85,14 +85,21 @@ function smallerBatches(
   return most > batches ? [{ ...inBatches(most), less: { from: batches, to: most, at: inBatches } }] : [];
 }
 
-/** Batches take servers away, however small they are. */
-const newServersFirst = ({ batches, service }: FaultOf<"restartServers">, key: string): SettingChange[] =>
-  batches === undefined
+/** Batches take servers away, however small they are, and so does an update without a surge. */
+const newServersFirst = (
+  { batches, maxSurge, service }: FaultOf<"restartServers">,
+  key: string,
+): SettingChange[] =>
+  batches === undefined && maxSurge !== 0
     ? []
     : [
         {
           what: `a rolling update of ${service} that starts each new server before it stops an old one`,
-          sets: ["batches=null", "for=null", "maxSurge=1", "maxUnavailable=0"].map((set) => `${key}.${set}`),
+          sets: [
+            ...(batches === undefined ? [] : ["batches=null", "for=null"]),
+            "maxSurge=1",
+            "maxUnavailable=0",
+          ].map((set) => `${key}.${set}`),
           condition: `${service} can run with one more server meanwhile`,
         },
       ];

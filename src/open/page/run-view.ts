@@ -1,3 +1,4 @@
+import { greatest } from "d3-array";
 import { textWidth } from "../../report/first/text-width.ts";
 import type { MapFigures } from "../../report/map/figures.ts";
 import { html, raw } from "../../report/markup.ts";
@@ -27,6 +28,8 @@ interface Run {
 const STEPS = 60;
 /** Font size of the text of a bar, and the space around it [px]. */
 const BAR_TEXT = { size: 12, space: 14 };
+/** Places for the text of a bar, the best one first. */
+const SIDES = ["inside", "after", "before"] as const;
 const LANE_PX = 24;
 const CHART = { width: 1000, height: 60 };
 const PLAY_MS = 12_000;
@@ -45,6 +48,7 @@ export class RunView {
     byId("play").addEventListener("click", () => this.play());
     this.bars.addEventListener("pointerdown", (event) => this.drag(event));
     this.bars.addEventListener("keydown", (event) => this.key(event));
+    addEventListener("resize", () => this.run && this.drawBars(this.run));
   }
 
   draw(run: Run): void {
@@ -119,19 +123,22 @@ export class RunView {
       const [left, right] = [share(fromMs), share(toMs)];
       const textShare = (100 * (textWidth(text, BAR_TEXT.size) + BAR_TEXT.space)) / roomPx;
       // A short bar has its text beside it. Bars share a lane if their texts have room.
-      const side = right - left >= textShare ? "inside" : right + textShare > 100 ? "before" : "after";
+      const rooms = { inside: right - left, after: 100 - right, before: left };
+      const side = greatest(SIDES, (one) => Math.min(textShare, rooms[one])) ?? "inside";
+      const textPx = rooms[side] < textShare ? (roomPx * rooms[side]) / 100 - BAR_TEXT.space : roomPx;
       const begin = side === "before" ? left - textShare : left;
       const free = lanes.findIndex((taken) => taken <= begin);
       const lane = free < 0 ? lanes.length : free;
       lanes[lane] = side === "after" ? right + textShare : right;
       const says = `${text}, ${clock.text(fromMs)} to ${clock.text(toMs)}`;
       const markup = html`<button class="bar ${side}" data-bar="${place}" aria-pressed="${String(place === chosen)}" aria-label="${says}" title="${says}. Click to change it, drag to move it."><span>${text}</span><i></i></button>`;
-      return { markup, left, width: Math.max(1, right - left), lane };
+      return { markup, left, width: Math.max(1, right - left), lane, textPx };
     });
     fill(this.bars, html`${drawn.map(({ markup }) => markup)}`);
     this.bars.style.height = `${lanes.length * LANE_PX}px`;
     [...this.bars.querySelectorAll<HTMLElement>(".bar")].forEach(({ style }, i) => {
-      const { left = 0, width = 0, lane = 0 } = drawn[i] ?? {};
+      const { left = 0, width = 0, lane = 0, textPx = 0 } = drawn[i] ?? {};
+      style.setProperty("--text-width", `${textPx}px`);
       Object.assign(style, { left: `${left}%`, width: `${width}%`, top: `${lane * LANE_PX}px` });
     });
     if (focused !== undefined) this.bars.querySelector<HTMLElement>(`[data-bar="${focused}"]`)?.focus();

@@ -1,3 +1,4 @@
+import { least, range } from "d3-array";
 import { LOAD } from "../../result/capacity/axis.ts";
 import { sharesOfLimit } from "../../result/capacity/budget-used.ts";
 import { firstText } from "../../result/capacity/capacity-answer.ts";
@@ -33,7 +34,10 @@ ${text === "" ? null : html`<p>${escapeControls(text)}</p>`}</section>`;
 function beyondLoad(result: CapacityResult, limit: number): { title: string; text: string } | undefined {
   const { system, axis, tested, budgets, first } = result;
   const loads = numbersOf(result);
-  const at = loads.findIndex((load) => load >= 1.05 * limit);
+  const clearly = loads.findIndex((load) => load >= 1.05 * limit);
+  // A load with a single run may have been lucky, so a lower load counts if it fared worse.
+  const beyond = range(clearly, -1, -1).filter((i) => (loads[i] ?? 0) > limit);
+  const at = least(beyond, (i) => system?.loads[i]?.answered) ?? -1;
   const [load, answered] = [loads[at], system?.loads[at]?.answered];
   if (axis !== LOAD || load === undefined || answered === undefined) return undefined;
   const unanswered = 1 - answered;
@@ -45,7 +49,7 @@ function beyondLoad(result: CapacityResult, limit: number): { title: string; tex
   const value =
     figure == null || budget?.unit !== "ms"
       ? ""
-      : `; the goal’s figure is ${figureText(figure.estimate, budget.unit, budget.max, budget.min)}`;
+      : `; “${first}” is at ${figureText(figure.estimate, budget.unit, budget.max, budget.min)}`;
   return {
     title: isCliff
       ? "Beyond the limit, it collapses"
@@ -81,13 +85,13 @@ function curve(result: CapacityResult, limit: number): Markup | null {
   const points = last === -1 ? all : all.slice(0, last + 1);
   if (points.length < 2) return null;
   const ends = [...points.map(({ at }) => at), limit];
-  const [least, most] = [Math.min(...ends), Math.max(...ends)];
-  const x = (at: number) => `${(2 + (94 * (at - least)) / (most - least)).toFixed(2)}%`;
+  const [lowest, most] = [Math.min(...ends), Math.max(...ends)];
+  const x = (at: number) => `${(2 + (94 * (at - lowest)) / (most - lowest)).toFixed(2)}%`;
   const y = (value: number) =>
     (value > USED_MAX ? 0 : HIGH_PX - (HIGH_PX - 12) * (value / USED_MAX)).toFixed(1);
   const isOut = (value: number) => value > 1;
   // Close to an end, the limit's label would overlap the end's label.
-  const isClear = Math.min(limit - least, most - limit) > CLEAR * (most - least);
+  const isClear = Math.min(limit - lowest, most - limit) > CLEAR * (most - lowest);
   const valueText = (at: number, text = texts[numbers.indexOf(at)] ?? result.limit?.at.text ?? "") =>
     escapeControls(valueTexts(result, { number: at, text })[0]);
   return html`<svg class="sheet" width="100%" height="${HIGH_PX + 22}" role="img" aria-label="How much of what the first goal allows is used">
@@ -97,5 +101,5 @@ ${points.slice(1).map(({ at, value }, i) => {
   const from = points[i] ?? { at, value };
   return html`<line x1="${x(from.at)}" x2="${x(at)}" y1="${y(from.value)}" y2="${y(value)}" class="curve${isOut(value) ? " out" : ""}"/>`;
 })}${points.filter(({ value }) => value <= USED_MAX).map(({ at, value }) => html`<circle r="4" cx="${x(at)}" cy="${y(value)}" class="pt${isOut(value) ? " out" : ""}"/>`)}
-<line x1="0" x2="100%" y1="${HIGH_PX}" y2="${HIGH_PX}" class="axis"/><text x="0" y="${HIGH_PX + 17}" class="tick">${valueText(least)}</text>${isClear ? html`<text x="${x(limit)}" y="${HIGH_PX + 17}" class="tick middle">${valueText(limit)}</text>` : null}<text x="100%" y="${HIGH_PX + 17}" class="tick end">${valueText(most)}</text></svg>`;
+<line x1="0" x2="100%" y1="${HIGH_PX}" y2="${HIGH_PX}" class="axis"/><text x="0" y="${HIGH_PX + 17}" class="tick">${valueText(lowest)}</text>${isClear ? html`<text x="${x(limit)}" y="${HIGH_PX + 17}" class="tick middle">${valueText(limit)}</text>` : null}<text x="100%" y="${HIGH_PX + 17}" class="tick end">${valueText(most)}</text></svg>`;
 }

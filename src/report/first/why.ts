@@ -97,18 +97,22 @@ export function why(
   const missed = countAt(result, ["goals", "*", "isKept"], ["<", 0.5]);
   const missedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === false ? [id] : []));
   const undecidedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === null ? [id] : []));
-  const goalsText = (count: number) => (count === 0 ? "none" : countText(count));
+  const goalsText = (count: number) =>
+    count > 0 ? countText(count) : undecidedIds.length > 0 ? `0 of ${missed.value}` : "none";
   const isCoarse = (result.reruns ?? []).some(({ k }) => k > result.scale.k);
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
   const title = [
     ...(has("cause") || has("tooSmall") ? ["what caused it"] : []),
     ...(has("remedy") ? ["what would have helped"] : []),
   ];
+  const isOfFirst = rows.some(({ comparison }) => comparison.effect !== "none" && !comparison.isConfirmed);
   const rest = findings
     .filter(({ question, kind }) => question === "sure" || (question === "help" && kind !== "remedy"))
     // No run confirms a standby.
     .sort((a, b) => Number(b.question === "sure") - Number(a.question === "sure"))
-    .map((finding) => findingText(result, finding));
+    .map((finding) =>
+      findingText(result, finding.kind === "certainty" ? { ...finding, isOfFirst } : finding),
+    );
   const lasting = findings.flatMap((finding) =>
     finding.kind === "cause" ? lastingText(result, finding) : [],
   );

@@ -59,7 +59,7 @@ export function capacityLines(result: CapacityResult): string[] {
 
 /** The first and the second goal to break. */
 export function firstText(result: CapacityResult, named = (id: string) => goalText(result, id)): string[] {
-  const { first, next, budgets } = result;
+  const { first, next, budgets, limit } = result;
   if (first === null) return [];
   const opening = result.find === "smallest" ? "With less, the" : "The";
   const at = (id: string) => {
@@ -68,7 +68,10 @@ export function firstText(result: CapacityResult, named = (id: string) => goalTe
   };
   const where = next === null ? undefined : at(next);
   if (next === null || where === undefined) return [`${opening} first goal to break: ${named(first)}.`];
-  return where === at(first)
+  // Within the interval of the limit, the order of two goals is not known.
+  const { number = Number.NaN } = budgets.find(({ id }) => id === next)?.breaks ?? {};
+  const isWithin = limit !== null && number > limit.low.number && number < limit.high.number;
+  return where === at(first) || isWithin
     ? [`${opening} first goals to break: ${named(first)}, and ${named(next)}.`]
     : [`${opening} first goal to break: ${named(first)}. The next, at about ${where}: ${named(next)}.`];
 }

@@ -10,7 +10,7 @@ import { conditionsOf, keysSentence, needsSentence, rareNeeds } from "../parts/n
 import type { CapacityResult } from "./capacity-result.ts";
 import { missedText, perSecondText, type SearchAnswer } from "./search-words.ts";
 import { moreText } from "./size-words.ts";
-import { type Larger, largestUseful, type System, type SystemPart } from "./system.ts";
+import { BUSY_MIN, type Larger, largestUseful, type System, type SystemPart } from "./system.ts";
 import { isVague } from "./vague.ts";
 
 const small = (words: string): string => words.charAt(0).toLowerCase() + words.slice(1);
@@ -108,31 +108,19 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       ? `Today’s busiest second has ${perSecondText(system, own.load)}`
       : `The plan is ${perSecondText(system, plan.load)}, ${timesWords(plan.load / own.load)} ${today}`;
   const whose = plan === null ? "Today’s traffic" : "The plan";
-  const about = result.proven === null ? "about " : "";
+  // At an estimate of the limit, about half of the runs miss a goal.
+  const isProven = result.proven !== null && most <= EXACT * result.proven.at.number;
+  const breaks = `the first goal breaks at about ${figure} requests/s`;
+  const reach = isProven ? `all goals are met up to ${figure} requests/s` : breaks;
   // Within the interval of the limit, the load may be above or below it.
-  if (load > most && load > high)
-    return answer(
-      "bad",
-      `${whose} does not fit: all goals are met only up to ${about}${figure} requests/s`,
-      `${opening}.`,
-    );
-  if (load > Math.min(most, low))
-    return answer(
-      "warn",
-      `${whose} hardly fits: all goals are met up to about ${figure} requests/s`,
-      `${opening}.`,
-    );
+  if (load > most && load > high) return answer("bad", `${whose} does not fit: ${breaks}`, `${opening}.`);
+  if (load > Math.min(most, low)) return answer("warn", `${whose} hardly fits: ${breaks}`, `${opening}.`);
   const tone = result.proven === null ? "warn" : "good";
   if (plan === null)
-    return answer(
-      tone,
-      `All goals are met up to ${about}${figure} requests/s, ${timesWords(most / own.load)} today’s traffic`,
-    );
+    return answer(tone, `${capitalised(reach)}, ${timesWords(most / own.load)} today’s traffic`);
   return answer(
     tone,
-    result.proven === null
-      ? `The plan fits by estimate: all goals are met up to about ${figure} requests/s`
-      : `The plan fits: all goals are met up to ${figure} requests/s`,
+    `The plan fits${result.proven === null ? " by estimate" : ""}: ${reach}`,
     `That is ${timesWords(most / plan.load)} the plan, and ${timesWords(most / own.load)} ${today}.`,
   );
 }
@@ -171,8 +159,10 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const [first, next] = parts;
   if (first === undefined || first.full === null) return [];
   const is = ({ name }: SystemPart) => `${capitalised(theName(name))} ${isMany(name) ? "are" : "is"}`;
+  const { busy, when } = first.full;
+  const used = `${percentText(busy, 2)} busy${when === undefined ? "" : when === "calm" ? " outside the faults" : " at its peak"}`;
   const state =
-    first.full.busy >= NEARLY ? "full first" : `the bottleneck, at ${percentText(first.full.busy, 2)} busy`;
+    busy >= NEARLY ? "full first" : `the ${busy < BUSY_MIN ? "busiest part" : "bottleneck"}, at ${used}`;
   // A part that is full long before any goal is missed may have nothing to do with the limit.
   const full =
     first.full.load < EARLY * limit && next?.full != null && EARLY * next.full.load < limit
@@ -183,7 +173,9 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     if (most === undefined) return [`${full}.`];
     // A scaling rule may exceed the limit already, so that no number of servers is known to fit.
     return most.count > count
-      ? [`${full}. More than ${countText(most.count)} ${what} would not help: ${most.why}.`]
+      ? [
+          `${full}. There is room for at most ${countText(most.count)} ${what} (now ${countText(count)}): ${most.why}.`,
+        ]
       : [`${full}. Its growth is limited: ${most.why}.`];
   }
   const added = addedText({ parts, larger, bill, ...system }, larger.to);
@@ -197,7 +189,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const what = `${added}${isScaled ? " and higher limits in the scaling rule" : ""}`;
   // At that load the next part is full, so goals may be missed before it.
   return larger.holds === null
-    ? [`${full}. To carry about ${load} requests/s, try ${what}${cost} (not simulated).`]
+    ? [`${full}. To move the limit towards ${load} requests/s, try ${what}${cost} (not simulated).`]
     : [`${full}. One simulation carried ${load} requests/s with ${what}${cost}.`];
 }
 
@@ -217,9 +209,12 @@ export const fullWord = ({ full }: SystemPart): string =>
 const isMany = (name: string): boolean =>
   !PART_KINDS.some(({ one }) => name.startsWith(`${one} `)) && /s$/.test(name.replace(/ between .*/, ""));
 
-/** The reason for leaving out the scenario's faults. */
-function faultsText({ withoutFaults }: System): string[] {
-  if (withoutFaults === undefined) return [];
+/** That the limit is the one with the scenario's faults, or the reason for leaving them out. */
+function faultsText({ withoutFaults, parts }: System): string[] {
+  if (withoutFaults === undefined)
+    return parts[0]?.full?.when
+      ? ["This is the limit with the scenario’s faults. Ask “room” for the limit without them."]
+      : [];
   const goals = listText(
     withoutFaults.map((id) => `“${id}”`),
     3,

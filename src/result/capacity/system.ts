@@ -22,6 +22,8 @@ const part = z.strictObject({
       how: certainty,
       /** Its utilisation at the nearest tested load. It may be below 1, because a goal may break before a part is full. */
       busy: share,
+      /** Whether that utilisation includes the times of faults. Only the first part of a scenario with faults has it. */
+      when: z.enum(["fault", "calm"]).optional(),
     })
     .nullable(),
   /** The size that can be increased; null if the scenario has no number for it. */
@@ -109,3 +111,6 @@ export function nextFull(parts: readonly SystemPart[], load: number): number {
 /** The largest useful number of a part. */
 export const largestUseful = ({ most }: NonNullable<SystemPart["size"]>): number =>
   most?.count ?? Number.POSITIVE_INFINITY;
+
+/** A part that is less busy at the limit may not be the bottleneck. */
+export const BUSY_MIN = 0.7;

@@ -91,8 +91,8 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       `The limit lies between ${valueTexts(result, low)[0]} and ${valueWords(high)}`,
       "More runs (--runs) narrow this range.",
     );
-  // Without proof, the answer is the safer end of the interval.
-  const sure = proven !== null ? at : find === "largest" ? low : high;
+  // Only a whole number was run as it is. At an estimate, about half of the runs miss a goal.
+  const sure = proven !== null ? (isCounted ? at : proven.at) : find === "largest" ? low : high;
   const tone = proven === null ? "warn" : "good";
   if (
     isCounted &&
@@ -106,6 +106,12 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       sure,
       `${valueWords(sure)} may be enough${forLoad}, and ${proven.at.text} are`,
       ...differenceFromToday(result, sure),
+    );
+  if (axis === LOAD && find === "largest" && high.number < 1)
+    return answer(
+      "bad",
+      at,
+      `Its traffic does not fit: the first goal breaks at about ${valueWords(at).replace("its", "that")}`,
     );
   if (find === "largest") return answer(tone, sure, `All goals are met up to ${valueWords(sure)}`);
   return answer(

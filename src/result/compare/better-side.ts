@@ -71,7 +71,7 @@ function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean
   return !isAlike && own < 2 * ofAnswers;
 }
 
-export const MORE_SEEDS = "More seeds (--seeds) would decide it.";
+export const MORE_SEEDS = "More seeds (--seeds) would show whether that is chance.";
 
 /** The meaning of "better" and "perhaps". */
 export function surenessText({ confidence, figures }: Pick<Comparison, "confidence" | "figures">): string {
@@ -84,15 +84,22 @@ const isAskedFor = (figure: FigureSides): boolean => !figure.id.includes(".") &&
 
 /** The better side, and the goals that B misses: a gain is no good news while goals are missed. */
 export function comparisonAnswer({ figures, changes, pairs, missed }: Comparison): Answer {
-  const answer = betterSide(figures, changes, pairs);
-  if (missed === undefined || missed.b.length === 0) return answer;
+  const isTurned = ({ id }: FigureSides) => Number(missed?.a.includes(id) !== missed?.b.includes(id));
+  const answer = betterSide(
+    figures.toSorted((a, b) => isTurned(b) - isTurned(a)),
+    changes,
+    pairs,
+  );
+  if (missed === undefined) return answer;
+  const ofA = missed.a.filter((id) => !missed.b.includes(id));
   const both = missed.b.filter((id) => missed.a.includes(id));
   const ofB = missed.b.filter((id) => !both.includes(id));
   return {
     ...answer,
-    tone: answer.tone === "good" ? "warn" : answer.tone,
+    tone: answer.tone === "good" && missed.b.length > 0 ? "warn" : answer.tone,
     details: [
       ...answer.details,
+      ...(ofA.length > 0 ? [`Only A clearly misses ${goalsText(ofA)}.`] : []),
       ...(ofB.length > 0 ? [`B misses ${goalsText(ofB)}.`] : []),
       ...(both.length > 0 ? [`Both A and B miss ${goalsText(both)}.`] : []),
     ],
@@ -198,6 +205,7 @@ export function calledBy(changes: Comparison["changes"], side: "before" | "after
 export function settingText(path: string, written: string): string {
   const names = path.split(".");
   const [group = "", last = ""] = names.length > 1 ? names.slice(-2) : ["", ...names];
+  if (group === "consumers" && last === "all") return settingText(names.slice(0, -1).join("."), written);
   if (group === "servers") return `${settingText(group, written)} in ${clip(last, 40)}`;
   const [family = "", part = ""] = names;
   if (names.length === 5 && names[2] === "calls")

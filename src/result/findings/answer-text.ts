@@ -23,7 +23,8 @@ export type AnswerFinding =
   | RecoveryFinding
   | SwitchFinding
   | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
-  | { readonly kind: "noneMissed" }
+  /** `isClear`: no goal is undecided either. */
+  | { readonly kind: "noneMissed"; readonly isClear: boolean }
   /** Threads that were still blocked long after a trouble: "tax does not answer for 8 s". */
   | {
       readonly kind: "blocked";
@@ -96,6 +97,10 @@ const LISTED = {
     tried === undefined
       ? `These settings decide no goal, from an eighth to 8 times their value: ${names(all)}.`
       : `No verdict changes ${tried} ${names(all, "or")}.`,
+  /** Switches that help or harm with some seeds only. */
+  unsureSwitch: (all) => `The runs disagree on the effect of the switch ${names(all, "or")}.`,
+  /** The time that lost servers need to start. */
+  startTime: ([time]) => `However short the fault is, lost servers need ${time} to start.`,
   /** Switches for the servers of an autoscaled service. */
   undone: (all) => `A scaling rule may undo ${names(all)}. Try a higher minimum of servers instead.`,
   /** Faults that miss no goal without the others. */
@@ -206,7 +211,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "blocked":
       return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
-      return "No goal is clearly missed.";
+      return finding.isClear ? "These runs miss no goal." : "No goal is clearly missed.";
     case "caveat":
       return `A warning from ${finding.run}: ${finding.caveat}.`;
     case "tipping":

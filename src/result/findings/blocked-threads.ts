@@ -21,6 +21,10 @@ const losesCalls = (result: Result, part: string): boolean =>
       off !== true && [partner, service, to].includes(part) && Number(silent ?? loss) > 0,
   );
 
+/** Whether a fault loses calls that no time-out ends. */
+export const neverReturn = (result: Result, from: string, to: string): boolean =>
+  losesCalls(result, to) && timeoutMs(result, from, to) >= result.clock.toMs;
+
 /** Threads that a fault has blocked for good, because their calls have no time-out. Requests may be fine, until the next fault takes the rest. */
 export function blockedThreadsText(result: Result): Sentence | undefined {
   const { series, clock, incidents = [] } = result;
@@ -39,7 +43,7 @@ export function blockedThreadsText(result: Result): Sentence | undefined {
     const after = threadsShare.slice(first, isEndless ? undefined : end);
     const isBlocked = (min(after, Number) ?? 0) > SHARE_MIN + 2 * (max(before, Number) ?? 1);
     // Calls that are lost never return, so no backlog can explain their threads.
-    const areLost = losesCalls(result, to) && timeoutMs(result, from, to) >= clock.toMs;
+    const areLost = neverReturn(result, from, to);
     if (after.length < (isEndless || areLost ? 1 : WINDOWS_MIN) || !isBlocked) continue;
     const share = sumAt(result, "series", "parts", "calls", call, "threadsShare", first + after.length - 1);
     return msg`${withText(share, lossShareText)} of the threads of ${{ name: from }} were still blocked on ${{ name: to }}`;

@@ -6,7 +6,7 @@ import { requestNoun } from "../first/words.ts";
 import { queuesWithGoal } from "../late-messages.ts";
 import { RECOVERY_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
-import { constant, minus, msg, plainText, type Sentence, sumAt, withText } from "../message.ts";
+import { constant, joined, minus, msg, plainText, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { repeatedMessages } from "../people-of.ts";
 import { scenarioList, scenarioValue } from "../resolved.ts";
@@ -53,9 +53,13 @@ const OF_CHECK: readonly Source[] = [
   { kind: "degraded", textOf: mostlyDegradedText },
 ];
 
-/** The first reason why the met goals of a run say less than they seem to. */
-export const caveatText = (result: Result): Sentence | undefined =>
-  OF_RUN.map(({ textOf }) => textOf(result)).find((text) => text !== undefined);
+const ALSO = ". Also, ";
+
+/** The reasons why the met goals of a run say less than they seem to, after a first one of the caller. */
+export function caveatText(result: Result, first?: Sentence): Sentence | undefined {
+  const all = [first, ...OF_RUN.map(({ textOf }) => textOf(result))].filter((text) => text !== undefined);
+  return all.length === 0 ? undefined : joined(all, ALSO);
+}
 
 /** All reasons why met goals say less than they seem to, for commands that print no other findings of a run. */
 export const caveatsOf = (result: Result): Caveat[] =>
@@ -64,15 +68,9 @@ export const caveatsOf = (result: Result): Caveat[] =>
     return text === undefined ? [] : [{ kind, text: plainText(text) }];
   });
 
-/** Maximum number of caveats in a warning. */
-const TOLD_MAX = 2;
-
 /** Caveats as one warning, without its last full stop; undefined if there are none. */
 export const warningText = (caveats: readonly Caveat[] = []): string | undefined =>
-  caveats
-    .slice(0, TOLD_MAX)
-    .map(({ text }) => text)
-    .join(". Also, ") || undefined;
+  caveats.map(({ text }) => text).join(ALSO) || undefined;
 
 /** An optional call that began to fail with a fault, and never worked again. Degraded answers meet a goal on recovery. */
 export function stillDegradedText(result: Result): Sentence | undefined {

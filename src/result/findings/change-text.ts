@@ -22,6 +22,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { neverReturn } from "./blocked-threads.ts";
 import { type Comparison, isMinor, isRefuted, recounted } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
@@ -33,8 +34,8 @@ export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
   const [, few, size] = /^too (few|little) (.+)$/.exec(plainText(what)) ?? [];
   if (/^the (\w+ )?limit [^,]+$/.test(plainText(what)) && !/,| and /.test(plainText(more)))
     return ["ten times that limit"];
-  const [, inServers] = /^\w+ in the (servers of .+)$/.exec(size ?? "") ?? [];
-  if (plainText(more) === `ten times the ${inServers}`) return ["ten times as many servers"];
+  const [, service] = /^cores for (.+)$/.exec(size ?? "") ?? [];
+  if (plainText(more) === `ten times the servers of ${service}`) return ["ten times as many servers"];
   return plainText(more) === `ten times the ${size}`
     ? [`ten times as ${few === "few" ? "many" : "much"}`]
     : more;
@@ -318,7 +319,7 @@ export function conditionsText(
     cost,
     changed,
     isForThisOnly,
-    isGenerous,
+    smaller,
     goals,
     missed,
     undecided,
@@ -363,15 +364,16 @@ export function conditionsText(
     changed.set.some((set) => set.includes(".servers="))
       ? [["The command raises the limits of the scaling rule, too."]]
       : []),
+    ...whyTimeoutText(result, changed.set),
     ...smallerPoolsText(result, changed.set),
     ...smallerStockText(result, changed.set),
     ...doneTwiceText(result, changed.set),
-    ...(isGenerous &&
+    ...(smaller !== undefined &&
     !changed.unconfirmedGoals?.length &&
     !goals.some((goal) => changed.closeGoals.includes(goal)) &&
     missed.length + undecided.length === 0 &&
     (goals.length > 0 || changed.after.value === 0)
-      ? [["A smaller increase may be enough."]]
+      ? [msg`${smaller} may be enough.`]
       : []),
     // The change may be to shorten the trouble, or to leave it out.
     ...(isForThisOnly && !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
@@ -412,10 +414,24 @@ const smallerStockText = (result: Result, all: readonly string[]): Sentence[] =>
     ];
   });
 
+/** The calls whose time-outs these overrides set. */
+const timedCalls = (all: readonly string[]) =>
+  all.flatMap((change) => {
+    const [, from, to] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout=/.exec(change) ?? [];
+    return from === undefined || to === undefined ? [] : { from, to };
+  });
+
+/** Beside a change of another part, a time-out would seem to have nothing to do with the harm. */
+function whyTimeoutText(result: Result, all: readonly string[]): Sentence[] {
+  const call = timedCalls(all).find(({ from, to }) => neverReturn(result, from, to));
+  return call === undefined || all.every((change) => change.includes(`.calls.${call.to}.`))
+    ? []
+    : [msg`The time-out frees the threads of ${{ name: call.from }} that wait for lost calls.`];
+}
+
 /** A partner goes on with a call that its caller has given up. With a retry or a fallback, a customer may then pay twice. */
 function doneTwiceText(result: Result, all: readonly string[]): Sentence[] {
-  const [partner] = all.flatMap((change) => {
-    const [, from = "", to = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout=/.exec(change) ?? [];
+  const [partner] = timedCalls(all).flatMap(({ from, to }) => {
     const term = (...path: string[]) => scenarioValue(result, "services", from, "calls", to, ...path);
     const isRetried = Number(term("retries")) > 0 && !all.includes(`services.${from}.calls.${to}.retries=0`);
     const isRepeated = isRetried || term("whenFailed", "call") !== undefined;

@@ -273,8 +273,11 @@ function compare(
   const fewerMissing = missing.filter(
     (one) => one.effect === "better" && requests.effect === "none" && isMainlyOfMissing(one),
   );
+  const kept = steps.filter((step) => !refuses.includes(step));
+  const ofKept = { ...runs.change(runs.lostOf(kept), "fewer"), measure: "unanswered", only: kept };
+  const isShedding = kept.length < steps.length;
   // A request without an answer is not slow, so a change that loses more requests is not told by slow answers.
-  const faster = (requests.effect === "worse" ? [] : slowAnswers(result))
+  const faster = ((isShedding ? ofKept : requests).effect === "worse" ? [] : slowAnswers(result))
     .filter(
       ({ step }) => steps.includes(step) && !runs.isNotablyMore(runs.change(runs.lostOf([step]), "fewer")),
     )
@@ -305,13 +308,9 @@ function compare(
     unanswered.effect === "better" && requests.effect === "none"
       ? [{ ...unanswered, measure: "unanswered" }]
       : [];
-  const kept = steps.filter((step) => !refuses.includes(step));
-  const ofKept = { ...runs.change(runs.lostOf(kept), "fewer"), measure: "unanswered", only: kept };
   const measures = [
     ...first,
-    ...(kept.length < steps.length && requests.effect !== "better" && ofKept.effect === "better"
-      ? [ofKept]
-      : []),
+    ...(isShedding && requests.effect !== "better" && ofKept.effect === "better" ? [ofKept] : []),
     requests,
     ...byUnanswered,
     ...late,

@@ -111,7 +111,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return remedy(result, finding);
     case "harmful": {
       const hint = finding.hint === undefined ? "" : ` ${capitalised(finding.hint)}.`;
-      return msg`Do not use ${finding.what}. ${effectText(result, finding)}${hint}`;
+      return msg`${finding.changed.effect === "better" ? "A trade-off:" : "Do not use"} ${finding.what}. ${effectText(result, finding)}${hint}`;
     }
     case "notFound": {
       if (finding.runs === undefined) return ["No fix was found."];
@@ -134,7 +134,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
         seeds === 1 ? "one more run" : `${numberWord(seeds)} more runs`,
       );
       return finding.isConfirmed
-        ? msg`Other random numbers confirm ${finding.isOfCause ? `the cause${finding.isOfSeveral ? "s" : ""}` : finding.isOfSeveral ? "all of this" : "this"} in ${runs}.`
+        ? msg`Other random numbers confirm ${confirmedText(finding)} in ${runs}.`
         : ["Other random numbers were not tried."];
     }
     case "otherSeeds":
@@ -146,6 +146,12 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`No sufficient fix was found. Consider a standby for ${part} (not simulated).`;
     }
   }
+}
+
+function confirmedText({ isOfCause, isOfSeveral, isOfFirst }: FindingOf<"certainty">): string {
+  if (isOfFirst) return isOfCause ? "the first cause" : "the first fix";
+  if (isOfCause) return isOfSeveral ? "the causes" : "the cause";
+  return isOfSeveral ? "all of this" : "this";
 }
 
 const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");

@@ -240,8 +240,8 @@ export type Finding = {
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */
       readonly isForThisOnly: boolean;
-      /** Whether a size is clearly larger than the largest one that was shown to be too small. */
-      readonly isGenerous: boolean;
+      /** A smaller change that was not tried: "Fewer than 12 servers of web". */
+      readonly smaller: Sentence | undefined;
       readonly command: string;
     }
   | {
@@ -276,6 +276,8 @@ export type Finding = {
       readonly isOfCause: boolean;
       /** Whether it follows several fixes, or several causes without a fix. */
       readonly isOfSeveral: boolean;
+      /** Whether it follows further findings, which it does not cover. */
+      readonly isOfFirst?: boolean;
     }
   /** Other seeds miss goals that this run does not miss: see `missedByChance` of the result. */
   | { readonly kind: "otherSeeds" }

@@ -98,7 +98,7 @@ export function firstFindings(
         finding.kind === "goals" ||
         finding.kind === "assumes" ||
         shown.includes(finding) ||
-        (finding.kind === "reduced" && finding.weight > 0 && !hasPackets(result)),
+        (["reduced", "unfinished"].includes(finding.kind) && finding.weight > 0 && !hasPackets(result)),
     );
   });
 }

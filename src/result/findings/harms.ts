@@ -190,10 +190,11 @@ function goals(result: Result): Finding[] {
   const isGood = missed.length === 0 && !hasClaims && judgementOf(result).tone !== "bad";
   const weight = isGood ? Number.MAX_VALUE : 0;
   const alone = partlyMet(result);
-  const partly =
-    alone === undefined
-      ? caveatText(result)
-      : msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`;
+  const partly = caveatText(
+    result,
+    alone &&
+      msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`,
+  );
   const slow = slowAnswers(result);
   const byLosses = goals.flatMap((goal) =>
     goal.isKept === false && goal.inTime !== undefined && !slow.some(({ id }) => id === budgetIdOf(goal))

@@ -101,7 +101,7 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       ? ""
       : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
     lostMessages && back !== ""
-      ? `But in a run with ${back}, ${roundedCountText(lostMessages)} messages were lost or given up.`
+      ? `But ${back} of that cost about ${roundedCountText(lostMessages)} messages, which are lost or given up.`
       : "",
   ];
   return sentences.filter((sentence) => sentence !== "").join(" ");

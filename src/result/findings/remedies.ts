@@ -3,7 +3,8 @@ import { aboutFile, changedCommand } from "../command-text.ts";
 import type { Cure } from "../cures.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
-import { sumAt } from "../message.ts";
+import { constant, msg, type Sentence, sumAt, withText } from "../message.ts";
+import { wholeText } from "../number-text.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
@@ -13,6 +14,7 @@ import { chanceOfCure } from "./chance-text.ts";
 import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import { NAMED_MAX } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import { isBeyond } from "./slow-answers.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
 export function remedies(result: Result): Finding[] {
@@ -24,6 +26,13 @@ export function remedies(result: Result): Finding[] {
 
 /** A size is generous if it is larger by this factor than the smallest one that may be enough. */
 const GENEROUS = 1.25;
+
+function smallerText({ more, isUntuned }: Cure): Sentence | undefined {
+  const size = more.find(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted)));
+  if (size?.isCounted)
+    return msg`Fewer than ${withText(constant(size.to), wholeText)} ${{ name: size.what }}`;
+  return size !== undefined || isUntuned ? ["A smaller increase"] : undefined;
+}
 
 function found(result: Result): Finding[] {
   const runs = sumAt(result, "runsWithoutCure");
@@ -37,8 +46,8 @@ function found(result: Result): Finding[] {
       },
     ];
   return (result.cures ?? []).flatMap((cure, at): Finding[] => {
-    const { what, more, condition, standby, cost, fitsOnlyThis = false, isUntuned = false, set } = cure;
-    const goals = [...cure.goals, ...(cure.unconfirmedGoals ?? [])];
+    const { what, more, condition, standby, cost, fitsOnlyThis = false, set } = cure;
+    const goals = [...new Set([cure.goals, cure.closeGoals ?? [], cure.unconfirmedGoals ?? []].flat())];
     const weight = (result.cures?.length ?? 0) - at;
     if (standby !== undefined) return [{ question: "help", kind: "standby", part: standby, weight }];
     const changed = compareCure(result, at);
@@ -61,6 +70,7 @@ function found(result: Result): Finding[] {
     const failing = stillFailing(result, cure).filter(
       (step) => !changed.worse.some((worse) => worse.step === step),
     );
+    const wasBeyond = (id: string) => result.goals?.some((goal) => goal.id === id && isBeyond(goal));
     const unit = result.costs?.unit;
     return [
       {
@@ -68,8 +78,7 @@ function found(result: Result): Finding[] {
         // The condition may say as much.
         isForThisOnly: fitsOnlyThis && !condition?.includes("gets no worse"),
         what: what === undefined ? sizesText(more) : [{ name: what }],
-        isGenerous:
-          isUntuned || more.some(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted))),
+        smaller: smallerText(cure),
         goals: met,
         chance: chanceOfCure(result, at),
         stillFailing: {
@@ -78,11 +87,11 @@ function found(result: Result): Finding[] {
         },
         ...(isDegrading(result, cure) && { degraded: sumAt(result, "cures", at, "degraded") }),
         ...(cure.caveat !== undefined && { caveat: cure.caveat }),
-        missed: (cure.missed ?? []).filter((id) => stateOf(id) === false),
+        missed: (cure.missed ?? []).filter(wasBeyond),
         undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
           isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],
         ),
-        broken: (cure.missed ?? []).filter((id) => stateOf(id) === true || stateOf(id) === null),
+        broken: (cure.missed ?? []).filter((id) => stateOf(id) !== undefined && !wasBeyond(id)),
         ...(cure.unsettled !== undefined && !isTold(result, cure.unsettled) && { unsettled: cure.unsettled }),
         command: changedCommand(plainCommand(result), set),
         ...(condition === undefined ? {} : { condition }),

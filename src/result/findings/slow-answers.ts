@@ -24,8 +24,9 @@ export function lossWeight(result: Result): number {
 }
 
 /** A run with few requests may leave a goal undecided, however far its figure is from the limit. */
-const isBeyond = ({ isKept, value, max }: Goal): boolean =>
-  isKept === false || (isKept === null && value !== null && max !== null && value > max);
+export const isBeyond = ({ isKept, value, min, max }: Goal): boolean =>
+  isKept === false ||
+  (isKept === null && value !== null && (value > (max ?? value) || value < (min ?? value)));
 
 /** Answers that took longer than missed goals allow, most first. Unanswered requests are not among them: each request counts in one finding. */
 export function slowAnswers(result: Result): SlowAnswers[] {

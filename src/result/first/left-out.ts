@@ -40,7 +40,8 @@ export function mostReduced(result: Result): { step: Step; share: SourcedNumber 
 /** What a step's degraded answers lacked: "without pictures" if it was a single feature or service. */
 export function missingFeatureText(result: Result, step: Step): Sentence {
   const missing = serviceMissing(result);
-  if (missing !== undefined) return ["without ", { name: partLabel(result, missing) }];
+  // A bare name may read as a word: "without fraud".
+  if (missing !== undefined) return ["without a reply from ", { name: partLabel(result, missing) }];
   const where = step === "shake" ? "access" : "sets";
   const [first, ...others] = (result.ladder ?? []).filter(
     (rung) => rung.where === where && rung.requests > 0,

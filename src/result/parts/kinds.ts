@@ -198,14 +198,14 @@ export const PART_KINDS: readonly PartKind[] = [
     metric: "threadsUtilisation",
     behind: "coresUtilisation",
     what: "threads",
-    larger: [SERVERS, counted("services.*.threads", "threads of each server of *")],
+    larger: [SERVERS, counted("services.*.threads", "threads in each server of *")],
   },
   {
     ...SERVICE,
     metric: "coresUtilisation",
     what: "cores",
-    blamed: "too few cores in the servers of *",
-    larger: [SERVERS, amount("services.*.cores", "cores of each server of *")],
+    blamed: "too few cores for *",
+    larger: [SERVERS, amount("services.*.cores", "cores in each server of *")],
   },
   {
     ...SERVICE,

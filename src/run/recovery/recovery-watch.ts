@@ -5,7 +5,7 @@ import type { Recovery } from "../../result/figures/figure.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { countIn, stepNumbers } from "../observe/request-outcomes.ts";
 import type { Trouble } from "../run-options.ts";
-import { isBad, longestPeriodMs, STRETCH_S, steadyMs } from "./recovered.ts";
+import { isBad, longestPeriodMs, STRETCH_S, searchSteadyMs, steadyMs } from "./recovered.ts";
 
 const SECOND_MS = 1000;
 const STRETCH_MS = STRETCH_S * SECOND_MS;
@@ -65,6 +65,8 @@ export class RecoveryWatch {
   /** Ends of the last stretches that were worse than normal, and that were not. */
   private badMs: number;
   private goodMs: number;
+  /** End of the last bad stretch that belongs to the disturbance. */
+  private recoveredMs: number;
   /** For each stretch since the disturbance, whether it was worse than normal. */
   private readonly isBadAt: boolean[] = [];
   /** Number of stretches in a row that were slightly worse than normal. */
@@ -74,6 +76,7 @@ export class RecoveryWatch {
     this.trouble = trouble;
     this.badMs = trouble.overMs;
     this.goodMs = trouble.overMs;
+    this.recoveredMs = trouble.overMs;
   }
 
   /** Measures the end of each stretch. Returns a reason to end the run once the outcome is known. */
@@ -99,9 +102,12 @@ export class RecoveryWatch {
     this.worse = hasBacklog(now, this.usual) || !isAnswered(now, this.usual, 1) ? this.worse + 1 : 0;
     const isWorse = this.worse >= LASTING || !isAnswered(now, this.usual, MORE);
     this.isBadAt.push(isWorse);
+    // Near its capacity, a system has a single bad stretch now and then. After a long calm, that is not due to the disturbance.
+    const isStray = endMs - this.badMs > searchSteadyMs(world.params.scenario);
+    if (isWorse && !isStray) this.recoveredMs = endMs;
     if (isWorse) this.badMs = endMs;
     else this.goodMs = endMs;
-    if (endMs - this.badMs >= trouble.steadyMs) return this.end("back", this.badMs - trouble.overMs);
+    if (endMs - this.badMs >= trouble.steadyMs) return this.end("back", this.recoveredMs - trouble.overMs);
     return this.isDown(world.params.scenario, this.usual) ? this.end("down") : undefined;
   }
 

@@ -41,7 +41,7 @@ export function caughtUpWithoutTraffic(
 }
 
 /** The queue whose late messages or age a budget limits; "" for other budgets. */
-export function queueOf(budget: Budget): string {
+function queueOf(budget: Budget): string {
   switch (budget.figure) {
     case "lateRecords":
       return budget.of;

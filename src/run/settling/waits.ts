@@ -49,8 +49,7 @@ export class Waits {
 
   /** The growing waits that affect a budget's figure. */
   of(budget: Budget): Wait[] {
-    const queue =
-      "queue" in budget ? budget.queue : "book" in budget ? budget.book : "of" in budget ? budget.of : "";
+    const queue = queueBehind(budget);
     return [
       ...this.requestsOf(budget).map((step) => this.once(`${step} requests`, () => this.ofRequest(step))),
       this.once(`messages in the queue ${queue}`, () => this.ofQueue(queue)),
@@ -183,3 +182,7 @@ export class Waits {
       : { grownMs: after - before, apartMs, samples: (published * partWindowMs) / 1000 / k };
   }
 }
+
+/** The queue whose backlog leaves a budget without a verdict; a name of no queue for other budgets. */
+export const queueBehind = (budget: Budget): string =>
+  "queue" in budget ? budget.queue : "book" in budget ? budget.book : "of" in budget ? budget.of : "";

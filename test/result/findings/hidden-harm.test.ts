@@ -165,7 +165,7 @@ services:
 budgets: [{id: up, figure: availability, steps: [page], min: 99%}]
 `);
   expect(all).toContainEqual(matching(/^12:00:1\d mysql is (saturated|rejecting)/));
-  expect(all).toContainEqual(matching(/^What would help: \d+ cores of each server of mysql instead of 2\./));
+  expect(all).toContainEqual(matching(/^What would help: \d+ cores in each server of mysql instead of 2\./));
 });
 
 test("A change that saves lost messages is advised, although they come late.", async () => {

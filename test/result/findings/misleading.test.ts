@@ -89,7 +89,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
 `);
   expect(all).toContainEqual(
     matching(
-      /^Cause: too few threads of each server of db, and too few connections from each server of api to db\. /,
+      /^Cause: too few threads in each server of db, and too few connections from each server of api to db\. /,
     ),
   );
   expect(all).toContainEqual(

@@ -46,8 +46,8 @@ test("A limit that is too high, and a size that is too small, are found.", async
   expect(await refuted(doubled(/(?<=The limit (?:lies between|is about) )\d+/))).toEqual([
     expect.stringMatching(/^The limit .*\(\w+ is missed with traffic\.load=/),
   ]);
-  expect(await refuted(doubled(/(?<=To carry about )\d+/))).toEqual([
-    expect.stringMatching(/^To carry .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
+  expect(await refuted(doubled(/(?<=To move the limit towards )\d+/))).toEqual([
+    expect.stringMatching(/^To move .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
   ]);
 });
 
@@ -122,4 +122,36 @@ test("Only the region that lacks servers gets more.", async () => {
   const { lines, refuted } = await capacity("--plan", "3");
   expect(lines.join(" ")).toContain("One simulation carried 150 requests/s with 1 more server of web");
   expect(await refuted()).toEqual([]);
+});
+
+test("Goals are not called met at a load that is only an estimate of the limit.", async () => {
+  const { lines } = await (await searched(SHOP.replace("50/s", "150/s"))).capacity();
+  expect(lines[0]).toMatch(/^Today’s traffic does not fit: the first goal breaks at about \d+ requests\/s/);
+});
+
+test("A comparison begins with the goal that only one side misses.", async () => {
+  const text = SHOP.replace("50/s", "95/s")
+    .replace("budgets:", "budgets:\n  - {id: mean, figure: meanLatency, step: page, max: 9s}")
+    .replace("500ms", "30ms");
+  const { lines } = await (await searched(text)).compare("services.web.servers=9");
+  expect(lines[0]).toMatch(/it is better: the p90 /);
+  expect(lines).toContain("Only A clearly misses the goal “fast”.");
+});
+
+test("A layout that was sized without the faults is not advised if it loses messages with them.", async () => {
+  const { capacity } = await searched(`
+version: 1
+name: orders
+defaults: neutral
+run: {to: 200s, scale: 1/1}
+traffic: {order: {background: [{from: 0s, to: 200s, rate: 15/s}]}}
+requests: {order: {does: [publish: mails]}}
+queues: {mails: {consumers: {all: 4}, calls: mailer, retries: 3, retryPause: 2s}}
+partners: {mailer: {serviceTime: 180ms, limit: 25/s, whenFull: refuse, timeout: 3s}}
+faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 40s}]
+budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]
+`);
+  const text = (await capacity()).lines.join(" ");
+  expect(text).toMatch(/with the faults, queues\.mails\.consumers=.* is no help \(loses/);
+  expect(text).not.toContain("more consumer");
 });

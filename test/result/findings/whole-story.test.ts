@@ -168,7 +168,7 @@ faults: [{kind: grayService, service: store, failures: 100%, at: 20s, for: 30s}]
 budgets: [{id: up, figure: availability, min: 99%}]
 `);
   expect(all).toContainEqual(
-    matching(/^\d+ of [\d,]+ page and post requests were answered without store\.$/),
+    matching(/^\d+ of [\d,]+ page and post requests were answered without a reply from store\.$/),
   );
 });
 

@@ -5,6 +5,7 @@ import { offeredUntil, REPORTED_MIN, WINDOW_MS, type Window } from "../../loss-w
 import { LOSS_SHARES } from "../../losses.ts";
 import { minus, msg, type SourcedNumber, sumAt, withText, withTimeText } from "../../message.ts";
 import { countText, durationText, percentText } from "../../number-text.ts";
+import { repeatedMessages } from "../../people-of.ts";
 import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
@@ -177,7 +178,9 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
         ? msg`${count(left)} ${noun} in the queue ${name} ${verb} lost or given up`
         : missing.value > 0
           ? msg`${count(left)} ${noun} in the queue ${name} ${verb} still not handled`
-          : msg`not all records of ${name} are right`;
+          : repeatedMessages(result, queue).value > 0
+            ? msg`some messages in the queue ${name} were handled twice`
+            : msg`not all records of ${name} are right`;
     return moment(result, endedMs, "open", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");

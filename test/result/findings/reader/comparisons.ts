@@ -503,9 +503,15 @@ export const COMPARISONS: readonly Form<Compared>[] = [
             : text.includes(what)),
       ) || "no run has left that out",
   ],
+  [
+    "The time-out frees the threads of (\\S+) that wait for lost calls",
+    ({ set }, from) =>
+      set.some((change) => change.startsWith(`services.${from}.`) && change.includes(".timeout=")) ||
+      "it sets no such time-out",
+  ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Do not use .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|A smaller increase may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Fewer than .+) may be enough|It helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

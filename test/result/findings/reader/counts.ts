@@ -148,6 +148,7 @@ function lastValues({ series, clock }: Json, family: string, name: string, metri
 
 /** Sentences that follow from the figures of the run alone. */
 export const COUNTS: readonly Form<Json>[] = [
+  ["Also, (.+)", (own, warning) => checked(COUNTS, own, `But ${warning}`)],
   [
     "But the queue (\\S+) was filling up at the end, so a longer run may miss goals",
     (own, queue) => lastValues(own, "queues", queue, /^depth$/).some((depth) => depth > 0) || "it is empty",

@@ -142,7 +142,10 @@ const areMissed = (asked: Asked, goals: string) => haveVerdict(asked, [[]], goal
 const FAR = [1 / 8, 1 / 3, 3, 8];
 
 const FORMS: readonly Form<Asked>[] = [
-  ["No goal is clearly missed", async (asked) => (await clearGoals(asked, false)).join() || true],
+  [
+    "(?:No goal is clearly missed|These runs miss no goal)",
+    async (asked) => (await clearGoals(asked, false)).join() || true,
+  ],
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["At the lower loads that were tried, some runs may still miss (.+), so no limit was found", areMissed],
   [
@@ -258,7 +261,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|Keep .+: other values may do harm|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

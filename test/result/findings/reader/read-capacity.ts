@@ -111,11 +111,12 @@ async function losesCampus(searched: Searched, campus: string, share: string): P
 }
 
 const RATE = `${COUNT} requests(?:/s| a second)`;
+const REACH = `(?:[Aa]ll goals are met up to|[Tt]he first goal breaks at( about)) ${RATE}`;
 const SIZE = String.raw`(\d+) [^,]+?`;
 
 const FORMS: readonly Form<Searched>[] = [
   [
-    `All goals are met up to (about )?${RATE}, (?:twice|([\\d.]+) (times|% more than)) today’s traffic`,
+    `${REACH}, (?:twice|([\\d.]+) (times|% more than)) today’s traffic`,
     (searched, about, rate, number, how) => {
       const factor = how === "" ? 2 : how === "times" ? Number(number) : 1 + Number(number) / 100;
       const rateOfFactor = factor * (searched.search.system?.own.perSecond ?? Number.NaN);
@@ -127,20 +128,20 @@ const FORMS: readonly Form<Searched>[] = [
     },
   ],
   [
-    `Today’s traffic does not fit: all goals are met only up to (about )?${RATE}`,
+    `Today’s traffic does not fit: ${REACH}`,
     (searched, about, rate) =>
       allOf(
         () => isMetUpTo(searched, about, rate),
         () => isTooMuch(searched, searched.base),
       ),
   ],
-  [`The plan (?:fits|does not fit): all goals are met (?:only )?up to (about )?${RATE}`, isMetUpTo],
+  [`The plan (?:fits|does not fit): ${REACH}`, isMetUpTo],
   [
     `The plan is ${COUNT}, ([\\d.]+) times today’s ${COUNT}`,
     (_, plan, factor, today) =>
       Math.abs((Number(factor) * numberIn(today)) / numberIn(plan) - 1) < 0.06 || "another factor",
   ],
-  [`Today’s traffic hardly fits: all goals are met up to (about )${RATE}`, isMetUpTo],
+  [`Today’s traffic hardly fits: ${REACH}`, isMetUpTo],
   [
     `All goals are met up to at least ${RATE}, and not at ${COUNT}`,
     (searched, low, high) =>
@@ -162,6 +163,7 @@ const FORMS: readonly Form<Searched>[] = [
         ...atLoad({ ...searched, base: [] }, Number(load) / ABOUT),
       ]),
   ],
+  ["Its traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
   [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
     `The limit (?:lies between ${COUNT} and|is about) ${RATE}`,
@@ -181,7 +183,7 @@ const FORMS: readonly Form<Searched>[] = [
       isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
   ],
   [
-    String.raw`To carry about ${RATE}, try .+ \(not simulated\)`,
+    String.raw`To move the limit towards ${RATE}, try .+ \(not simulated\)`,
     (searched, rate) =>
       isCarried(searched, [
         ...atRate(searched, rate, 1 / ABOUT),
@@ -220,9 +222,9 @@ const FORMS: readonly Form<Searched>[] = [
   [
     [
       "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
-      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the bottleneck, at .+)",
+      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part), at .+)",
       "But even where all goals are met, .+|These runs cannot promise .+|Longer runs, .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
-      "No bottleneck was found|This assumes .+|Not set in the file: .+|Its growth is limited: .+|More than .+ would not help: .+|Even .+ did not carry .+|Note: .+",
+      "No bottleneck was found|This assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|This is the limit with the scenario’s faults|Even .+ did not carry .+|Note: .+",
       "No tested value .+|They miss different goals.+|To find it, .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
     () => true,
