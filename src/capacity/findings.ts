@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { resizeOverrides } from "../ask/lacking.ts";
 import type { SystemPart } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
+import { mostlyDegradedText } from "../result/findings/caveat.ts";
 import { aloneText, partlyMet } from "../result/first/alone-text.ts";
 import { goalWords } from "../result/first/goal-words.ts";
 import { familyWord, partLabel } from "../result/first/words.ts";
@@ -41,8 +42,11 @@ export function findingsOf(
   const levers = sizeParametersOf(scenario);
   const atLimit = results[last];
   const alone = atLimit && partlyMet(atLimit);
+  // The gala degrades answers by design.
+  const degraded = atLimit && hasOnlyCustomRequests(scenario) ? mostlyDegradedText(atLimit) : undefined;
+  const caveat = alone ? aloneText(atLimit, alone) : degraded;
   return {
-    ...(alone && { caveat: plainText(aloneText(atLimit, alone)) }),
+    ...(caveat && { caveat: plainText(caveat) }),
     own: {
       load: scenario.traffic.load ?? 1,
       perSecond: roundFigure(begunTogether(scenario), "figure"),

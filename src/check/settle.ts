@@ -27,7 +27,7 @@ export function openText(open: Open, ofSeeds: (seeds: number) => string, runMs?:
   if (enough <= SEEDS_MAX) return `${WITHIN}: ${ofSeeds(enough)} would likely decide it`;
   return runMs === undefined || enough > LONGER_MAX * open.seeds
     ? `${WITHIN}, and more seeds would hardly help`
-    : `${WITHIN}: a run of ${durationText((runMs * enough) / open.seeds, 2)} would likely decide it`;
+    : `${WITHIN}: a run of ${durationText((runMs * enough) / open.seeds, 2)} would likely decide it, if any faults grow with it`;
 }
 
 /** A run that would have to be longer by a larger factor is no advice. */

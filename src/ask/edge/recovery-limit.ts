@@ -1,4 +1,6 @@
+import { range } from "d3-array";
 import type { Recovery } from "../../result/figures/figure.ts";
+import { SEEDS_MAX } from "../base-run.ts";
 import { type Edge, halve, twoDigits } from "../limit/edge.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
@@ -12,6 +14,8 @@ const CLOSE = 1.12;
 const BESIDE = [1.1, 2.2];
 /** Indexes of the seeds of the checks. The search uses the first seed. */
 const CHECK_SEEDS = [1, 2];
+/** Further seeds for a duration just below the limit. Two seeds often miss that a third of the runs stay down there. */
+const MORE_SEEDS = range(1 + CHECK_SEEDS.length, SEEDS_MAX);
 
 /** The shortest and the longest duration to try [ms]. */
 export function lengthsOf({ kind, lastsMs }: TroubleRuns["disturbance"]) {
@@ -80,7 +84,17 @@ async function checkedSide(
     const lastsMs = twoDigits(Math.min(longest, Math.max(shortest, factor * (endMs ?? 0))));
     const outcomes = await Promise.all(CHECK_SEEDS.map((seed) => runs.checked(1, lastsMs, [], seed)));
     found = { lastsMs, outcomes, isSure: outcomes.every((outcome) => outcome.how === how) };
+    if (found.isSure && factor < 1) found.isSure = await alwaysRecovers(runs, lastsMs);
     if (found.isSure) break;
   }
   return found;
+}
+
+/** Tries further seeds with the short runs of the search, if the system is small. */
+async function alwaysRecovers(runs: TroubleRuns, lastsMs: number): Promise<boolean> {
+  const { trials } = runs;
+  if (!trials.hasRunsToSpare || !(await runs.ownRun(0, 1)).isQuick) return true;
+  for (const seed of MORE_SEEDS.filter((one) => one < trials.setup.seeds.length))
+    if ((await runs.recovery(1, lastsMs, { seed })).how === "down") return false;
+  return true;
 }

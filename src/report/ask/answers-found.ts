@@ -46,7 +46,7 @@ export function triesTable(tries: readonly Tried[]) {
           : html`<span class="gauge">${bar(unansweredCount(attempt) / most, "var(--lost)")} ${countLabel(unansweredCount(attempt))}</span>`,
     ],
     ["over 10 s", ({ people }) => countLabel(total(people.waited))],
-    ["late", ({ people }) => countLabel(total(people.late))],
+    ["late or missing", ({ people }) => countLabel(total(people.late))],
     ["goals missed", (attempt) => goalsThat(attempt, "missed")],
     ["undecided", (attempt) => goalsThat(attempt, "edge")],
   ];

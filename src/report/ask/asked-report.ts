@@ -82,7 +82,7 @@ function repeatCommands({ tries, edge }: AskResult) {
   const commands = edge === undefined ? tries.map(({ command }) => command) : check;
   const lead =
     edge !== undefined
-      ? "In CI, this command fails once the system no longer recovers from that duration."
+      ? "In CI, this command fails once the system no longer recovers in time from the fault that the command sets."
       : tries.length === 1
         ? "This command repeats the run."
         : "Each command repeats the run with one of the changes.";

@@ -14,9 +14,9 @@ export function planSheet(plan: Plan): Markup {
     plan.switches.filter((preparedSwitch) => preparedSwitch.does === does);
   const idle = switchesThat("nothing").map(({ text }) => text);
   const { harmless = [] } = plan;
-  return html`${plan.isWorseTogether === true ? html`<p><strong>Set only one switch, the first if you can.</strong> Together they help less.</p>` : null}<ol class="switches">${[...switchesThat("helps"), ...switchesThat("harms")].map((preparedSwitch) => row(plan, preparedSwitch))}</ol>
+  return html`${plan.isWorseTogether === true ? html`<p><strong>Begin with the first switch.</strong> If it is set in time, it helps more than all of them together.</p>` : null}<ol class="switches">${[...switchesThat("helps"), ...switchesThat("harms")].map((preparedSwitch) => row(plan, preparedSwitch))}</ol>
 ${harmless.length === 0 ? null : html`<p>No goal is missed after ${listText(harmless, 8, "or")} alone.</p>`}
-${idle.length === 0 ? null : html`<p>No verdict changes with: ${withNbsp(listText(idle, 20))}.</p>`}`;
+${idle.length === 0 ? null : html`<p>No clear effect: ${withNbsp(listText(idle, 20))}.</p>`}`;
 }
 
 function row(plan: Plan, preparedSwitch: Switch): Markup {
@@ -25,7 +25,7 @@ function row(plan: Plan, preparedSwitch: Switch): Markup {
   // A switch that does harm may help at another time.
   const from = preparedSwitch.from ?? (preparedSwitch.does === "harms" ? plan.at : undefined);
   return html`<li class="${preparedSwitch.does}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
-<div><strong>${withNbsp(preparedSwitch.text)}</strong>${from === undefined ? null : html`, from ${from} on`}${preparedSwitch.back === undefined ? null : html`, and switch it back at ${preparedSwitch.back}`}
+<div><strong>${withNbsp(preparedSwitch.text)}</strong>${from === undefined ? null : html`, from ${from} on`}${preparedSwitch.back === undefined ? null : html`, ${preparedSwitch.does === "harms" ? "until" : "and switch it back at"} ${preparedSwitch.back}`}
 <p>${withNbsp(preparedSwitch.effect)}${against.length === 0 ? null : html`<br>against ${listText(against, 8)}`}</p></div>
 ${preparedSwitch.does === "helps" ? usefulTime(plan, preparedSwitch) : null}</li>
 `;
@@ -38,7 +38,11 @@ function usefulTime({ at, to }: Plan, { keepsUntil, helpsUntil }: Switch): Marku
   const shareOf = (time: string | null) =>
     time === null || to === undefined ? 0 : secondsAfter(at, time) / Math.max(1, secondsAfter(at, to));
   const half =
-    helpsUntil === null || helpsUntil === last ? null : html`<br>half as effective at ${helpsUntil}`;
+    keepsUntil === null
+      ? html`<br>for half of this effect`
+      : helpsUntil === null || helpsUntil === last
+        ? null
+        : html`<br>half as effective at ${helpsUntil}`;
   return html`<p class="until">by <strong>${last}</strong>${half}${to === undefined ? null : bar(shareOf(keepsUntil), shareOf(helpsUntil))}</p>`;
 }
 

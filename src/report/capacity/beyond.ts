@@ -37,7 +37,11 @@ function beyondLoad(result: CapacityResult, limit: number): { title: string; tex
   const clearly = loads.findIndex((load) => load >= 1.05 * limit);
   // A load with a single run may have been lucky, so a lower load counts if it fared worse.
   const beyond = range(clearly, -1, -1).filter((i) => (loads[i] ?? 0) > limit);
-  const at = least(beyond, (i) => system?.loads[i]?.answered) ?? -1;
+  // A system may collapse only somewhat further on.
+  const cliff = loads.findIndex(
+    (load, i) => load > limit && 1 - (system?.loads[i]?.answered ?? 1) > CLIFF * (1 - limit / load) + WAITING,
+  );
+  const at = cliff < 0 ? (least(beyond, (i) => system?.loads[i]?.answered) ?? -1) : cliff;
   const [load, answered] = [loads[at], system?.loads[at]?.answered];
   if (axis !== LOAD || load === undefined || answered === undefined) return undefined;
   const unanswered = 1 - answered;
@@ -47,19 +51,19 @@ function beyondLoad(result: CapacityResult, limit: number): { title: string; tex
     tested.points[at]?.figures[tested.figures.findIndex(({ id, budgeted }) => budgeted && id === first)];
   // The sentence already has the answered share, so only a latency is added.
   const value =
-    figure == null || budget?.unit !== "ms"
+    figure == null || budget?.unit !== "ms" || figure.estimate <= (budget.max ?? 0)
       ? ""
       : `; “${first}” is at ${figureText(figure.estimate, budget.unit, budget.max, budget.min)}`;
   return {
     title: isCliff
       ? "Beyond the limit, it collapses"
       : unanswered > WAITING
-        ? "Beyond the limit, only the excess is lost"
+        ? "Just beyond the limit, only the excess is lost"
         : budget?.unit === "ms" && (figure?.estimate ?? 0) > SLOW * (budget.max ?? 0)
           ? "Beyond the limit, waits grow fast"
-          : budget?.unit !== "ms" && unanswered > FEW
+          : unanswered > FEW
             ? "Beyond the limit, some go unanswered"
-            : "Beyond the limit, it gets slower",
+            : "Just beyond the limit, it gets slower",
     text: `At ${valueTexts(result, { number: load, text: String(load) })[1]}, ${answeredText(answered)}${value}.`,
   };
 }

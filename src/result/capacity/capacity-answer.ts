@@ -1,7 +1,7 @@
 import { clip, plainLine, wrapped } from "../terminal-text.ts";
 import { LOAD } from "./axis.ts";
 import type { CapacityResult } from "./capacity-result.ts";
-import { loadAnswer, proofCommand } from "./load-words.ts";
+import { faultsText, loadAnswer, proofCommand } from "./load-words.ts";
 import { goalText, type SearchAnswer, sureText, valueTexts } from "./search-words.ts";
 import { valueAnswer } from "./value-words.ts";
 
@@ -26,7 +26,10 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
   return {
     ...{ ...answer, figure, more: [], tone: answer.tone === "bad" ? "bad" : "warn" },
     headline: `${opening} clear limit: a goal is missed at ${missed}, but not at ${met}`,
-    details: [`Plan for ${find === "largest" ? "less" : "more"} than ${missed}.`],
+    details: [
+      `Plan for ${find === "largest" ? "less" : "more"} than ${missed}.`,
+      ...(system && axis === LOAD ? faultsText(system) : []),
+    ],
   };
 }
 

@@ -98,7 +98,8 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       ...answer(
         "warn",
         `All goals are met up to at least ${perSecondText(system, low)} requests/s, and not at ${perSecondText(system, high)}`,
-        "More runs (--runs) narrow this range.",
+        ...(load > high ? [`${plan === null ? "Today’s traffic" : "The plan"} does not fit.`] : []),
+        "More runs (--runs) may narrow this range.",
       ),
       figure: perSecondText(system, low),
     };
@@ -174,7 +175,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     // A scaling rule may exceed the limit already, so that no number of servers is known to fit.
     return most.count > count
       ? [
-          `${full}. There is room for at most ${countText(most.count)} ${what} (now ${countText(count)}): ${most.why}.`,
+          `${full}. There is room for at most ${countText(most.count)} ${what} (now ${countText(count)}). Beyond that, ${most.why}.`,
         ]
       : [`${full}. Its growth is limited: ${most.why}.`];
   }
@@ -210,7 +211,7 @@ const isMany = (name: string): boolean =>
   !PART_KINDS.some(({ one }) => name.startsWith(`${one} `)) && /s$/.test(name.replace(/ between .*/, ""));
 
 /** That the limit is the one with the scenario's faults, or the reason for leaving them out. */
-function faultsText({ withoutFaults, parts }: System): string[] {
+export function faultsText({ withoutFaults, parts }: System): string[] {
   if (withoutFaults === undefined)
     return parts[0]?.full?.when
       ? ["This is the limit with the scenario’s faults. Ask “room” for the limit without them."]

@@ -71,7 +71,7 @@ export function mixAnswer(result: MixResult): SearchAnswer {
         ? "It meets all budgets by estimate. A proof needs more runs (--runs)."
         : sure === cheapest
           ? `This is proven: all budgets pass with their confidence, over ${seeds} seeds.`
-          : `A slightly larger mix is proven, ${mixText(result, sure)} for ${amountText(sure.cost)}: all its budgets pass with their confidence, over ${seeds} seeds.`,
+          : `A larger mix is proven, ${mixText(result, sure)} for ${amountText(sure.cost)}: all its budgets pass with their confidence, over ${seeds} seeds.`,
       boundSentence(result, cheapest, runs),
     ],
   };

@@ -77,7 +77,9 @@ export function missAt(
   // A goal can be missed although its figure is within the limit, because the figure would grow in a longer run.
   if (isWithin) return `${missed} in a longer run: more requests arrive than are served`;
   if (estimate === undefined) return `${missed}: it has no end in sight${limit}`;
-  return `${missed}: ${figureText(estimate, unit, max, min)}${limit}`;
+  // The words of a goal count the unanswered requests, and its figure the answered ones.
+  const isOfAnswers = words !== undefined && unit === "share" && min !== null;
+  return `${missed}: ${figureText(estimate, unit, max, min)}${isOfAnswers ? " are answered" : limit}`;
 }
 
 /** The part with the highest utilisation, for the end of a sentence: "; web servers 97 % busy". */

@@ -60,7 +60,7 @@ export const systemSchema = z.strictObject({
   needs: z.array(needSchema),
   /** Parts whose load the scenario does not limit, with the limits that it could have: "cores", "threads". Older results lack them. */
   unlimited: z.array(z.strictObject({ name: z.string(), limits: z.array(z.string()) })).optional(),
-  /** A kind of requests that would miss a met goal if it were judged alone, as a clause that fits after "but". */
+  /** Harm that the met goals hide, as a clause that fits after "but". */
   caveat: z.string().optional(),
   /** The kinds of parts, in the order in which they are full. */
   parts: z.array(part),

@@ -89,7 +89,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       "warn",
       high,
       `The limit lies between ${valueTexts(result, low)[0]} and ${valueWords(high)}`,
-      "More runs (--runs) narrow this range.",
+      "More runs (--runs) may narrow this range.",
     );
   // Only a whole number was run as it is. At an estimate, about half of the runs miss a goal.
   const sure = proven !== null ? (isCounted ? at : proven.at) : find === "largest" ? low : high;

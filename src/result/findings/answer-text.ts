@@ -106,7 +106,7 @@ const LISTED = {
   /** Faults that miss no goal without the others. */
   harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still do harm. */
-  noFix: (all) => `These settings meet no missed goal, from an eighth to 8 times their value: ${names(all)}.`,
+  noFix: (all) => `None of these settings fixes a goal, from an eighth to 8 times its value: ${names(all)}.`,
   /** More or faster retries, and more room to wait in. */
   risky: (all) =>
     `Another value of ${names(all, "or")} met a goal in one run. It is not advised, because retries and queues can prolong an overload.`,

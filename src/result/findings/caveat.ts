@@ -142,7 +142,7 @@ function unjudgedLossesText(result: Result): Sentence | undefined {
   );
 }
 
-function mostlyDegradedText(result: Result): Sentence | undefined {
+export function mostlyDegradedText(result: Result): Sentence | undefined {
   const most = mostReduced(result);
   if (most === undefined || most.share.value <= LOSS_SHARES.most) return undefined;
   const isAll = result.totals[most.step].answered.full === 0;

@@ -187,7 +187,7 @@ const FORMS: readonly Form<Asked>[] = [
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR)),
   ],
   [
-    "These settings meet no missed goal, from an eighth to 8 times their value: (.+)",
+    "None of these settings fixes a goal, from an eighth to 8 times its value: (.+)",
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR), [false]),
   ],
   [

@@ -163,6 +163,7 @@ const FORMS: readonly Form<Searched>[] = [
         ...atLoad({ ...searched, base: [] }, Number(load) / ABOUT),
       ]),
   ],
+  ["Today’s traffic does not fit", (searched) => isTooMuch(searched, searched.base)],
   ["Its traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
   [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
@@ -224,7 +225,7 @@ const FORMS: readonly Form<Searched>[] = [
       "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part), at .+)",
       "But even where all goals are met, .+|These runs cannot promise .+|Longer runs, .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
-      "No bottleneck was found|This assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|This is the limit with the scenario’s faults|Even .+ did not carry .+|Note: .+",
+      "No bottleneck was found|This assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|The plan does not fit|This is the limit with the scenario’s faults|Even .+ did not carry .+|Note: .+",
       "No tested value .+|They miss different goals.+|To find it, .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
     () => true,
