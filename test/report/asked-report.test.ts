@@ -43,7 +43,9 @@ test("the table of runs leaves out columns of zeros, but always has the missed g
     columns: ["run", "seeds", "no answer", "goals missed"],
     bars: 2,
   });
-  expect(table(tried("as it was", 5), tried("without the cut line", 0, 7)).columns).toContain("late");
+  expect(table(tried("as it was", 5), tried("without the cut line", 0, 7)).columns).toContain(
+    "late or missing",
+  );
 });
 
 test("a table with a single run has no bars, because there is nothing to compare", () => {
