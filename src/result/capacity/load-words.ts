@@ -122,7 +122,7 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   return answer(
     tone,
     `The plan fits${result.proven === null ? " by estimate" : ""}: ${reach}`,
-    `That is ${timesWords(most / plan.load)} the plan, and ${timesWords(most / own.load)} ${today}.`,
+    `The limit is ${timesWords(most / plan.load)} the plan, and ${timesWords(most / own.load)} ${today}.`,
   );
 }
 
