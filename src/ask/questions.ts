@@ -36,7 +36,7 @@ export const QUESTIONS = {
   plan: {
     asks: "which action should operators take, how soon, and which never?",
     isOnPage: true,
-    load: () => import("./plan.ts"),
+    load: () => import("./plan/plan.ts"),
   },
   settings: {
     asks: "which values of a timeout, retry, pool or breaker meet all goals?",

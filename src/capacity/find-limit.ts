@@ -12,10 +12,11 @@ import {
   type CapacityResult,
   type Place,
 } from "../result/capacity/capacity-result.ts";
-import { nounAt, partText } from "../result/capacity/size-words.ts";
+import { atText } from "../result/capacity/search-words.ts";
+import { nounAt } from "../result/capacity/size-words.ts";
 import type { System } from "../result/capacity/system.ts";
 import { isVague } from "../result/capacity/vague.ts";
-import { factorText } from "../result/number-text.ts";
+import { goalsText } from "../result/findings/verdict-text.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { overloadsOf } from "../run/settling/overload.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
@@ -23,7 +24,8 @@ import type { Scenario } from "../scenario/scenario.ts";
 import type { Range } from "../scenario/units/range.ts";
 import { connectionsAssumed } from "./connections-assumed.ts";
 import { fittingRange } from "./fitting-range.ts";
-import { breaksBetween, checkAt, type Found, RUNS_MIN, search } from "./search.ts";
+import { checkAt } from "./proof.ts";
+import { breaksBetween, type Found, RUNS_MIN, search, searchInside } from "./search.ts";
 import { RUNS_BESIDE, systemOf } from "./system.ts";
 import { measure, overloads, type SearchContext, tableOf, tellKnown } from "./trying.ts";
 
@@ -57,8 +59,10 @@ export async function findLimit(
       return measure(searching, [axis], wanted, isArchitecture);
     },
     known,
+    searching.spareRuns,
   );
   const searched = await search(tested, endSeeds);
+  const inside = searched.status === "none holds" && axis !== LOAD ? await searchInside(tested) : undefined;
   const least =
     searched.status === "all hold" && isArchitecture && nounAt(axis) !== undefined
       ? await provenLeast(tested, (x) => trials.isValid(overridesOf([axis], [range.text(x)])))
@@ -80,9 +84,14 @@ export async function findLimit(
     at: found.bracket?.at ?? (status === "none holds" ? span.low : span.last),
     isFound: found.bracket !== undefined && !isVague(found.bracket),
     isProven: proven !== undefined,
+    answer:
+      proven?.x ??
+      found.bracket?.good ??
+      (status !== "all hold" ? undefined : axis === LOAD ? span.last : span.low),
   });
   const broken = found.bracket === undefined ? [] : brokenBefore(tested, found.bracket);
   const first = found.bracket && firstSeen(tested, table, found.bracket);
+  const isGrowing = found.bracket !== undefined && isMissedOnlyLater(tested, table, found.bracket);
   const budgets = budgetsOf(tested, found, broken, first);
   const isDownwards = found.bracket !== undefined && found.bracket.bad < found.bracket.good;
   const next = budgets.find(({ id, breaks }) => breaks !== null && id !== first && !broken.includes(id));
@@ -104,16 +113,20 @@ export async function findLimit(
     ...(least !== undefined && { isLeast: true as const }),
     ...limit,
     ...(found.gap !== undefined && { gap: placeOf(span, found.gap) }),
+    ...(inside !== undefined && { inside: placeOf(span, inside) }),
     proven: proven === undefined ? null : { at: placeOf(span, proven.x), seeds: proven.seeds },
     first: first ?? null,
+    ...(isGrowing && { isGrowing }),
     next: next?.id ?? null,
     budgets,
     runs: tested.runs,
     notes: [
       ...[...notes, ...overloads(tested, isDownwards ? tested.values.reverse() : tested.values)].map((note) =>
-        withUnit(note, axis),
+        withUnit(note, axis, system),
       ),
-      ...(broken.length > 0 ? [`broken before the limit, as warnings may be: ${broken.join(", ")}`] : []),
+      ...(broken.length > 0
+        ? [`warnings do not limit the search. Missed before the limit: ${goalsText(broken)}`]
+        : []),
     ],
     ...(system && { system }),
     values: tested.values,
@@ -121,14 +134,11 @@ export async function findLimit(
   };
 }
 
-/** The search knows its values only as numbers: "at 2 times the traffic," for "at 2". */
-const withUnit = (note: string, axis: string): string =>
-  note.replace(/^at ([\d.]+) /, (bare, value: string) =>
-    axis === LOAD
-      ? `at ${factorText(Number(value))} times the traffic, `
-      : nounAt(axis)
-        ? `with ${partText(axis, value)}, `
-        : bare,
+/** The search knows its values only as numbers: "at 140 requests a second," for "at 2". */
+const withUnit = (note: string, axis: string, system: System | undefined): string =>
+  note.replace(
+    /^at (\S+) /,
+    (_, text: string) => `${atText({ axis, system }, { text, number: Number(text) })}, `,
   );
 
 /** Up to this many sizes, each is run, so that the answer can say what it would mean. */
@@ -182,6 +192,15 @@ function firstSeen(tested: SearchRuns, table: SweepResult, { first, bad }: Brack
   const isSeen = beyond.some(({ id, value }) => id === first && value > 1);
   return isSeen || most.id === "" ? first : most.id;
 }
+
+/** Whether no figure is beyond its limit just beyond the limit, where goals count as missed because waits keep growing. */
+const isMissedOnlyLater = (tested: SearchRuns, table: SweepResult, { bad }: Bracket): boolean =>
+  overloads(tested, [bad]).length > 0 &&
+  tested.budgets.every(
+    (budget) =>
+      budget.severity === "warn" ||
+      sharesOfLimit(table, budget).some(({ text, value }) => text === tested.span.text(bad) && value <= 1),
+  );
 
 function limitOf(span: SearchAxis, bracket: Bracket | undefined): Pick<CapacityResult, "find" | "limit"> {
   if (bracket === undefined) return { find: null, limit: null };

@@ -1,7 +1,6 @@
 import { SEEDS, windowOf } from "../ask/base-run.ts";
 import { mergeOverrides, type Overrides } from "../ask/overrides.ts";
 import { rejectionOf } from "../ask/setting-changes/regression.ts";
-import { faultsUnderSuspicion } from "../ask/suspects.ts";
 import { Trials } from "../ask/trials.ts";
 import type { Window } from "../execute/task.ts";
 import { LOAD } from "../result/capacity/axis.ts";
@@ -16,19 +15,15 @@ import { findLimit } from "./find-limit.ts";
 import { rangeAroundLimit } from "./load-range.ts";
 import { RUNS_MIN } from "./search.ts";
 import { RUNS_BESIDE } from "./system.ts";
-import type { SearchContext } from "./trying.ts";
+import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
 /** Maximum number of runs of a search for a load, besides those for the limit. */
 export function runsBeside(scenario: AnyScenario, window: Window): number {
   const architecture = architectureOf(scenario);
   return (
-    RUNS_BESIDE + (architecture !== undefined && suspects(architecture, window).length > 0 ? 2 * SEEDS : 0)
+    RUNS_BESIDE +
+    (architecture !== undefined && faultlessOverrides(architecture, window).length > 0 ? 2 * SEEDS : 0)
   );
-}
-
-function suspects(architecture: Scenario, window: Window): string[] {
-  const { fromMs, toMs } = windowOf(architecture, window);
-  return faultsUnderSuspicion(architecture, fromMs, toMs).flatMap(({ sets }) => sets);
 }
 
 /**
@@ -39,7 +34,7 @@ function suspects(architecture: Scenario, window: Window): string[] {
 export async function findLoad(range: Range | undefined, searching: SearchContext): Promise<CapacityResult> {
   const { trials, flags, command, runsMax } = searching;
   const architecture = architectureOf(trials.scenarioAt([]));
-  const sets = architecture === undefined ? [] : suspects(architecture, trials.setup.window);
+  const sets = architecture === undefined ? [] : faultlessOverrides(architecture, trials.setup.window);
   const isFaulty = sets.length > 0;
   const whole = await searchLoads(
     range,
@@ -68,7 +63,7 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
       notes: [`without its faults, all goals are met up to about ${most} times its traffic`, ...whole.notes],
     };
   }
-  const withoutFaults = brokenThroughout(whole).map(({ id }) => id);
+  const missed = brokenThroughout(whole).map(({ id }) => id);
   const { larger } = found.system;
   const harm = larger && architecture && (await harmWithFaults(trials, architecture, larger.sets));
   return {
@@ -77,7 +72,12 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
       ...(harm ? [`with the faults, ${larger.sets.join(" and ")} is no help (${harm})`] : []),
       ...found.notes,
     ],
-    system: { ...found.system, withoutFaults, larger: harm ? null : larger },
+    system: {
+      ...found.system,
+      withoutFaults: missed,
+      lowestWithFaults: whole.values?.[0],
+      larger: harm ? null : larger,
+    },
   };
 }
 

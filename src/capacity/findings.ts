@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { resizeOverrides } from "../ask/lacking.ts";
 import type { SystemPart } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
-import { mostlyDegradedText } from "../result/findings/caveat.ts";
+import { warningText } from "../result/findings/caveat.ts";
 import { aloneText, partlyMet } from "../result/first/alone-text.ts";
 import { goalWords } from "../result/first/goal-words.ts";
 import { familyWord, partLabel } from "../result/first/words.ts";
@@ -41,12 +41,7 @@ export function findingsOf(
   const parts = isOfLoad ? busyByLoad(results, last) : results.map((result) => busyParts(result, () => true));
   const levers = sizeParametersOf(scenario);
   const atLimit = results[last];
-  const alone = atLimit && partlyMet(atLimit);
-  // The gala degrades answers by design.
-  const degraded = atLimit && hasOnlyCustomRequests(scenario) ? mostlyDegradedText(atLimit) : undefined;
-  const caveat = alone ? aloneText(atLimit, alone) : degraded;
   return {
-    ...(caveat && { caveat: plainText(caveat) }),
     own: {
       load: scenario.traffic.load ?? 1,
       perSecond: roundFigure(begunTogether(scenario), "figure"),
@@ -76,6 +71,22 @@ export function findingsOf(
       );
     },
   };
+}
+
+/** The warnings that a check would print about the runs at a value, as a clause. */
+export function caveatAt(
+  scenario: Scenario,
+  result: Result | undefined,
+  runs: readonly Replication[],
+): string | undefined {
+  const alone = result && partlyMet(result);
+  if (alone) return plainText(aloneText(result, alone));
+  // The gala degrades answers by design.
+  const warned = hasOnlyCustomRequests(scenario) ? runs.filter(({ caveats }) => caveats) : [];
+  const text = warningText(warned[0]?.caveats);
+  return (
+    text && (warned.length < runs.length ? `${text} (in ${warned.length} of ${runs.length} runs)` : text)
+  );
 }
 
 /** Texts of the goals, by the ids of their budgets. */

@@ -2,7 +2,6 @@ import { mergeOverrides, type Overrides } from "../ask/overrides.ts";
 import { amountOf } from "../ask/sizing.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import {
-  BUSY_MIN,
   type Larger,
   largestUseful,
   nextFull,
@@ -13,13 +12,13 @@ import { roundFigure } from "../result/round-figure.ts";
 import type { SystemFindings } from "./seen.ts";
 import { type SearchContext, tryOnce } from "./trying.ts";
 
-/** Factors by which the computed sizes are enlarged, in turn, until a run meets all goals. A layout without a run gets `UNTRIED`. */
+/** Factors by which the computed sizes are enlarged, in turn, until a run meets all goals. The layout for the next bottleneck gets `NEXT_MARGIN`. */
 export const MARGINS = [1, 1.06, 1.15];
-const UNTRIED = 1.06;
+const NEXT_MARGIN = 1.06;
 
 /**
  * The layout that handles the wanted load, tested by runs. If today's layout handles it, the function returns the layout that relieves the
- * next bottleneck, mostly without a run.
+ * next bottleneck.
  */
 export async function largerFor(
   searching: SearchContext,
@@ -31,14 +30,12 @@ export async function largerFor(
 ): Promise<System["larger"]> {
   if (wanted <= limit) {
     const next = nextFull(parts, limit);
-    const layout = layoutFor(findings, parts, next, UNTRIED, next);
-    // If the busiest part is far from full at the limit, a fault may decide the limit, and more of the part may not move it.
-    const isGuess = (parts[0]?.full?.busy ?? 1) < BUSY_MIN;
-    if (layout === undefined || !isGuess || runsMax < 1 || !searching.trials.isValid(layout.sets))
-      return layout ?? null;
-    const load = roundFigure(Math.sqrt(limit * next), "figure");
+    const layout = layoutFor(findings, parts, next, NEXT_MARGIN, next);
+    if (layout === undefined || runsMax < 1 || !searching.trials.isValid(layout.sets)) return layout ?? null;
+    // The next part is full at `next`, so goals are missed before that load.
+    const load = roundFigure(Math.max(Math.sqrt(limit * next), next / NEXT_MARGIN), "figure");
     const { holds } = await tryOnce(searching, [...layout.sets, `${LOAD}=${load}`]);
-    return holds ? layout : { ...layout, load, holds };
+    return { ...layout, load, holds };
   }
   let found: Larger | undefined;
   for (const margin of MARGINS.slice(0, runsMax)) {

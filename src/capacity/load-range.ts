@@ -22,11 +22,8 @@ const [BELOW, ABOVE] = [0.9, 1.06];
 /** The range ends this factor beyond a missed goal, because other seeds may meet it there. */
 const FURTHER = 1.2;
 
-/** The scenario's own `traffic.load`, and the highest load that is always tried. */
-export function usualLoads(
-  scenario: AnyScenario,
-  plan: SearchContext["plan"],
-): { own: number; high: number } {
+/** The scenario's own `traffic.load`, the planned one or 0, and the highest load that is always tried. */
+export function usualLoads(scenario: AnyScenario, plan: SearchContext["plan"]) {
   const own = byKind(scenario, {
     architecture: ({ traffic }) => traffic.load ?? 1,
     lab: ({ traffic }) => traffic?.load ?? 1,
@@ -34,7 +31,13 @@ export function usualLoads(
   const architecture = architectureOf(scenario);
   const planned =
     architecture === undefined ? 0 : (plan?.({ load: own, perSecond: begunTogether(architecture) }) ?? 0);
-  return { own, high: Math.max(2 * own, BEYOND_PLAN * planned) };
+  return { own, planned, high: Math.max(2 * own, BEYOND_PLAN * planned) };
+}
+
+/** The override that sets the planned load, for a search that varies something else. */
+export function overridesForPlan(scenario: AnyScenario, plan: SearchContext["plan"]): string[] {
+  const { planned } = usualLoads(scenario, plan);
+  return planned > 0 ? overridesOf([LOAD], [plainDecimal(rounded(planned))]) : [];
 }
 
 export const loadsBetween = (low: number, high: number): Range => ({

@@ -6,7 +6,7 @@ import { architectureOf } from "../scenario/by-kind.ts";
 import type { SearchContext } from "./trying.ts";
 
 /**
- * The run at the tested value next to the limit, where all goals are met; at the limit of the range if it has none. The search has done this
+ * The run at the proven value, or else at the tested value next to the limit, where all goals are met; at the limit of the range if it has none. The search has done this
  * run already. Undefined for labs, and for an answer that leaves out the scenario's faults.
  */
 export async function runAtLimit(
@@ -23,7 +23,7 @@ export async function runAtLimit(
   // More of a size is better, more load is worse.
   const isLowest =
     find === "smallest" || (limit === null && (status === "all hold") === (system.varied !== undefined));
-  const number = isLowest ? Math.min(...within) : Math.max(...within);
+  const number = found.proven?.at.number ?? (isLowest ? Math.min(...within) : Math.max(...within));
   const text = found.tested.plan.points[numbers.indexOf(number)]?.values[0];
   if (text === undefined) return undefined;
   const at = [from, to].find((end) => end.number === number) ?? { number, text };

@@ -3,7 +3,7 @@ import type { System, SystemPart } from "../result/capacity/system.ts";
 import type { TestedLoad } from "./parts-full.ts";
 
 /** Findings of a search about the parts of a system, for either kind of scenario. */
-export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" | "unlimited" | "caveat"> {
+export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" | "unlimited"> {
   /** The tested values in order. */
   readonly tried: readonly TestedLoad[];
   /** The share of answered requests at each value, for labs, whose runs do not count users' requests. */

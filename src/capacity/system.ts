@@ -12,14 +12,14 @@ import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import { placesAt } from "../scenario/places-at.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
-import { answeredIn, findingsOf } from "./findings.ts";
+import { answeredIn, caveatAt, findingsOf } from "./findings.ts";
 import { lastFitting } from "./fitting-range.ts";
 import { labFindings } from "./lab-findings.ts";
 import { largerFor, MARGINS } from "./larger.ts";
 import { withoutCampus } from "./lost-campus.ts";
 import { fullAt, type TestedLoad } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
-import type { SearchContext } from "./trying.ts";
+import { faultlessOverrides, type SearchContext, tryOnce } from "./trying.ts";
 
 /** The limit that a search found. */
 interface Limit {
@@ -31,6 +31,8 @@ interface Limit {
   /** Whether a limit was found, and whether a value near it passed a check. */
   readonly isFound: boolean;
   readonly isProven: boolean;
+  /** The tested value that the answer calls safe. */
+  readonly answer: number | undefined;
 }
 
 /** Maximum number of runs, besides those for the limit. */
@@ -61,7 +63,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     lab: async (lab) => labFindings(lab, values, table),
   });
   if (seen === undefined) return undefined;
-  const { own, goals, needs, unlimited = [], caveat, tried, answered } = seen;
+  const { own, goals, needs, unlimited = [], tried, answered } = seen;
   const planned = plan === undefined ? null : rushAt(own, plan(own));
   const parts = isOfLoad
     ? partsByLoad(seen, limit).map((part) => withMost(searching, seen, part))
@@ -69,12 +71,25 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   const wanted = (planned ?? own).load;
   const [first] = results;
   const night = architectureOf(scenario);
-  const runsLeft = searching.runsMax - tested.runs;
+  const runsLeft = searching.runsMax + tested.spareRuns - tested.runs;
+  const caveat =
+    night && limit.answer !== undefined
+      ? caveatAt(night, results[values.indexOf(limit.answer)], tested.replications(limit.answer))
+      : undefined;
+  const faultless = night === undefined ? [] : faultlessOverrides(night, trials.setup.window);
+  const hasFaults = faultless.length > 0;
+  const isHopeless = !isOfLoad && values.every((x) => tested.breaks(x));
   return {
     ...{ own, plan: planned, goals, needs, parts, command },
     bill: billOf(scenario) ?? null,
     ...(unlimited.length > 0 && { unlimited }),
     ...(caveat !== undefined && { caveat }),
+    ...(hasFaults && { hasFaults }),
+    ...(night?.sets.count === 1 && { hasOneSet: true }),
+    ...(hasFaults &&
+      isHopeless &&
+      runsLeft > 0 &&
+      (await tryOnce(searching, faultless)).holds && { isMetWithoutFaults: true }),
     ...(isOfLoad ? {} : variedIn(searching, scenario, axis, span)),
     loads: tried.map((testedLoad, place) => ({
       answered: figure(answered?.[place] ?? answeredIn(tested.replications(testedLoad.load))),

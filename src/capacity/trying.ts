@@ -1,6 +1,7 @@
 import { windowOf } from "../ask/base-run.ts";
 import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
+import { faultsUnderSuspicion } from "../ask/suspects.ts";
 import type { Trials } from "../ask/trials.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
@@ -12,6 +13,7 @@ import { budgetIdOf } from "../result/first/goal-words.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import { makePlan } from "../sweep/make-plan.ts";
 import { tabulate } from "../sweep/tabulate.ts";
 import { answeredIn } from "./findings.ts";
@@ -21,6 +23,8 @@ export interface SearchContext {
   readonly trials: Trials<Window>;
   readonly limits: readonly Limit[];
   readonly runsMax: number;
+  /** Number of further runs that are allowed if runs are short. */
+  readonly spareRuns?: number;
   /** Command-line options that apply to all runs. */
   readonly flags: readonly string[];
   /** The command of this search, without its ranges. */
@@ -103,4 +107,10 @@ export async function tryOnce(
     holds: missed?.length === 0,
     answered: roundFigure(answeredIn(outcome?.replications ?? []), "figure"),
   };
+}
+
+/** The overrides that leave out the faults of a run. */
+export function faultlessOverrides(scenario: Scenario, window: Window): string[] {
+  const { fromMs, toMs } = windowOf(scenario, window);
+  return faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ sets }) => sets);
 }

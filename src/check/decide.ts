@@ -12,6 +12,10 @@ const SEEDS_MIN = 20;
 /** Runs with fewer events take about a second. */
 const SHORT_EVENTS = 1.5e6;
 
+/** Whether a run is short, and its retries or warnings suggest that a few other seeds fare far worse. */
+export const mayHideCollapse = ({ isRetrying, mayRetry, caveats, events }: Replication): boolean =>
+  (isRetrying || mayRetry || caveats !== undefined) && events < SHORT_EVENTS;
+
 const isMissed = ({ estimate, max, min }: Verdict): boolean =>
   estimate !== null && marginOf(estimate, max, min) < 0;
 
@@ -65,10 +69,7 @@ export class Decision {
   private mayTip({ verdict, max }: Verdict): boolean {
     return (
       verdict === "pass" &&
-      this.seen.some(
-        ({ isRetrying, caveats, events }) =>
-          (isRetrying || caveats !== undefined || max === 0) && events < SHORT_EVENTS,
-      )
+      this.seen.some((run) => mayHideCollapse(run) || (max === 0 && run.events < SHORT_EVENTS))
     );
   }
 

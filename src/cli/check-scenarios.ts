@@ -184,5 +184,5 @@ function caveatOf(replications: readonly Replication[]): string | undefined {
   const runs = `${warned.length < replications.length ? `${warned.length} of` : "all"} ${replications.length} runs`;
   return warned.every(({ caveat }) => caveat === first.caveat) && warned.length === replications.length
     ? `But ${runs} have this warning: ${first.caveat}.`
-    : `But ${runs} have a warning. With seed ${first.seed}, ${first.caveat}.`;
+    : `But ${runs} have a warning, such as this (--seed=${first.seed}): ${first.caveat}.`;
 }

@@ -4,7 +4,7 @@ import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Caveat, Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
-import { caveatsOf, hasRetries } from "../result/findings/caveat.ts";
+import { caveatsOf, hasRetries, mayRetryInFault } from "../result/findings/caveat.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
@@ -44,6 +44,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       people,
       needs,
       isRetrying,
+      mayRetry,
       caveats = [],
       encode,
     } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
@@ -61,6 +62,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       ...(people === undefined ? {} : { people }),
       ...(needs === undefined ? {} : { needs }),
       ...(isRetrying === true && { isRetrying }),
+      ...(mayRetry === true && { mayRetry }),
       ...(caveats.length > 0 && { caveats }),
     };
     return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
@@ -79,6 +81,7 @@ interface RunData {
   people?: People;
   needs?: Result["needs"];
   isRetrying?: boolean;
+  mayRetry?: boolean;
   caveats?: Caveat[];
   /** The text of result.json. */
   encode: () => string;
@@ -97,6 +100,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     people: peopleOf(result),
     needs: result.needs,
     isRetrying: hasRetries(result),
+    mayRetry: mayRetryInFault(result),
     caveats: caveatsOf(result),
     encode: () => encodeResult(result),
   };

@@ -29,8 +29,8 @@ const share = (isMet: boolean) => ({ core: isMet ? 1 : 0.9 });
 test("A duration is not promised with “up to” if a shorter fault misses a goal.", async () => {
   const { all, tone } = await madeUp("duration", (one) => share(lastsMs(one) === 0 || lastsMs(one) > 8000));
   expect(all.slice(0, 2)).toEqual([
-    "All goals are met if bank is slow for 50 s, the longest time that fits into the run.",
-    "If bank is slow for only 6.3 s, the goal “core” is missed.",
+    "All goals are met if bank stays slow for 50 s, the longest time that fits into the run.",
+    "If bank stays slow for only 6.3 s, the goal “core” is missed.",
   ]);
   expect(tone).toBe("warn");
 });

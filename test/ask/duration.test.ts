@@ -53,9 +53,9 @@ test("A goal on which seeds disagree is not called missed.", async () => {
 });
 
 test.each([
-  ["", /if db is slow/],
-  ["servers: 1, ", /if a server of db is slow/],
-  ["servers: 2, ", /if a part of db is slow/],
+  ["", /if db stays slow/],
+  ["servers: 1, ", /if a server of db stays slow/],
+  ["servers: 2, ", /if a part of db stays slow/],
 ])("The answer tells a slow server from a slow service: %s", async (servers, words) => {
   const fault = `{kind: grayService, service: db, ${servers}delay: 2s, at: 20s, for: 5s}`;
   expect(await headline(3000, fault)).toMatch(words);

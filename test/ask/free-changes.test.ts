@@ -108,7 +108,7 @@ test("If health checks took servers out, the cure is a limit on their share, or 
   ]);
 });
 
-/** What a change is tried on: one service calls another, which is slow for half of the time, and some pages never ask it. */
+/** What a change is tried on: one service calls another, which stays slow for half of the time, and some pages never ask it. */
 const WAITING = `
 defaults: neutral
 run: {to: 40s, scale: 1/1}

@@ -41,7 +41,7 @@ faults:
 budgets: [{id: up, figure: availability, min: 95%}]`),
     "plan",
   );
-  expect(lines).toContain("No switch is needed if the only fault is the slow partner cms.");
+  expect(lines).toContain("No switch is needed for the slow partner cms alone.");
   expect(lines).toContainEqual(matching(/judged alone, the pay requests would miss the goal “up”/));
 });
 

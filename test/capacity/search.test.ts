@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { bracketOf } from "../../src/ask/limit/bracket.ts";
 import { brokenBefore } from "../../src/capacity/find-limit.ts";
-import { breaksBetween, furtherLimits, prove, search } from "../../src/capacity/search.ts";
+import { prove } from "../../src/capacity/proof.ts";
+import { breaksBetween, furtherLimits, search } from "../../src/capacity/search.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import { documentText } from "../../src/result/canonical-json.ts";
 import { capacityAnswer } from "../../src/result/capacity/capacity-answer.ts";
@@ -92,7 +93,7 @@ test("without a proven limit, the headline has the lower end of the limit's inte
     capacityAnswer({ ...found, limit, proven: null, first: null, budgets: [], ...more } as never);
   expect(answer({})).toMatchObject({
     tone: "warn",
-    headline: "All goals are met up to 1.25 times its traffic",
+    headline: "All goals are met up to 1.25 times its traffic, by estimate",
   });
   expect(answer({ proven: { at: place(1.45), seeds: 10 } })).toMatchObject({
     tone: "good",
@@ -106,7 +107,7 @@ test("a range without a limit is reported after all seeds have run at both ends"
   const all = await searched(RATE, "10/s..20/s", few);
   expect(all).toMatchObject({ status: "all hold", limit: null, proven: null, first: null, runs: 10 });
   const none = await searched(RATE, "38/s..39/s", few);
-  expect(none).toMatchObject({ status: "none holds", limit: null, runs: 10 });
+  expect(none).toMatchObject({ status: "none holds", limit: null, runs: 13 });
 });
 
 test("a figure that leaps from nothing to too much is bracketed where no line can be drawn", async () => {
@@ -146,14 +147,16 @@ budgets:
     ),
   );
   expect(found).toMatchObject({ status: "found", first: "full", next: "late" });
-  expect(found.notes).toContain("broken before the limit, as warnings may be: always, early");
+  expect(found.notes).toContain(
+    "warnings do not limit the search. Missed before the limit: the goals “always” and “early”",
+  );
 });
 
 test("a search never makes more runs than allowed, and a note says if they were too few", async () => {
   const found = await searched(RATE, "20/s..39/s", few, { runsMax: 12 });
   expect(found.runs).toBeLessThanOrEqual(12);
   expect(found.proven).toBeNull();
-  expect(found.notes.join()).toMatch(/too few/);
+  expect(found.notes.join()).toMatch(/a larger --runs/);
   // What lies between two values that are not close is not known: the interval is all of it.
   const [budget] = found.budgets;
   expect([found.limit?.low, found.limit?.high]).toEqual(budget?.between);

@@ -40,7 +40,7 @@ test("one server is the answer if it is enough, because no system has fewer", as
   expect(exitCode).toBe(0);
   // Each size has its cost, and how busy its servers are. The map shows the smallest.
   const busy = [
-    ...page.matchAll(/<b>(\d) servers? of shop<\/b> (\d+) EUR\/month.*?service shop (\d+) % busy/gs),
+    ...page.matchAll(/<b>(\d) servers? of shop<\/b> (\d+) EUR\/month.*?Busiest: service shop \((\d+) %\)/gs),
   ];
   expect(busy.map(([, servers, cost]) => [servers, cost])).toEqual([
     ["1", "10"],

@@ -80,17 +80,20 @@ test.each(SYSTEMS)(
     const range = ["--vary", "traffic.load=0.5..3", "--runs", "28"];
     await main(["capacity", file, "--quiet", "--workers", "1", "--out", out, ...range], terminal);
     const said = terminal.printed.stdout.replace(/\s+/g, " ");
-    const { system, limit } = capacityResultSchema.parse(
+    const { system, limit, proven } = capacityResultSchema.parse(
       JSON.parse(readFileSync(join(out, "capacity.json"), "utf8")),
     );
     expect(system?.parts[0]?.name).toBe(first);
     const found = (limit?.at.number ?? 0) * (system?.own.perSecond ?? 0);
     expect(Math.abs(found / perSecond - 1)).toBeLessThan(0.08);
-    const printedRate = Number(/ (\d+) requests\/s/.exec(said)?.[1]);
-    expect(Math.abs(printedRate / found - 1)).toBeLessThan(0.03);
+    const printedRate = Number(/ ([\d.]+) requests\/s/.exec(said)?.[1]);
+    expect(printedRate / (proven ? proven.at.number * (system?.own.perSecond ?? 0) : found)).toBeCloseTo(
+      1,
+      2,
+    );
     expect(said).toMatch(
       new RegExp(
-        ` The ${first} is (?:full first|the bottleneck, at \\d+ % busy)\\. To move the limit towards \\d+ requests/s, try [^:]*${next}`,
+        ` The ${first} is (?:full first|the bottleneck, at \\d+ % busy)\\. One simulation carried \\d+ requests/s with [^:]*${next}`,
       ),
     );
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");

@@ -75,13 +75,11 @@ test("If the system cannot handle the planned load, the answer names a size that
 
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
-  expect(stdout).toMatch(
-    /^The first goal breaks at about \d+ requests\/s, \d+ % more than today’s traffic\./,
-  );
+  expect(stdout).toMatch(/^Today’s traffic probably fits: the first goal breaks at about \d+ requests\/s\./);
   expect(stdout.replaceAll("\n  ", " ")).toMatch(
-    /\nWeb servers are full first\. To move the limit towards \d+ requests\/s, try \d more web servers \(not simulated\)\./,
+    /\nWeb servers are full first\. One simulation carried \d+ requests\/s with \d more web servers\./,
   );
-  expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: null } });
+  expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: true } });
   // Half of the servers are in each data centre.
   expect(system.lost).toMatchObject({ load: 1, holds: false });
   expect(system.lost?.answered).toBeLessThan(0.95);

@@ -48,10 +48,12 @@ function documents(name: string): Record<string, string> {
 test("capacity prints the limit up to which all budgets hold, and writes it as JSON, tables and a report", async () => {
   const { code, stdout } = whole;
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^All goals are met up to sources\.users\.arrivals\.poisson [\d.]+\/s\.\n/);
-  expect(stdout).toMatch(/\nThe first goal to break: wait\. The next, at about [\d.]+\/s: full\.\n/);
+  expect(stdout).toMatch(/^All goals are met if sources\.users\.arrivals\.poisson is at most [\d.]+\/s\.\n/);
+  expect(stdout).toMatch(
+    /\nThe first goal to break: “wait”\. With poisson=[\d.]+\/s, “full” is missed, too\.\n/,
+  );
   expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s\.\n/);
-  expect(stdout).toMatch(/\nAt [\d.]+\/s, the goal was met in 10 simulations, /);
+  expect(stdout).toMatch(/\nWith poisson=[\d.]+\/s, the goal was met in 10 simulations, /);
   const found = documents("here");
   expect(Object.keys(found).sort()).toEqual(["capacity.json", "points.csv", "report.html", "runs.csv"]);
   expect(capacityResultSchema.parse(JSON.parse(found["capacity.json"] ?? ""))).toMatchObject({
@@ -88,19 +90,25 @@ test("An answer from more runs is kept, and named; an answer to another question
   expect(stdout).toContain("Wrote capacity.json");
 });
 
+/** The middle of the printed interval. */
+function limitIn(stdout: string): number {
+  const [, low, high] = /The limit lies between ([\d.]+) and ([\d.]+) requests a second/.exec(stdout) ?? [];
+  return (Number(low) + Number(high)) / 2;
+}
+
 test("Without --vary a search finds the largest load, in requests a second.", async () => {
   const { code, stdout } = await here("--out", out("load"));
   expect(code).toBe(0);
-  const [, perSecond] = /^The first goal breaks at about ([\d.]+) requests\/s, /.exec(stdout) ?? [];
+  const perSecond = limitIn(stdout);
   // M/M/10: nine in ten wait at most 1 s up to 8.388 customers a second (Erlang C).
-  expect(Math.abs(Number(perSecond) - 8.388)).toBeLessThan(0.3);
+  expect(Math.abs(perSecond - 8.388)).toBeLessThan(0.3);
 });
 
 test("A search of the load also tries fractions.", async () => {
   const { stdout } = await here("--vary", "traffic.load=1..3", "--out", out("fractions"));
-  const [, perSecond] = / ([\d.]+) requests\/s/.exec(stdout) ?? [];
-  expect(Math.abs(Number(perSecond) - 8.388)).toBeLessThan(0.3);
-  expect(Number(perSecond)).not.toBe(8);
+  const perSecond = limitIn(stdout);
+  expect(Math.abs(perSecond - 8.388)).toBeLessThan(0.3);
+  expect(perSecond).not.toBe(8);
 });
 
 test("if the limit is outside the range, capacity exits with 3 when all budgets hold at both ends, and with 1 when one fails at both", async () => {

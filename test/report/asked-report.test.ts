@@ -73,9 +73,9 @@ test("A plan lists the switches to set, with their times, then those to leave al
     .replace(/.*<body>/s, "")
     .replace(/<[^>]+>/g, " ")
     .replace(/\s+/g, " ");
-  expect(text).toContain("One switch helps, one does harm");
+  expect(text).toContain("Set one switch, and avoid one");
   expect(text).toMatch(
-    /✓ Set a longer pause core is kept by 00:00:30 half as effective at 00:01:00 .*✗ Do not use shut the door ?, from \S+ on all are lost .*No clear effect: a tea\./,
+    /✓ Set a longer pause from 23:59:30 on core is kept by 00:00:30 to meet the goals, by 00:01:00 for half of the effect .*✗ Do not use shut the door from \S+ on all are lost .*No clear effect: a tea\./,
   );
   // Half of the two minutes that are left, and three quarters, over midnight.
   expect(

@@ -156,7 +156,7 @@ function findingsOf(
     ...(isHidden ? [`within the run of ${durationText(goal.runMs)}`] : []),
   ];
   return [
-    ...(isHidden ? ofRecovery : []),
+    ...(isHidden || blocked ? ofRecovery : []),
     ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
       ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
       : lastingFindings(found.words, goal, given.join(" and ")).filter(
@@ -165,7 +165,8 @@ function findingsOf(
     ...(isAssumed
       ? [{ kind: "assumedFault", trouble, isInstead: activeFaults(scenario).length > 0 } as const]
       : []),
-    ...(isHidden ? [] : ofRecovery),
+    ...(isHidden || blocked ? [] : ofRecovery),
+    ...(isAssumed ? [] : [{ kind: "ownLength", lasts, lastsMs: found.disturbance.lastsMs } as const]),
     ...(kind === "faults" && between[1] > HIGHER * between[0]
       ? [{ kind: "heldTraffic", rps: found.ownRps, between } as const]
       : []),
@@ -173,16 +174,17 @@ function findingsOf(
       ? []
       : [{ ...atLoad(otherLoad.load), ...ifSlow(otherLoad.afterMs) }]),
     ...remedies.map(({ what, condition, cost, recoversMs, afterMs, sets }) => ({
-      ...recovery(
-        recoversMs,
-        `${what}${cost ? `, for ${countText(cost)} ${unit} more` : ""}${condition ? `, provided that ${condition}` : ""}`,
-      ),
+      ...recovery(recoversMs, `${what}${cost ? `, for ${countText(cost)} ${unit} more` : ""}`),
       set: sets,
+      condition,
       ...ifSlow(afterMs),
     })),
     ...(remedies.length > 0 || changes.length === 0
       ? []
-      : [{ kind: "helpless", tried: "setting or size" } as const, { kind: "tried", all: changes } as const]),
+      : [
+          { kind: "helpless", tried: "change", aim: "lets the system recover" } as const,
+          { kind: "tried", all: changes } as const,
+        ]),
     ...byOthers,
     ...otherFaults(found),
     ...(isAlone(found) ? [{ kind: "oneAtATime" } as const] : []),
@@ -205,7 +207,11 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
     else if (goal?.without.isQuick && other.trials.hasRunsToSpare) {
       const limit = await goalLimit(other);
       if (limit.kept && limit.missed)
-        found.push(...lastingFindings(other.words, limit, "without the other faults").slice(0, 1));
+        found.push(
+          ...lastingFindings(other.words, limit, "without the other faults").filter(
+            ({ kind }, i) => i === 0 || ["caveat", "tipping"].includes(kind),
+          ),
+        );
     }
   }
   return found;

@@ -186,9 +186,10 @@ async function helpfulRemedies(
   const { longest } = lengthsOf(disturbance);
   const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
   const down = await runs.resultAfter(recoversMs);
+  const isSmall = trials.hasRunsToSpare && (await runs.ownRun(0, 1)).isQuick;
   const all = remediesFor(runs.changed(), down)
     .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
-    .slice(0, Math.max(TRIED_MIN, runs.runs.left));
+    .filter(({ isFree }, i) => i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && !isFree));
   const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
   const remedies: EdgeFound["remedies"][number][] = [];
   for (const remedy of all.filter((_, i) => isHelpful[i])) {

@@ -95,6 +95,6 @@ async function alwaysRecovers(runs: TroubleRuns, lastsMs: number): Promise<boole
   const { trials } = runs;
   if (!trials.hasRunsToSpare || !(await runs.ownRun(0, 1)).isQuick) return true;
   for (const seed of MORE_SEEDS.filter((one) => one < trials.setup.seeds.length))
-    if ((await runs.recovery(1, lastsMs, { seed })).how === "down") return false;
+    if ((await runs.recovery(1, lastsMs, { seed })).how !== "back") return false;
   return true;
 }

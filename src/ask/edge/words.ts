@@ -16,7 +16,7 @@ interface FaultPhrases {
 
 /** Words for a disturbance. */
 export interface TroubleWords extends FaultPhrases {
-  /** Text that fits between "if" and a duration: "db is slow for", "the rush lasts". */
+  /** Text that fits between "if" and a duration: "db stays slow for", "the rush lasts". */
   readonly lasts: string;
 }
 
@@ -50,7 +50,9 @@ export function troubleWords(
   return {
     ...words,
     one,
-    lasts: isState ? `${words.happens}${at} for` : `${one} ${isOne ? "lasts" : "last"}`,
+    lasts: isState
+      ? `${words.happens.replace(/ is slow$/, " stays slow")}${at} for`
+      : `${one} ${isOne ? "lasts" : "last"}`,
   };
 }
 

@@ -61,7 +61,7 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
   const tries = new Map<number, Lasting>();
   const tried = async (ms: number, seeds: number): Promise<Lasting> => {
     const found = { ms, outcome: await run(ms, seeds) };
-    tries.set(ms, found);
+    if (seeds >= (tries.get(ms)?.outcome.trial.seeds ?? 0)) tries.set(ms, found);
     return found;
   };
   const isKept = async (factor: number, seeds = SEEDS) => {

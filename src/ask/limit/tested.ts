@@ -1,3 +1,4 @@
+import { mean } from "d3-array";
 import type { Limit } from "../../check/limit.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { Replication } from "../../result/figures/figure.ts";
@@ -22,25 +23,34 @@ export interface SearchPoint {
 /** Returns the replications of each point, and runs only those that are missing. */
 type Measure = (wanted: readonly SearchPoint[]) => Promise<Replication[][]>;
 
+/** Spare runs are used as long as all runs of a search have fewer events, which take about 20 s. */
+const SPARE_EVENTS = 20e6;
+
 /** All tested values, with their replications. */
 export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   readonly span: Searched;
   private readonly limits: readonly Limit[];
   private readonly runsMax: number;
+  readonly spareRuns: number;
   private readonly measure: Measure;
   private readonly at: Map<number, Replication[]>;
 
-  /** @param known earlier runs, whose values lie within the span */
+  /**
+   * @param known earlier runs, whose values lie within the span
+   * @param spareRuns number of runs beyond `runsMax` that are allowed if runs are short
+   */
   constructor(
     span: Searched,
     limits: readonly Limit[],
     runsMax: number,
     measure: Measure,
     known?: SearchRuns<Searched>,
+    spareRuns = 0,
   ) {
     this.span = span;
     this.limits = limits;
     this.runsMax = runsMax;
+    this.spareRuns = spareRuns;
     this.measure = measure;
     this.at = new Map(known?.at);
   }
@@ -58,10 +68,12 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
     return this.at.get(x) ?? [];
   }
 
-  /** Whether the runs for this many seeds at each value stay within `runsMax`, with `leftOver` runs to spare. */
+  /** Whether the runs for this many seeds at each value are allowed, and `leftOver` runs after them. */
   affords(values: readonly number[], seeds: number, leftOver = 0): boolean {
     const more = values.reduce((sum, x) => sum + Math.max(0, seeds - this.replications(x).length), 0);
-    return this.runs + more + leftOver <= this.runsMax;
+    const runs = this.runs + more + leftOver;
+    const eventsEach = mean([...this.at.values()].flat(), ({ events }) => events) ?? 0;
+    return runs <= this.runsMax + (runs * eventsEach <= SPARE_EVENTS ? this.spareRuns : 0);
   }
 
   /** Ensures that each value has this many seeds. */

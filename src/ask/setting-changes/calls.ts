@@ -160,10 +160,13 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const places = Math.ceil(THREADS_OF_CORE * (cores ?? Number.POSITIVE_INFINITY));
   if (threads === "none" || places >= threads || callsOfService(service).length > 0) return [];
   const limits = calls.map((call) => timeoutFor(scenario, call));
-  const [{ text = "" } = {}] = limits;
+  const changed = limits.find(({ sets }) => sets.length > 0);
+  const sizes = `only ${places} ${places === 1 ? "thread" : "threads"} and a queue of ${places}`;
   return [
     {
-      what: `a time-out of ${text} for calls to ${to}, and only ${places} ${places === 1 ? "thread" : "threads"} and a queue of ${places} at each of its servers`,
+      what: changed
+        ? `a time-out of ${changed.text} for calls to ${to}, and ${sizes} at each of its servers`
+        : `${sizes} at each server of ${to}`,
       sets: [
         ...limits.flatMap(({ sets }) => sets),
         `services.${to}.threads=${places}`,

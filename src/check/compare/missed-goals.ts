@@ -3,13 +3,22 @@ import { budgetIdOf } from "../../result/first/goal-words.ts";
 import { judge } from "../judge.ts";
 import { alphaOf, isJudged, type Limit } from "../limit.ts";
 
-/** Ids of the goals that the runs of one side miss beyond chance. The better side may miss goals, too. */
-export function missedGoals(limits: readonly Limit[], runs: readonly Replication[]): string[] {
-  return (runs[0]?.budgets ?? []).flatMap(({ id }) => {
+/** Ids of the goals that the runs of one side miss beyond chance, and that they miss on average. The better side may miss goals, too. */
+export function missedGoals(
+  limits: readonly Limit[],
+  runs: readonly Replication[],
+): Record<"clearly" | "perhaps", string[]> {
+  const verdicts = (runs[0]?.budgets ?? []).flatMap(({ id }) => {
     const index = limits.findIndex((limit) => limit.id === budgetIdOf({ id }));
     const budget = limits[index];
     if (budget === undefined || !isJudged(budget)) return [];
-    const { verdict } = judge({ budget, index }, id, runs, alphaOf(budget.confidence, 1, limits.length));
-    return verdict === "fail" ? id : [];
+    return judge({ budget, index }, id, runs, alphaOf(budget.confidence, 1, limits.length));
   });
+  return {
+    clearly: verdicts.flatMap(({ id, verdict }) => (verdict === "fail" ? id : [])),
+    // A figure that keeps getting worse has no margin.
+    perhaps: verdicts.flatMap(({ id, verdict, margin }) =>
+      verdict === "undecided" && (margin ?? -1) < 0 ? id : [],
+    ),
+  };
 }

@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { ExperimentSetup } from "../../ask/base-run.ts";
-import { overridesOf } from "../../ask/overrides.ts";
+import { mergeOverrides, overridesOf } from "../../ask/overrides.ts";
 import type { PricedMixes } from "../../capacity/mix/find-mix.ts";
 import type { SearchContext } from "../../capacity/trying.ts";
 import { buildVersion } from "../../execute/build-version.ts";
@@ -44,6 +44,8 @@ import { withSearch } from "../with-runs.ts";
 
 /** Maximum number of runs to search one range, and to search a mix of several. */
 const [RUNS, MIX_RUNS] = [39, 100];
+/** Number of further runs for a small system, unless the command limits them. */
+const SPARE_RUNS = 120;
 
 export const capacityCommand: Command = {
   usage: "capacity <file>",
@@ -69,7 +71,7 @@ export const capacityCommand: Command = {
       .option(
         "runs",
         oneValue(
-          `Maximum number of runs, at least 10 [default: ${RUNS}, and some more for a load; for a mix ${MIX_RUNS}]`,
+          `Maximum number of runs, at least 10 [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
         ),
       )
       .option("seed", oneValue("First seed; the others derive from it"))
@@ -95,12 +97,17 @@ export const capacityCommand: Command = {
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
   const file = positional(args, "file");
-  const sets = listOption(args, "set");
   const input = inputOf(file);
   const read = await scenarioReader(input);
-  const scenario = read(sets).scenario;
-  const plan = await planOption(textOption(args, "plan"), scenario);
-  const ranges = await rangesOf(args, scenario, plan);
+  const ownSets = listOption(args, "set");
+  const { scenario } = read(ownSets);
+  const planned = textOption(args, "plan");
+  const plannedLoad = await planOption(planned, scenario);
+  const ranges = await rangesOf(args, scenario, plannedLoad);
+  const isForPlan = planned !== undefined && ranges.every(({ path }) => path !== LOAD);
+  const { overridesForPlan } = await import("../../capacity/load-range.ts");
+  const sets = isForPlan ? mergeOverrides(ownSets, overridesForPlan(scenario, plannedLoad)) : ownSets;
+  const plan = isForPlan ? undefined : plannedLoad;
   const isOpen = listOption(args, "vary").length === 0;
   const { RUNS_MIN } = await import("../../capacity/search.ts");
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-capacity`);
@@ -116,7 +123,8 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     ranges.length > 1 ? MIX_RUNS : RUNS + (ranges[0].path === LOAD ? runsBeside(scenario, window) : 0);
   const runsMax = countOption("runs", textOption(args, "runs") ?? String(usualRuns), 10_000, RUNS_MIN);
   const flags = [...sets.flatMap((set) => ["--set", set]), ...windowFlags];
-  const planned = textOption(args, "plan");
+  const hasSpareRuns =
+    textOption(args, "runs") === undefined && architectureOf(scenario) !== undefined && ranges.length === 1;
   const setup: ExperimentSetup<Window> = {
     sets,
     read: (all) => withRequired(read(all).scenario),
@@ -130,7 +138,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const isBegun = (await readdir(join(folder, "runs"))).length > 0;
   await printFinerScales([judged], terminal);
   await noteUnjudgedGoals(scenario, terminal);
-  if (!flag(args, "quiet")) await terminal.stderr.write(`Up to ${runsMax} runs\n`);
+  if (!flag(args, "quiet"))
+    await terminal.stderr.write(
+      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short" : ""}\n`,
+    );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
 
@@ -153,9 +164,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       trials: new Trials(setup, { version: buildVersion(), store, executor, signal, onFinding }),
       limits: limitsOf(first),
       runsMax,
-      flags: flags,
+      spareRuns: hasSpareRuns ? SPARE_RUNS : 0,
+      flags,
       command:
-        `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...(planned === undefined ? [] : ["--plan", planned])])}`.trimEnd(),
+        `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...(planned === undefined || isForPlan ? [] : ["--plan", planned])])}`.trimEnd(),
       plan,
     });
     endProgress();
@@ -225,6 +237,8 @@ async function planOption(text: string | undefined, scenario: AnyScenario): Prom
 async function rangesOf(args: Arguments, scenario: AnyScenario, plan: Plan): Promise<Ranges> {
   const { searchedOptions } = await import("../sweep/vary-option.ts");
   const vary = listOption(args, "vary");
+  if (vary.length === 0 && listOption(args, "set").some((set) => set.startsWith(`${LOAD}=`)))
+    throw new InputError(`--set: this command varies ${LOAD} itself. To ask whether a load fits, use --plan`);
   const ranges = searchedOptions(vary.length > 0 ? vary : [await usualRange(scenario, plan)]);
   for (const { path } of ranges) refuseSetByOption(path, args);
   return ranges;

@@ -1,7 +1,6 @@
 import type { AskResult } from "../../result/ask/asked.ts";
 import { commandText } from "../../result/command-text.ts";
 import { numberWord } from "../../result/first/people-text.ts";
-import { capitalised } from "../../result/message.ts";
 import { html } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import { staticPage } from "../static-page.ts";
@@ -9,7 +8,7 @@ import { counted, countLabel } from "../words.ts";
 import { alertsPicture } from "./alerts-picture.ts";
 import { triesTable } from "./answers-found.ts";
 import { edgePicture } from "./edge-picture.ts";
-import { planSheet } from "./plan-sheet.ts";
+import { planSheet, useOf } from "./plan-sheet.ts";
 
 /** An answer of `hongbao ask` as a page: its sentences, and the runs that support them. */
 export function renderAskResult(answer: AskResult): string {
@@ -91,12 +90,10 @@ function repeatCommands({ tries, edge }: AskResult) {
   return commands.length === 0 ? [] : [{ id: "again", title: "To reproduce", body }];
 }
 
-function planTitle({ switches }: NonNullable<AskResult["plan"]>, tone: AskResult["tone"]): string {
-  const countOf = (does: string, one: string, many: string) => {
-    const { length } = switches.filter((effect) => effect.does === does);
-    return length === 0 ? [] : [`${capitalised(numberWord(length))} ${length === 1 ? one : many}`];
-  };
-  const none = tone === "good" ? "No switch is needed" : "No switch helps";
-  const [helpful = none] = countOf("helps", "switch helps", "switches help");
-  return [helpful, ...countOf("harms", "does harm", "do harm").map((text) => text.toLowerCase())].join(", ");
+function planTitle(plan: NonNullable<AskResult["plan"]>, tone: AskResult["tone"]): string {
+  const countOf = (use: string) => plan.switches.filter((one) => useOf(plan, one) === use).length;
+  const [set, avoid] = [countOf("set"), countOf("avoid")];
+  if (tone === "good" && set === 0) return "No switch is needed";
+  if (set === 0) return `No switch helps${countOf("tradeOff") > 0 ? " without other harm" : ""}`;
+  return `Set ${numberWord(set)} ${set === 1 ? "switch" : "switches"}${avoid === 0 ? "" : `, and avoid ${numberWord(avoid)}`}`;
 }

@@ -6,33 +6,59 @@ import { withNbsp } from "../words.ts";
 type Plan = NonNullable<AskResult["plan"]>;
 type Switch = Plan["switches"][number];
 
-const DOES = { helps: ["✓", "Set"], harms: ["✗", "Do not use"] } as const;
+/** The kinds of rows, in their order. */
+const USES = {
+  set: { sign: "✓", word: "Set", look: "helps" },
+  instead: { sign: "", word: "Or else", look: "other" },
+  onlyInstead: { sign: "", word: "Or else", look: "other" },
+  tradeOff: { sign: "", word: "Trade-off", look: "other" },
+  avoid: { sign: "✗", word: "Do not use", look: "harms" },
+} as const;
 
-/** A plan for operators: switches that help, with the time until which they do, and switches to avoid. */
+/** The advice on a switch; undefined if it has no effect. Older answers only know what each switch does. */
+export function useOf({ switches, isWorseTogether }: Plan, one: Switch): keyof typeof USES | undefined {
+  const ifHelpful = isWorseTogether && one !== switches[0] ? "onlyInstead" : "set";
+  return one.use ?? ({ helps: ifHelpful, harms: "avoid", nothing: undefined } as const)[one.does];
+}
+
+/** A plan for operators: switches to set, with the time until which they help, other switches that help, and switches to avoid. */
 export function planSheet(plan: Plan): Markup {
-  const switchesThat = (does: Switch["does"]) =>
-    plan.switches.filter((preparedSwitch) => preparedSwitch.does === does);
-  const idle = switchesThat("nothing").map(({ text }) => text);
-  const { harmless = [] } = plan;
-  return html`${plan.isWorseTogether === true ? html`<p><strong>Begin with the first switch.</strong> If it is set in time, it helps more than all of them together.</p>` : null}<ol class="switches">${[...switchesThat("helps"), ...switchesThat("harms")].map((preparedSwitch) => row(plan, preparedSwitch))}</ol>
+  const switchesFor = (use?: string) => plan.switches.filter((one) => useOf(plan, one) === use);
+  const idle = switchesFor().map(({ text }) => text);
+  const { harmless = [], together } = plan;
+  const { length } = switchesFor("set");
+  return html`${together === undefined ? null : html`<p><strong>Set ${length === 2 ? "both" : "all"} switches that are ticked.</strong> ${withNbsp(together)}</p>`}<ol class="switches">${Object.keys(
+    USES,
+  )
+    .flatMap(switchesFor)
+    .map((one) => row(plan, one))}</ol>
 ${harmless.length === 0 ? null : html`<p>No goal is missed after ${listText(harmless, 8, "or")} alone.</p>`}
 ${idle.length === 0 ? null : html`<p>No clear effect: ${withNbsp(listText(idle, 20))}.</p>`}`;
 }
 
-function row(plan: Plan, preparedSwitch: Switch): Markup {
-  const [sign, word] = DOES[preparedSwitch.does === "harms" ? "harms" : "helps"];
-  const against = preparedSwitch.against ?? [];
-  // A switch that does harm may help at another time.
-  const from = preparedSwitch.from ?? (preparedSwitch.does === "harms" ? plan.at : undefined);
-  return html`<li class="${preparedSwitch.does}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
-<div><strong>${withNbsp(preparedSwitch.text)}</strong>${from === undefined ? null : html`, from ${from} on`}${preparedSwitch.back === undefined ? null : html`, ${preparedSwitch.does === "harms" ? "until" : "and switch it back at"} ${preparedSwitch.back}`}
-<p>${withNbsp(preparedSwitch.effect)}${against.length === 0 ? null : html`<br>against ${listText(against, 8)}`}</p></div>
-${preparedSwitch.does === "helps" ? usefulTime(plan, preparedSwitch) : null}</li>
+function row(plan: Plan, one: Switch): Markup {
+  const use = useOf(plan, one) ?? "avoid";
+  const { sign, word, look } = USES[use];
+  const { text, from = plan.at, back, effect, against } = one;
+  const sentences = [
+    ...(effect === ""
+      ? []
+      : [
+          plan.together !== undefined && use === "set"
+            ? `If only this switch is set: ${effect.replace(/^Then /, "")}`
+            : effect,
+        ]),
+    ...(against?.length ? [`It helps against ${listText(against, 8)}.`] : []),
+  ];
+  return html`<li class="${look}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
+<div><strong>${withNbsp(text)}</strong> from ${from} ${back === undefined ? "on" : `to ${back}`}
+<p>${use === "onlyInstead" ? html`<em>Do not add it to the ticked switches.</em> ` : null}${withNbsp(sentences.join(" "))}</p></div>
+${plan.together !== undefined && use === "set" ? null : usefulTime(plan, one)}</li>
 `;
 }
 
 /** The time until which a switch helps, in words and as a bar from the first fault to the end of the run. */
-function usefulTime({ at, to }: Plan, { keepsUntil, helpsUntil }: Switch): Markup | null {
+function usefulTime({ at, to }: Plan, { keepsUntil, helpsUntil, saved }: Switch): Markup | null {
   const last = keepsUntil ?? helpsUntil;
   if (last === null) return null;
   const shareOf = (time: string | null) =>
@@ -40,9 +66,7 @@ function usefulTime({ at, to }: Plan, { keepsUntil, helpsUntil }: Switch): Marku
   const half =
     keepsUntil === null
       ? html`<br>for half of this effect`
-      : helpsUntil === null || helpsUntil === last
-        ? null
-        : html`<br>half as effective at ${helpsUntil}`;
+      : html`<br>to meet the ${saved.length === 1 ? "goal" : "goals"}${helpsUntil === null || helpsUntil === last ? null : html`,<br>by ${helpsUntil} for half of the effect`}`;
   return html`<p class="until">by <strong>${last}</strong>${half}${to === undefined ? null : bar(shareOf(keepsUntil), shareOf(helpsUntil))}</p>`;
 }
 

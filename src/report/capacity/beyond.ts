@@ -38,14 +38,14 @@ function beyondLoad(result: CapacityResult, limit: number): { title: string; tex
   // A load with a single run may have been lucky, so a lower load counts if it fared worse.
   const beyond = range(clearly, -1, -1).filter((i) => (loads[i] ?? 0) > limit);
   // A system may collapse only somewhat further on.
-  const cliff = loads.findIndex(
-    (load, i) => load > limit && 1 - (system?.loads[i]?.answered ?? 1) > CLIFF * (1 - limit / load) + WAITING,
-  );
+  const excessLossAt = (i: number) =>
+    1 - (system?.loads[i]?.answered ?? 1) - CLIFF * (1 - limit / (loads[i] ?? limit));
+  const cliff = loads.findIndex((load, i) => load > limit && excessLossAt(i) > WAITING);
   const at = cliff < 0 ? (least(beyond, (i) => system?.loads[i]?.answered) ?? -1) : cliff;
   const [load, answered] = [loads[at], system?.loads[at]?.answered];
   if (axis !== LOAD || load === undefined || answered === undefined) return undefined;
   const unanswered = 1 - answered;
-  const isCliff = unanswered > CLIFF * (1 - limit / load) + FEW;
+  const isCliff = excessLossAt(at) > FEW;
   const budget = budgets.find(({ id }) => id === first);
   const figure =
     tested.points[at]?.figures[tested.figures.findIndex(({ id, budgeted }) => budgeted && id === first)];

@@ -2,7 +2,7 @@ import { LOAD } from "../../result/capacity/axis.ts";
 import { capacityAnswer } from "../../result/capacity/capacity-answer.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import { keysText, proofCommand } from "../../result/capacity/load-words.ts";
-import { busyText, perSecondText, sureText, valueTexts } from "../../result/capacity/search-words.ts";
+import { atText, busyText, perSecondText, sureText } from "../../result/capacity/search-words.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { fractionText } from "../../result/first/people-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -45,7 +45,7 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
 
 /** How full each part is when the system carries as much as it can. */
 const mapOf = (found: CapacityResult, { at, result }: LimitRun): Markup =>
-  html`<figure class="picture"><div class="row"><h2>How busy each part is ${found.axis === LOAD ? "at" : "with"} ${escapeControls(valueTexts(found, at)[1])}, when most requests come</h2></div>${busiestMap(result)}</figure>`;
+  html`<figure class="picture"><div class="row"><h2>How busy each part is ${escapeControls(atText(found, at))}, when most requests come</h2></div>${busiestMap(result)}</figure>`;
 
 function withoutCampus(system: System): Markup | null {
   const { lost, plan } = system;
@@ -82,7 +82,7 @@ function valueTable({ tested, budgets, proven, system, axis }: CapacityResult): 
       ...(ofLoad === undefined ? [] : ["requests a second"]),
       "runs",
       ...goals.map(({ id }) => escapeControls(id)),
-      ...(system === undefined ? [] : ["answered"]),
+      ...(system === undefined ? [] : ["all requests answered"]),
       ...parts.map(({ name }) => `${escapeControls(name)} busy`),
     ],
     rows: tested.points.map(({ figures, runs }, i) => {

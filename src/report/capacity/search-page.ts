@@ -36,7 +36,9 @@ export function searchPage(
   });
 }
 
-function top(name: string, { tone, headline, figure, details, but }: SearchAnswer): Markup {
+function top(name: string, answer: SearchAnswer): Markup {
+  const { tone, headline, details, but } = answer;
+  const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
   const [before, after] = [headline.slice(0, at), withNbsp(headline.slice(at + figure.length))];
   return html`<header class="top"><p class="kicker"><b>A simulation:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>

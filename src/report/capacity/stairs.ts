@@ -119,8 +119,10 @@ const width = (from: string, to: string): string =>
 
 /** What a part needs for the wanted load. If that fits, what it needs for the load at which the next part is full. */
 function neededFor(system: System, part: SystemPart, wanted: number | undefined): string[] {
-  const load = wanted ?? nextFull(system.parts, part.full?.load ?? 0);
   const { larger, parts } = system;
+  const isGrown = larger?.to.some((size) => parts[size.part] === part);
+  if (isGrown && larger?.holds === false && wanted === undefined) return ["More did not help in a run"];
+  const load = wanted ?? (larger && isGrown ? larger.load : nextFull(parts, part.full?.load ?? 0));
   const isThere = larger !== null && Math.abs(larger.load / load - 1) < 0.001;
   const count = isThere ? larger.to.find((size) => parts[size.part] === part)?.count : undefined;
   const lines = priceLines(system, part, load, count);

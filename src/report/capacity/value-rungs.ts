@@ -2,6 +2,7 @@ import { costText } from "../../result/bill.ts";
 import { sharesOfLimit } from "../../result/capacity/budget-used.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { busyText, missAt, numbersOf, valueTexts } from "../../result/capacity/search-words.ts";
+import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Markup } from "../markup.ts";
 import { share } from "../words.ts";
 import { type Rung, rungs } from "./rungs.ts";
@@ -18,7 +19,10 @@ export function valueRungs(result: CapacityResult): Markup {
   const { parts = [], loads = [], goals } = result.system ?? {};
   const busyAt = (place: number) =>
     parts.map(({ name }, part) => ({ name, busy: loads[place]?.busy[part] ?? null }));
-  const limit = result.limit?.at.number ?? numbers.at(result.status === "none holds" ? -1 : 0) ?? 0;
+  const limit =
+    (result.proven?.at ?? result.limit?.at ?? result.inside)?.number ??
+    numbers.at(result.status === "none holds" ? -1 : 0) ??
+    0;
   const near = [...all].sort((a, b) => Math.abs(a.number - limit) - Math.abs(b.number - limit));
   const good = near.filter(({ missed }) => missed.length === 0);
   const bad = near.filter(({ missed }) => missed.length > 0);
@@ -29,7 +33,7 @@ export function valueRungs(result: CapacityResult): Markup {
     "Which values meet all goals",
     shown.map((value): Rung => {
       const [first, ...others] = value.missed;
-      const more = others.length === 0 ? "" : `, and ${others.length} more`;
+      const more = others.length === 0 ? "" : `. Also missed: ${goalsText(others)}`;
       const text = result.tested.plan.points[value.place]?.values[0] ?? "";
       const most = fullest(busyAt(value.place));
       const fate =
@@ -42,11 +46,11 @@ export function valueRungs(result: CapacityResult): Markup {
         look: first !== undefined ? "short" : value === good[0] ? "first" : "seen",
         fate: [
           fate,
-          ...(most === undefined
+          ...(most === undefined ? [] : [`Busiest: ${most.name} (${busyText(most.busy)})`]),
+          ...(answered === undefined || fate.includes("are answered")
             ? []
-            : [`${most.name} ${most.busy >= 1 ? "full" : `${busyText(most.busy)} busy`}`]),
-          ...(answered === undefined ? [] : [`${share(answered)} of the requests answered`]),
-        ].join("; "),
+            : [`Answered: ${share(answered)} of all requests`]),
+        ].join(". "),
       };
     }),
     isMeasured ? 1 : undefined,

@@ -169,12 +169,16 @@ export const askedSchema = z.strictObject({
       to: z.string().optional(),
       /** Faults that need no action, each tested alone. */
       harmless: z.array(z.string()).optional(),
-      /** Whether the helpful switches together help less than the first alone. */
+      /** Whether a helpful switch does harm on top of the switches to set. */
       isWorseTogether: z.boolean().optional(),
+      /** The effect of the switches to set, in words, if they are several. */
+      together: z.string().optional(),
       switches: z.array(
         z.strictObject({
           text: z.string(),
           does: z.enum(["helps", "harms", "nothing"]),
+          /** Set it; set it instead of these switches, where `onlyInstead` does harm on top of them; or weigh its help against its harm. */
+          use: z.enum(["set", "instead", "onlyInstead", "tradeOff"]).optional(),
           /** The effect in words; empty without one. */
           effect: z.string(),
           /** Missed goals that the switch meets, and met goals that it breaks. */

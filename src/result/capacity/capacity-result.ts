@@ -33,11 +33,15 @@ export const capacityResultSchema = z.strictObject({
   limit: z.strictObject({ at: place, low: place, high: place }).nullable(),
   /** The first value that misses a budget, although values between it and the limit meet all. Nothing is proven then. */
   gap: place.optional(),
+  /** A value that meets all budgets, although both ends of the range miss some. */
+  inside: place.optional(),
   /** The furthest value at which all budgets pass a check with their confidence. */
   proven: z.strictObject({ at: place, seeds: z.number() }).nullable(),
   /** The required budget that breaks first, and the budget that would break next. */
   first: z.string().nullable(),
   next: z.string().nullable(),
+  /** Whether `first` counts as broken only because waits keep growing. */
+  isGrowing: z.literal(true).optional(),
   /** The evaluated budgets, in the order in which they break. */
   budgets: z.array(
     searchedBudgetSchema.extend({

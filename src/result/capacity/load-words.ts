@@ -18,6 +18,7 @@ const small = (words: string): string => words.charAt(0).toLowerCase() + words.s
 /** "12 % more than", "twice", "2.5 times" */
 function timesWords(factor: number): string {
   const text = countText(factor, 2);
+  if (factor === 1) return "as much as";
   if (text === "2") return "twice";
   return factor > 1 && factor < 2 ? `${percentText(factor - 1, 2)} more than` : `${text} times`;
 }
@@ -32,18 +33,18 @@ export function loadAnswer(result: CapacityResult, system: System): SearchAnswer
   const { headline, tone } = answer;
   return {
     ...answer,
-    headline: `Without its faults, ${small(headline)}`,
+    headline: `Without the faults, ${small(headline)}`,
     tone: tone === "good" ? "warn" : tone,
   };
 }
 
 function answerOf(result: CapacityResult, system: System): SearchAnswer {
-  const { status, limit, to, from, assumes } = result;
+  const { status, limit, proven, to, from, assumes } = result;
   const { plan, own, needs } = system;
   const { load } = wantedLoad(system);
   const rare = rareNeeds(needs);
-  const most =
-    limit === null ? (status === "none holds" ? from : to).number : roundedDown(system, limit.at.number);
+  const isProven = proven !== null && load <= proven.at.number;
+  const { number: most } = isProven ? proven.at : (limit?.at ?? (status === "none holds" ? from : to));
   const figure = perSecondText(system, most);
   const isShort = status === "none holds" || load > most;
   const conditions = conditionText(needs);
@@ -59,7 +60,12 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     tone,
     figure,
     headline,
-    details: [...details, ...faultsText(system), ...(isShort ? steps : []), ...conditions],
+    details: [
+      ...details,
+      ...(status === "found" || system.withoutFaults ? faultsText(system) : []),
+      ...(isShort ? steps : []),
+      ...conditions,
+    ],
     more: [...keysText(needs), ...(isShort ? [] : steps)],
     but: lostText(system),
   });
@@ -69,7 +75,7 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     const open = unlimited.length === 0 ? "" : `: the file limits ${listText(unlimited.map(limitsText), 3)}`;
     return answer(
       isEnough && unlimited.length === 0 ? "good" : "warn",
-      `${plan !== null && isEnough ? "The plan fits: " : ""}No limit found up to ${figure} requests/s${open}`,
+      `${plan !== null && isEnough ? "The plan fits: no" : "No"} limit found up to ${figure} requests/s${open}`,
       ...(unlimited.length > 0
         ? []
         : [`Higher loads were not tested. To test them: --vary traffic.load=${to.text}..HIGHEST`]),
@@ -93,50 +99,32 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       "At an end of the tested range, a goal has too few requests for a figure.",
     );
   const [low, high] = [limit.low.number, limit.high.number];
-  if (isVague({ low, high }))
-    return {
-      ...answer(
-        "warn",
-        `All goals are met up to at least ${perSecondText(system, low)} requests/s, and not at ${perSecondText(system, high)}`,
-        ...(load > high ? [`${plan === null ? "Today’s traffic" : "The plan"} does not fit.`] : []),
-        "More runs (--runs) may narrow this range.",
-      ),
-      figure: perSecondText(system, low),
-    };
   const today = `today’s ${perSecondText(system, own.load)}`;
   const opening =
     plan === null
-      ? `Today’s busiest second has ${perSecondText(system, own.load)}`
-      : `The plan is ${perSecondText(system, plan.load)}, ${timesWords(plan.load / own.load)} ${today}`;
+      ? `Today’s busiest second has ${perSecondText(system, own.load)} requests`
+      : `The plan is ${perSecondText(system, plan.load)} requests/s, ${timesWords(plan.load / own.load)} ${today}`;
   const whose = plan === null ? "Today’s traffic" : "The plan";
   // At an estimate of the limit, about half of the runs miss a goal.
-  const isProven = result.proven !== null && most <= EXACT * result.proven.at.number;
-  const breaks = `the first goal breaks at about ${figure} requests/s`;
-  const reach = isProven ? `all goals are met up to ${figure} requests/s` : breaks;
+  const isWide = isVague({ low, high });
+  const breaks = `the first goal breaks ${isWide ? `between ${perSecondText(system, low)} and ${perSecondText(system, high)}` : `at about ${figure}`} requests/s`;
   // Within the interval of the limit, the load may be above or below it.
-  if (load > most && load > high) return answer("bad", `${whose} does not fit: ${breaks}`, `${opening}.`);
-  if (load > Math.min(most, low)) return answer("warn", `${whose} hardly fits: ${breaks}`, `${opening}.`);
-  const tone = result.proven === null ? "warn" : "good";
-  if (plan === null)
-    return answer(tone, `${capitalised(reach)}, ${timesWords(most / own.load)} today’s traffic`);
-  return answer(
-    tone,
-    `The plan fits${result.proven === null ? " by estimate" : ""}: ${reach}`,
-    `The limit is ${timesWords(most / plan.load)} the plan, and ${timesWords(most / own.load)} ${today}.`,
-  );
+  if (load > most && load > high)
+    return answer(
+      "bad",
+      `${whose} does not fit: ${breaks}`,
+      `${opening}.`,
+      ...(plan !== null && own.load > high ? ["Today’s traffic does not fit either."] : []),
+    );
+  if (isProven) {
+    const reach = `all goals are met up to ${figure} requests/s`;
+    return plan === null
+      ? answer("good", `${capitalised(reach)}, ${timesWords(most / own.load)} today’s traffic`)
+      : answer("good", `The plan fits: ${reach}`, `${opening}.`);
+  }
+  if (load > Math.min(most, low)) return answer("warn", `${whose} may not fit: ${breaks}`, `${opening}.`);
+  return answer("warn", `${whose} probably fits: ${breaks}`, `${opening}.`);
 }
-
-/** A limit whose rate has two digits. Rounded up, it would be beyond the limit. It stays as it is if rounding down would hide its headroom. */
-function roundedDown(system: System, limit: number): number {
-  const perLoad = system.own.perSecond / system.own.load;
-  const unit = 10 ** (Math.floor(Math.log10(perLoad * limit)) - 1);
-  const down = (Math.floor((EXACT * perLoad * limit) / unit) * unit) / perLoad;
-  const { load } = wantedLoad(system);
-  return down > load || limit < load ? Math.min(limit, down) : limit;
-}
-
-/** No limit is known more exactly than this factor. */
-const EXACT = 1.005;
 
 /** "neither cores nor threads of web", "no threads of web" */
 function limitsText({ name, limits }: NonNullable<System["unlimited"]>[number]): string {
@@ -167,7 +155,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   // A part that is full long before any goal is missed may have nothing to do with the limit.
   const full =
     first.full.load < EARLY * limit && next?.full != null && EARLY * next.full.load < limit
-      ? `${is(first)} full from ${perSecondText(system, first.full.load)} requests/s on, with all goals met. ${is(next)} next`
+      ? `${is(first)} full from ${perSecondText(system, first.full.load)} requests/s on, which no goal notices. ${is(next)} next`
       : `${is(first)} ${state}`;
   if (larger === null) {
     const { most, count = 0, what } = first.size ?? {};
@@ -182,9 +170,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const added = addedText({ parts, larger, bill, ...system }, larger.to);
   const load = perSecondText(system, larger.load);
   if (larger.holds === false)
-    return [
-      `${first.full.busy < NEARLY ? "No bottleneck was found" : full}. Even ${added} did not carry ${load} requests/s in a simulation.`,
-    ];
+    return [`${full}. But with ${added}, a simulation still missed a goal at ${load} requests/s.`];
   const cost = larger.cost === null || bill === null ? "" : `: ${costText(larger.cost, bill.unit)} more`;
   const isScaled = larger.sets.some((set) => set.includes(".scaling.min="));
   const what = `${added}${isScaled ? " and higher limits in the scaling rule" : ""}`;
@@ -211,10 +197,10 @@ const isMany = (name: string): boolean =>
   !PART_KINDS.some(({ one }) => name.startsWith(`${one} `)) && /s$/.test(name.replace(/ between .*/, ""));
 
 /** That the limit is the one with the scenario's faults, or the reason for leaving them out. */
-export function faultsText({ withoutFaults, parts }: System): string[] {
+export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, own }: System): string[] {
   if (withoutFaults === undefined)
-    return parts[0]?.full?.when
-      ? ["This is the limit with the scenario’s faults. Ask “room” for the limit without them."]
+    return (hasFaults ?? parts[0]?.full?.when)
+      ? ["These runs include the scenario’s faults. Ask “room” for the limit without them."]
       : [];
   const goals = listText(
     withoutFaults.map((id) => `“${id}”`),
@@ -222,7 +208,11 @@ export function faultsText({ withoutFaults, parts }: System): string[] {
   );
   const subject =
     withoutFaults.length > 1 ? `the goals ${goals} are` : goals === "" ? "a goal is" : `the goal ${goals} is`;
-  return [`With its faults, ${subject} missed at every tested load.`];
+  const at =
+    lowestWithFaults === undefined
+      ? "at every tested load"
+      : `even at ${perSecondText({ own }, lowestWithFaults)} requests/s`;
+  return [`With the faults, ${subject} missed ${at}.`];
 }
 
 /** The effect of losing a data centre: "If the data centre fra-1 is lost, only 2 of 3 requests are answered." */
@@ -233,12 +223,14 @@ function lostText({ lost }: System): string | undefined {
 
 /** "all requests are answered", "only 2 of 3 requests are answered" */
 export const answeredText = (share: number): string =>
-  share >= 0.995 ? "nearly all requests are answered" : `only ${fractionText(share)} requests are answered`;
+  `${share === 1 ? "all" : share > NEARLY ? `${percentText(share)} of the` : `only ${fractionText(share)}`} requests are answered`;
 
-/** "This assumes that each of 12 databases does 29 k reads a second." */
+/** "This answer assumes that each of 12 databases does 29 k reads a second." */
 function conditionText(needs: System["needs"]): string[] {
   const conditions = conditionsOf(needs);
-  return conditions.length === 0 ? [] : [`This assumes that ${plainText(needsSentence(conditions, "has"))}.`];
+  return conditions.length === 0
+    ? []
+    : [`This answer assumes that ${plainText(needsSentence(conditions, "has"))}.`];
 }
 
 /** The keys that are missing in the scenario: "The file does not say: `services.app.cores`." */

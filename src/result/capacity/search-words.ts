@@ -1,8 +1,10 @@
 import type { Answer } from "../answer.ts";
 import { figureText, limitText } from "../figure-text.ts";
-import { roundedCountText } from "../first/people-text.ts";
+import { countWithDigits } from "../first/people-text.ts";
 import { listText } from "../listed.ts";
+import { capitalised } from "../message.ts";
 import { countText, factorText, percentText } from "../number-text.ts";
+import { inOwnWords } from "../parts/kinds.ts";
 import { LOAD } from "./axis.ts";
 import { brokenThroughout } from "./budget-used.ts";
 import type { CapacityResult, Place } from "./capacity-result.ts";
@@ -20,23 +22,39 @@ export interface SearchAnswer extends Answer {
   readonly but?: string | undefined;
 }
 
-/** "160,000", "8.4": requests in the busiest second at a load. */
+/** "163,000", "8.4": requests in the busiest second at a load. With two digits, the loads on both sides of a limit would look alike. */
 export function perSecondText({ own }: Pick<System, "own">, load: number): string {
   const perSecond = (own.perSecond * load) / own.load;
-  return perSecond < 100 ? countText(perSecond, 2) : roundedCountText(perSecond);
+  return perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
 }
 
 /** "160,000 requests a second" */
 export const requestsText = (figure: string): string =>
   `${figure} ${figure === "1" ? "request" : "requests"} a second`;
 
+/** Most scenarios have one set, and do not know the word. */
+export const forSets = (system: System | undefined, text: string): string =>
+  system?.hasOneSet ? inOwnWords(text, true) : text;
+
 /** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests a second". */
-export function valueTexts({ axis, system }: CapacityResult, { number, text }: Place): [string, string] {
+export function valueTexts(
+  { axis, system }: Pick<CapacityResult, "axis" | "system">,
+  { number, text }: Place,
+): [string, string] {
   if (axis !== LOAD)
-    return nounAt(axis) === undefined ? [text, text] : [groupedText(text), partText(axis, text)];
+    return nounAt(axis) === undefined
+      ? [text, text]
+      : [groupedText(text), forSets(system, partText(axis, text))];
   if (system === undefined) return [factorText(number), `${factorText(number)} times its traffic`];
   const figure = perSecondText(system, number);
   return [figure, requestsText(figure)];
+}
+
+/** "at 140 requests a second", "with 3 servers of web", "with timeout=2s" */
+export function atText(result: Pick<CapacityResult, "axis" | "system">, place: Place): string {
+  const { axis } = result;
+  if (axis !== LOAD && nounAt(axis) === undefined) return `with ${axis.split(".").at(-1)}=${place.text}`;
+  return `${axis === LOAD ? "at" : "with"} ${valueTexts(result, place)[1]}`;
 }
 
 /** The numbers of all tested values. */
@@ -75,7 +93,7 @@ export function missAt(
   const limit = words === undefined ? `, ${limitText(max, min, unit)}` : "";
   const isWithin = estimate !== undefined && estimate <= (max ?? estimate) && estimate >= (min ?? estimate);
   // A goal can be missed although its figure is within the limit, because the figure would grow in a longer run.
-  if (isWithin) return `${missed} in a longer run: more requests arrive than are served`;
+  if (isWithin) return `${missed} in a longer run`;
   if (estimate === undefined) return `${missed}: it has no end in sight${limit}`;
   // The words of a goal count the unanswered requests, and its figure the answered ones.
   const isOfAnswers = words !== undefined && unit === "share" && min !== null;
@@ -91,33 +109,19 @@ export function fullestText(
   return `; ${most.name} ${most.busy >= 1 ? "full" : `${busyText(most.busy)} busy`}`;
 }
 
-/** A figure that is larger by this factor was rounded up. */
-const ROUNDED = 1.005;
-
 /** How well the limit is known, in sentences. */
 export function sureText(result: CapacityResult): string[] {
   const { limit, proven, axis, budgets } = result;
   if (limit === null || result.gap !== undefined) return [];
   const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
-  const { system } = result;
-  const rate =
-    system && axis === LOAD ? (system.own.perSecond * limit.at.number) / system.own.load : undefined;
-  // The headline rounds the limit down. A range that is rounded up would not contain that figure.
-  const exact =
-    rate !== undefined && rate >= 10 && rate * ROUNDED < Number(low)
-      ? requestsText(countText(rate, 3))
-      : undefined;
   const count = budgets.filter(({ severity }) => severity === "error").length;
-  const near = nounAt(axis) === undefined ? "At" : "With";
   return [
-    exact !== undefined
-      ? `The limit is about ${exact}.`
-      : low === high
-        ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
-        : `The limit lies between ${low} and ${most}.`,
+    low === high
+      ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
+      : `The ${result.find === "smallest" ? "minimum" : "limit"} lies between ${low} and ${most}.`,
     proven === null
-      ? "That is an estimate. These runs cannot promise that a check passes. Longer runs, or more of them (--runs), may."
-      : `${near} ${valueTexts(result, proven.at)[1]}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.${[low, valueTexts(result, limit.at)[0]].includes(valueTexts(result, proven.at)[0]) ? "" : " Nearer the limit, it may be undecided."}`,
+      ? "That is an estimate. No value near it has passed a check, which may take longer runs."
+      : `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.`,
   ];
 }
 

@@ -89,6 +89,13 @@ export const systemSchema = z.strictObject({
     .nullable(),
   /** The goals that the scenario's faults break at any load. The search then leaves out the faults. */
   withoutFaults: z.array(z.string()).optional(),
+  /** Whether the runs have faults, and whether they have only one set. */
+  hasFaults: z.literal(true).optional(),
+  hasOneSet: z.literal(true).optional(),
+  /** The lowest load that was tested with the faults, if the search left them out. */
+  lowestWithFaults: positive.optional(),
+  /** If no tested size meets all goals: whether a run of the unchanged system without its faults does. */
+  isMetWithoutFaults: z.literal(true).optional(),
   /** The command of the search, to which `--set` can be added. */
   command: z.string(),
 });

@@ -1,24 +1,25 @@
 import type { Answer } from "../answer.ts";
 import { amountText, costText } from "../bill.ts";
+import { listText } from "../listed.ts";
+import { countText } from "../number-text.ts";
 import { LOAD } from "./axis.ts";
 import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
 import type { CapacityResult, Place } from "./capacity-result.ts";
 import {
+  atText,
+  forSets,
   missedText,
-  numbersOf,
   perSecondText,
   requestsText,
   type SearchAnswer,
   valueTexts,
 } from "./search-words.ts";
-import { nounAt, partText } from "./size-words.ts";
-import { isVague } from "./vague.ts";
+import { nounAt } from "./size-words.ts";
 
 /** The values that meet all goals, if the search varied another key than the load, such as servers or a partner's latency. */
 export function valueAnswer(result: CapacityResult): SearchAnswer {
-  const { axis, from, to, bound, assumes, status, find, limit, proven, system } = result;
-  const valueWords = (place: Place): string =>
-    axis === LOAD ? valueTexts(result, place)[1] : partText(axis, place.text);
+  const { axis, from, to, bound, assumes, status, find, limit, proven, inside, system } = result;
+  const valueWords = (place: Place): string => valueTexts(result, place)[1];
   const vary = `--vary ${axis}=LOWEST..HIGHEST`;
   const elsewhere = `This range has no limit in it. To search another: ${vary}`;
   const answer = (
@@ -31,7 +32,12 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     details: [
       ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
       ...details,
-      ...(bound === undefined ? [] : [`Larger values were not tested: ${bound}.`]),
+      ...(bound === undefined ? [] : [`Values above ${to.text} were not tested: ${bound}.`]),
+      ...(system?.plan
+        ? [
+            `This is for today’s traffic. For the plan, add --plan ${countText(system.plan.load / system.own.load)}.`,
+          ]
+        : []),
     ],
   });
   const isCounted = nounAt(axis) !== undefined;
@@ -52,28 +58,39 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
           `${enoughText(valueWords(from), from)}${forLoad}${from.text === "1" ? "" : ", and perhaps fewer"}`,
           elsewhere,
         )
-      : answer("good", to, `All goals are met from ${from.text} to ${valueWords(to)}`, elsewhere);
-  if (status === "none holds" && brokenThroughout(result).length === 0)
+      : answer(
+          "good",
+          to,
+          axis === LOAD
+            ? `All goals are met from ${from.text} to ${valueWords(to)}`
+            : `All goals are met if ${axis} is ${from.text}, and if it is ${to.text}`,
+          elsewhere,
+        );
+  if (inside !== undefined)
     return answer(
       "warn",
-      to,
-      `No tested value of ${axis} from ${from.text} to ${to.text} meets all goals`,
-      "They miss different goals, so a value between them may meet all. To find it, search a narrower range.",
+      inside,
+      `All goals are met ${atText(result, inside)}, but not with ${from.text} or ${to.text}`,
+      `To find the limits: --vary ${axis}=${from.text}..${inside.text}, then ${inside.text}..${to.text}`,
     );
-  if (status === "none holds")
+  if (status === "none holds") {
+    const noun = nounAt(axis);
+    const isHopeless = !isBetterWithMore(result);
     return answer(
       "bad",
-      to,
-      isCounted
-        ? `Not even ${enoughText(valueWords(to), to)}${forLoad}`
-        : axis === LOAD
-          ? `Not even ${valueWords(from)} meets all goals`
-          : `No value of ${axis} from ${from.text} to ${to.text} meets all goals`,
+      axis === LOAD ? from : to,
+      axis === LOAD
+        ? `Not even ${valueWords(from)} meets all goals`
+        : noun === undefined
+          ? `No tested value of ${axis} from ${from.text} to ${to.text} meets all goals`
+          : isHopeless
+            ? `More ${noun.one}s${forSets(system, noun.where)} are no fix: no tested number up to ${to.text} meets all goals`
+            : `Not even ${enoughText(valueWords(to), to)}${forLoad}`,
       `${missedText(result)} at every tested value.`,
-      ...(isUnmoved(result)
-        ? [`That hardly depends on ${axis}. Ask “why” for the cause.`]
-        : [`Ask “why” for the cause${bound === undefined ? `, or search another range: ${vary}` : "."}`]),
+      ...obstacleText(result),
+      `Ask “why” for the cause${isHopeless || system?.isMetWithoutFaults || bound !== undefined ? "." : `, or search another range: ${vary}`}`,
     );
+  }
   if (limit === null)
     return answer(
       "warn",
@@ -82,69 +99,52 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       `A goal has no figure at an end of ${axis} from ${from.text} to ${to.text}.`,
     );
   const { at, low, high } = limit;
-  // There is nothing between two consecutive whole numbers.
-  const isClose = isCounted && high.number - low.number <= 1;
-  if (!isClose && isVague({ low: low.number, high: high.number }))
-    return answer(
-      "warn",
-      high,
-      `The limit lies between ${valueTexts(result, low)[0]} and ${valueWords(high)}`,
-      "More runs (--runs) may narrow this range.",
-    );
-  // Only a whole number was run as it is. At an estimate, about half of the runs miss a goal.
-  const sure = proven !== null ? (isCounted ? at : proven.at) : find === "largest" ? low : high;
-  const tone = proven === null ? "warn" : "good";
-  if (
-    isCounted &&
-    find !== "largest" &&
-    proven !== null &&
-    proven.at.number !== sure.number &&
-    isCloseAt(result, sure)
-  )
-    return answer(
-      "warn",
-      sure,
-      `${valueWords(sure)} may be enough${forLoad}, and ${proven.at.text} are`,
-      ...differenceFromToday(result, sure),
-    );
+  // At an estimate, about half of the runs miss a goal.
+  const sure = proven?.at ?? (find === "largest" ? low : high);
+  const [tone, byEstimate] = proven === null ? (["warn", ", by estimate"] as const) : (["good", ""] as const);
   if (axis === LOAD && find === "largest" && high.number < 1)
     return answer(
       "bad",
       at,
       `Its traffic does not fit: the first goal breaks at about ${valueWords(at).replace("its", "that")}`,
     );
-  if (find === "largest") return answer(tone, sure, `All goals are met up to ${valueWords(sure)}`);
+  if (!isCounted && axis !== LOAD)
+    return answer(
+      tone,
+      sure,
+      `All goals are met if ${axis} is at ${find === "largest" ? "most" : "least"} ${sure.text}${byEstimate}`,
+    );
+  if (find === "largest")
+    return answer(tone, sure, `All goals are met up to ${valueWords(sure)}${byEstimate}`);
+  if (!isCounted) return answer(tone, sure, `All goals are met from ${valueWords(sure)} on${byEstimate}`);
   return answer(
     tone,
     sure,
-    isCounted
-      ? `${enoughText(valueWords(sure), sure)}${forLoad}${proven === null ? ", by estimate" : ""}`
-      : `All goals are met from ${valueWords(sure)} on`,
+    `${enoughText(valueWords(sure), sure)}${forLoad}${system?.caveat === undefined ? byEstimate : ", but with a warning"}`,
     ...differenceFromToday(result, sure),
+    ...(proven !== null && at.number < sure.number
+      ? [`With ${at.text}, the goals are met on average, but the margin is too small to be sure.`]
+      : []),
   );
 }
 
 /** Figures that differ by less than this share are the same. */
 const SAME = 0.05;
 
-/** Whether a goal that all values miss has about the same figure at each of them. */
-const isUnmoved = (result: CapacityResult): boolean =>
+/** Whether each goal that all values miss is closer to its limit with the largest value than with the smallest. */
+const isBetterWithMore = (result: CapacityResult): boolean =>
   brokenThroughout(result).every((budget) => {
     const shares = sharesOfLimit(result.tested, budget).map(({ value }) => value);
-    return shares.length > 1 && Math.max(...shares) < (1 + SAME) * Math.min(...shares);
+    return (shares.at(-1) ?? 0) < (1 - SAME) * (shares[0] ?? 0);
   });
 
-/** Whether the interval of a required goal's figure contains its limit at a tested value. */
-function isCloseAt(result: CapacityResult, { number }: Place): boolean {
-  const { budgets, tested } = result;
-  const figures = tested.points[numbersOf(result).indexOf(number)]?.figures ?? [];
-  return budgets.some(({ id, severity, max, min }) => {
-    const { low, high } =
-      figures[tested.figures.findIndex((figure) => figure.budgeted && figure.id === id)] ?? {};
-    return (
-      severity === "error" && ((max !== null && (high ?? max) > max) || (min !== null && (low ?? min) < min))
-    );
-  });
+/** What the runs show about the reason why no value meets all goals. */
+function obstacleText(result: CapacityResult): string[] {
+  const { parts = [], loads = [], isMetWithoutFaults } = result.system ?? {};
+  if (isMetWithoutFaults)
+    return ["Without the faults, the unchanged system met all goals in one simulation."];
+  const full = parts.flatMap(({ name }, part) => (loads.every(({ busy }) => busy[part] === 1) ? name : []));
+  return full.length === 0 ? [] : [`Full at every tested value: ${listText(full)}.`];
 }
 
 const enoughText = (what: string, { text }: Place): string => `${what} ${text === "1" ? "is" : "are"} enough`;

@@ -1,6 +1,7 @@
+import { groups, sort } from "d3-array";
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../answer.ts";
-import { figureText } from "../figure-text.ts";
+import { figureText, NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { goalsText } from "../findings/verdict-text.ts";
 import { capitalised } from "../message.ts";
 import { clip } from "../terminal-text.ts";
@@ -54,7 +55,7 @@ export function byNotice(figure: FigureSides, other: FigureSides): number {
 }
 
 /** Figures of a kind of requests that follow from its answers: the network cost and median latency of those that are answered, and how the other requests ended. */
-const BY_ANSWERS = /^(.+?)\.(?:(trips|hops|bytes|client\.p50|service\.p50)|failed|refused)$/;
+const BY_ANSWERS = /^(.+?)\.(?:(trips|hops|bytes|client\.p50|service\.p\d+)|failed|refused)$/;
 
 /** Whether a figure moved only because more or fewer requests are answered, or because refusals and failures replaced each other. */
 function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean {
@@ -76,35 +77,50 @@ export const MORE_SEEDS = "More seeds (--seeds) would show whether that is chanc
 /** The meaning of "better" and "perhaps". */
 export function surenessText({ confidence, figures }: Pick<Comparison, "confidence" | "figures">): string {
   const wrong = Math.round(1 / (1 - confidence));
-  return `By chance alone, 1 of ${wrong} comparisons calls any of its ${figures.length} figures "better" or "worse", and 1 of ${wrong} figures is "perhaps" better or worse.`;
+  return `The risk that chance alone makes any of the ${figures.length} figures "better" or "worse" is 1 in ${wrong}. For "perhaps", each figure has that risk.`;
 }
 
 /** Whether the scenario has a budget for a figure. Only standard figures have ids with dots. */
 const isAskedFor = (figure: FigureSides): boolean => !figure.id.includes(".") && isNoticeable(figure);
 
 /** The better side, and the goals that B misses: a gain is no good news while goals are missed. */
-export function comparisonAnswer({ figures, changes, pairs, missed }: Comparison): Answer {
-  const isTurned = ({ id }: FigureSides) => Number(missed?.a.includes(id) !== missed?.b.includes(id));
+export function comparisonAnswer({ figures, changes, pairs, missed, perhapsMissed }: Comparison): Answer {
+  const stateOf = (side: "a" | "b", id: string) =>
+    missed?.[side].includes(id) ? "missed" : perhapsMissed?.[side].includes(id) ? "perhaps" : "within";
   const answer = betterSide(
-    figures.toSorted((a, b) => isTurned(b) - isTurned(a)),
+    sort(figures, ({ id }) => stateOf("a", id) === stateOf("b", id)),
     changes,
     pairs,
   );
-  if (missed === undefined) return answer;
-  const ofA = missed.a.filter((id) => !missed.b.includes(id));
-  const both = missed.b.filter((id) => missed.a.includes(id));
-  const ofB = missed.b.filter((id) => !both.includes(id));
+  const goals = new Set(
+    [missed?.b, perhapsMissed?.b, missed?.a, perhapsMissed?.a].flatMap((ids) => ids ?? []),
+  );
   return {
     ...answer,
-    tone: answer.tone === "good" && missed.b.length > 0 ? "warn" : answer.tone,
+    tone: answer.tone === "good" && (missed?.b.length || perhapsMissed?.b.length) ? "warn" : answer.tone,
     details: [
       ...answer.details,
-      ...(ofA.length > 0 ? [`Only A clearly misses ${goalsText(ofA)}.`] : []),
-      ...(ofB.length > 0 ? [`B misses ${goalsText(ofB)}.`] : []),
-      ...(both.length > 0 ? [`Both A and B miss ${goalsText(both)}.`] : []),
+      ...groups(goals, (id) => MISSED_BY[stateOf("a", id)][stateOf("b", id)]).map(([text, ids]) =>
+        text.replace("*", () => goalsText(ids)),
+      ),
     ],
   };
 }
+
+/** Sentences about goals, by their state in A and in B. */
+const MISSED_BY = {
+  missed: {
+    missed: "Both A and B miss *.",
+    perhaps: "A misses *, and B may, too.",
+    within: "Only A misses *.",
+  },
+  perhaps: {
+    missed: "B misses *, and A may, too.",
+    perhaps: "Both A and B may miss *.",
+    within: "A may miss *.",
+  },
+  within: { missed: "Only B misses *.", perhaps: "B may miss *.", within: "" },
+} as const;
 
 /** The better side, and the figures that show it. */
 export function betterSide(
@@ -119,8 +135,11 @@ export function betterSide(
   const sure = moved.filter(isSureMove);
   const perhaps = moved.filter(({ move }) => move.startsWith("perhaps") || move === "not judged");
   const isSure = sure.length > 0;
+  // A latency that counts unanswered requests hides that requests are lost.
+  const isLeading = (figure: MovedFigure) =>
+    Number(isAskedFor(figure) && !figure.text.includes(NO_ANSWER_COUNTS));
   const all = (isSure ? sure : perhaps).toSorted(
-    (figure, other) => Number(isAskedFor(other)) - Number(isAskedFor(figure)) || byNotice(figure, other),
+    (figure, other) => isLeading(other) - isLeading(figure) || byNotice(figure, other),
   );
   const [first] = all;
   if (first === undefined) return withoutDifference(compared, moved.length > 0 && pairs > 0);
@@ -144,10 +163,20 @@ export function betterSide(
       headline: `${side} ${directionOf(first)} in one way and perhaps ${directionOf(unsure)} in another.`,
       details: [capitalised(movedText(first)), `Perhaps ${movedText(unsure)} ${MORE_SEEDS}`],
     };
+  // A rare kind of requests hardly shows in the share of all requests.
+  const hardest = /requests answered$/.test(first.text)
+    ? [...sure, ...perhaps].find(
+        ({ id, a, b }) =>
+          id.endsWith(".answered") && Math.abs(b - a) >= LARGE && (b - a) / (first.b - first.a) > 2,
+      )
+    : undefined;
   return {
     tone: !isSure ? "warn" : directionOf(first) === "better" ? "good" : "bad",
     headline: `${side} ${movedText(first)}`,
     details: [
+      ...(hardest === undefined
+        ? []
+        : [`${isSureMove(hardest) ? "Much" : "Perhaps much"} ${movedText(hardest)}`]),
       ...(against === undefined ? [] : [`${isSure ? "But" : "Perhaps"} ${movedText(against)}`]),
       ...(unsure === undefined ? [] : [`Perhaps ${movedText(unsure)} ${MORE_SEEDS}`]),
       ...doubts,

@@ -106,7 +106,7 @@ function movesText({ figures, pairs }: Comparison): string {
 /** The basis of the intervals, and the meaning of "better" and "perhaps". */
 function methodText({ pairs, paired, confidence, figures }: Comparison): string {
   const traffic = paired
-    ? "Both runs of a pair had the same seed, and so the same traffic: the change caused the differences."
+    ? "Both runs of a pair had the same seed, and so the same traffic."
     : "The two sides ran under different seeds: part of every difference is chance.";
   if (pairs < 2)
     return `One run of each side, so there is no interval: several seeds would give one. ${traffic}`;

@@ -83,6 +83,8 @@ export const comparisonSchema = z.strictObject({
   leftOut: z.array(z.strictObject({ id: z.string(), text: z.string(), why: z.string() })),
   /** Ids of the budgets that each side misses with these runs, as a check would judge them; absent if there are none. */
   missed: z.strictObject({ a: z.array(z.string()), b: z.array(z.string()) }).optional(),
+  /** Undecided goals that a side misses on average, or may miss in a longer run. */
+  perhapsMissed: z.strictObject({ a: z.array(z.string()), b: z.array(z.string()) }).optional(),
   complete: z.boolean(),
 });
 

@@ -39,7 +39,7 @@ export type AnswerFinding =
   /** Values that miss no further goal, and lose not many more requests. */
   | { readonly kind: "noWorse"; readonly holds: string }
   /** No change of this kind helps without other harm: "switch". */
-  | { readonly kind: "helpless"; readonly tried: string }
+  | { readonly kind: "helpless"; readonly tried: string; readonly aim?: string }
   /** The scenario has nothing that the question could vary. */
   | { readonly kind: "lacking"; readonly what: string; readonly example?: string }
   /** A goal on the whole run, which hides short failures. */
@@ -71,7 +71,9 @@ const LISTED = {
   /** Harm that no goal limits. */
   uncovered: (all, at = "") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
   /** Switches that get in each other's way. */
-  notTogether: (all) => `Do not combine ${names(all)}: together they help less than ${all[0]} alone.`,
+  notTogether: (all, best) => `Do not combine ${names(all, "or")} with ${best}: that does harm.`,
+  /** Helpful switches that add nothing to better switches. */
+  needless: (all, best) => `With ${best}, there is no need for ${names(all, "or")}.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
   byChance: (all) => `Only a few requests decide ${goals(all)}, so finding a limit takes a longer run.`,
   /** Goals on a rate of answers, in a search for a lower load. */
@@ -104,7 +106,7 @@ const LISTED = {
   /** Switches for the servers of an autoscaled service. */
   undone: (all) => `A scaling rule may undo ${names(all)}. Try a higher minimum of servers instead.`,
   /** Faults that miss no goal without the others. */
-  harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
+  harmless: (all) => `No switch is needed for ${names(all, "or")} alone.`,
   /** Values that meet no missed goal. They may still do harm. */
   noFix: (all) => `None of these settings fixes a goal, from an eighth to 8 times its value: ${names(all)}.`,
   /** More or faster retries, and more room to wait in. */
@@ -202,6 +204,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "staysDown":
     case "heldTraffic":
     case "fixedBurst":
+    case "ownLength":
     case "oneAtATime":
     case "assumedFault":
       return recoveryText(finding);
@@ -219,7 +222,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "noWorse":
       return `Nothing gets much worse ${finding.holds}.`;
     case "helpless":
-      return `No ${finding.tried} that was tried helps.`;
+      return `No ${finding.tried} that was tried ${finding.aim ?? "helps"}.`;
     case "lacking":
       return `The scenario has no ${finding.what}.${finding.example === undefined ? "" : ` To add one: ${finding.example}`}`;
     case "wholeRun":

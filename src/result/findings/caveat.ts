@@ -152,3 +152,13 @@ export function mostlyDegradedText(result: Result): Sentence | undefined {
 /** Whether services repeat calls. Retries may bring down a few runs, of which the other runs show nothing. */
 export const hasRetries = ({ services = {}, scale }: Result): boolean =>
   Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
+
+/** Whether a fault may make services repeat calls that have timed out. */
+export function mayRetryInFault(result: Result): boolean {
+  const names = Object.keys(result.services ?? {});
+  const isRetried = (from: string, to: string) =>
+    ["retries", "timeout"].every(
+      (key) => Number(scenarioValue(result, "services", from, "calls", to, key)) > 0,
+    );
+  return Boolean(result.incidents?.length) && names.some((from) => names.some((to) => isRetried(from, to)));
+}

@@ -4,7 +4,7 @@ import { goalsText } from "./verdict-text.ts";
 
 /** The goals of runs with one value or change, by their state. */
 export interface Tested {
-  /** The value, as text that begins a sentence: "if provider is slow for 9 s". */
+  /** The value, as text that begins a sentence: "if provider stays slow for 9 s". */
   readonly at: string;
   readonly missed: readonly string[];
   /** Goals that are met only with this value. */
@@ -17,7 +17,7 @@ export interface Tested {
 
 /** The goals that runs have met at the ends of a range of values. */
 export interface Held {
-  /** The range, as text that ends a sentence: "if provider is slow for up to 9 s". */
+  /** The range, as text that ends a sentence: "if provider stays slow for up to 9 s". */
   readonly at: string;
   readonly met: readonly string[];
   /** All other goals: missed, undecided, or not judged. */
@@ -76,7 +76,7 @@ function heldText({ at, met, others }: Held): string {
       )} are met ${at}`;
 }
 
-/** "if provider is slow for 9 s, the goal “browsing” is missed" */
+/** "if provider stays slow for 9 s, the goal “browsing” is missed" */
 function testedText({ at, missed, met = [], undecided = [], why }: Tested): string {
   const clause = (all: readonly string[], state: string) =>
     all.length === 0 ? [] : [`${goals(all)} ${state}`];

@@ -7,7 +7,7 @@ export type RecoveryFinding =
   | {
       /** Durations of a fault or rush, and whether the system recovered from them; null if runs disagree. */
       readonly kind: "recovery";
-      /** Text that fits between "if" and a duration: "db is slow for". */
+      /** Text that fits between "if" and a duration: "db stays slow for". */
       readonly lasts: string;
       /** Several faults with the same outcome. */
       readonly faults?: readonly string[];
@@ -16,6 +16,8 @@ export type RecoveryFinding =
       readonly isWide?: boolean;
       /** A change of the system, in words. */
       readonly change?: string;
+      /** What must be true for the change. */
+      readonly condition?: string | undefined;
       readonly set?: readonly string[];
       /** Longest time until the system had recovered. */
       readonly afterMs?: number;
@@ -36,6 +38,8 @@ export type RecoveryFinding =
   | { readonly kind: "heldTraffic"; readonly rps: number; readonly between: readonly [number, number] }
   /** The scenario has several faults, and each run has only one of them. */
   | { readonly kind: "oneAtATime" }
+  /** The duration of the trouble in the scenario [ms]. */
+  | { readonly kind: "ownLength"; readonly lasts: string; readonly lastsMs: number }
   /** The scenario has a burst that is no round. */
   | { readonly kind: "fixedBurst" }
   /** A fault that the scenario lacks. */
@@ -53,9 +57,11 @@ export function recoveryText(finding: RecoveryFinding): string {
       return `If a load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for ${finding.part ?? "the system"}, even without ${finding.trouble}.${well}`;
     }
     case "staysDown":
-      return `The system does not recover in the scenario’s own run. If its last traffic goes on, requests still fail ${durationText(finding.forMs)} later. Ask “why” and “cure”, if need be about a longer run.`;
+      return `The system does not recover in the scenario’s own run. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. Ask “why” for the cause, and “cure” for a fix.`;
     case "heldTraffic":
       return `Recovery was tried at a steady ${countText(finding.rps, 2)} requests a second. The scenario has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")}.`;
+    case "ownLength":
+      return `In the file, ${finding.lasts} ${durationText(finding.lastsMs)}.`;
     case "fixedBurst":
       return "Not varied: the steps of `background` traffic. To find out how long a burst may last, write it under `rounds`.";
     case "oneAtATime":
@@ -68,7 +74,7 @@ export function recoveryText(finding: RecoveryFinding): string {
 /** A recovery that takes longer is no good news [ms]. */
 const SOON_MS = 120_000;
 
-/** "The system recovers if db is slow for 8 s, but not if that lasts 12 s." */
+/** "The system recovers if db stays slow for 8 s, but not if that lasts 12 s." */
 function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>): string {
   const { lasts, faults, tried, change, afterMs, lostMessages } = finding;
   const list = faults === undefined ? "" : `: ${listText(faults, faults.length, "or")}`;
@@ -101,8 +107,9 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       ? ""
       : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
     lostMessages && back !== ""
-      ? `But ${back} of that cost about ${roundedCountText(lostMessages)} messages, which are lost or given up.`
+      ? `But in a run with ${back}, about ${roundedCountText(lostMessages)} messages were lost or given up.`
       : "",
+    finding.condition === undefined ? "" : `This assumes that ${finding.condition}.`,
   ];
   return sentences.filter((sentence) => sentence !== "").join(" ");
 }

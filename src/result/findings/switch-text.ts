@@ -42,7 +42,7 @@ function inTimeText({
     ...(keepsUntil !== null
       ? [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]
       : helpsUntil !== null && helpsUntil !== thrownAt
-        ? [`If the switch is thrown by ${helpsUntil}, it still helps at least half as much.`]
+        ? [`To get at least half of this effect, throw the switch by ${helpsUntil}.`]
         : []),
     ...((keepsUntil ?? helpsUntil) === thrownAt ? ["A few seconds later may be too late."] : []),
   ];

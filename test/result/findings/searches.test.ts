@@ -46,8 +46,8 @@ test("A limit that is too high, and a size that is too small, are found.", async
   expect(await refuted(doubled(/(?<=The limit (?:lies between|is about) )\d+/))).toEqual([
     expect.stringMatching(/^The limit .*\(\w+ is missed with traffic\.load=/),
   ]);
-  expect(await refuted(doubled(/(?<=To move the limit towards )\d+/))).toEqual([
-    expect.stringMatching(/^To move .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
+  expect(await refuted(doubled(/(?<=One simulation carried )\d+/))).toEqual([
+    expect.stringMatching(/^One simulation .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
   ]);
 });
 
@@ -100,14 +100,14 @@ faults: [{kind: grayPartner, partner: cards, failures: 100%, at: 1s}]
 budgets: [{id: up, figure: availability, min: 97%}]
 `)
   ).capacity();
-  expect(lines.join(" ")).toMatch(/But even where all goals are met, (no|only .+ of the) pay request/);
+  expect(lines.join(" ")).toMatch(/A warning from the runs at [^:]+: (no|only .+ of the) pay request/);
 });
 
 test("A change that is better says which goals it still misses, and a harmful one which goals it breaks.", async () => {
   const better = await (await searched(SHOP.replace("50/s", "200/s"))).compare("services.web.servers=3");
   expect(better.lines).toContain("Both A and B miss the goals “up” and “fast”.");
   const worse = await (await searched(SHOP)).compare("requests.page.admit=50%");
-  expect(worse.lines).toContain("B misses the goal “up”.");
+  expect(worse.lines).toContain("Only B misses the goal “up”.");
   expect([...(await better.refuted()), ...(await worse.refuted())]).toEqual([]);
   expect(await worse.refuted(["It is worse.", "Both A and B miss the goal “up”."])).toEqual([
     expect.stringMatching(/\(A meets up\)$/),
@@ -135,7 +135,7 @@ test("A comparison begins with the goal that only one side misses.", async () =>
     .replace("500ms", "30ms");
   const { lines } = await (await searched(text)).compare("services.web.servers=9");
   expect(lines[0]).toMatch(/it is better: the p90 /);
-  expect(lines).toContain("Only A clearly misses the goal “fast”.");
+  expect(lines).toContain("Only A misses the goal “fast”.");
 });
 
 test("A layout that was sized without the faults is not advised if it loses messages with them.", async () => {
@@ -154,4 +154,35 @@ budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]
   const text = (await capacity()).lines.join(" ");
   expect(text).toMatch(/with the faults, queues\.mails\.consumers=.* is no help \(loses/);
   expect(text).not.toContain("more consumer");
+});
+
+test("A number of servers is searched for the planned traffic.", async () => {
+  const { lines } = await (await searched(SHOP)).capacity(
+    "--plan",
+    "3",
+    "--vary",
+    "services.web.servers=1..6",
+  );
+  expect(lines[0]).toBe("4 servers of web are enough for 150 requests a second.");
+});
+
+test("If a fault misses a goal with any number of servers, the answer does not ask for more servers.", async () => {
+  const fault = "faults: [{kind: grayService, service: web, failures: 100%, at: 5s, for: 5s}]";
+  const { lines, refuted } = await (await searched(SHOP + fault)).capacity(
+    "--vary",
+    "services.web.servers=2..9",
+  );
+  expect(lines[0]).toMatch(/^More servers of web are no fix: /);
+  expect(lines).toContain("Without the faults, the unchanged system met all goals in one simulation.");
+  expect(await refuted()).toEqual([]);
+});
+
+test("A value is found between two ends that both miss a goal.", async () => {
+  const text = SHOP.replace("50/s", "130/s")
+    .replace("threads: 20", "threads: 1, queue: 0")
+    .replace("95%", "72%")
+    .replace("90%", "50%");
+  const { lines, refuted } = await (await searched(text)).capacity("--vary", "services.web.queue=0..200");
+  expect(lines[0]).toMatch(/^All goals are met with .+, but not with 0 or 200\.$/);
+  expect(await refuted()).toEqual([]);
 });

@@ -27,9 +27,11 @@ faults:
   - {kind: grayPartner, partner: ads, delay: 10ms, at: 10s, for: 20s}
   - {kind: grayService, service: web, slower: 10, at: 50s, for: 1s}
 budgets: [{id: up, figure: availability, min: 99%}]`);
-  expect(all).toContainEqual(matching(/^Without the other faults.* if web is slow for /));
-  expect(all).toContainEqual(matching(/^The system recovers if web is slow for .*, but not if that lasts /));
-  expect(all).toContain("The system recovers even if ads is slow for 5 min.");
+  expect(all).toContainEqual(matching(/^Without the other faults.* if web stays slow for /));
+  expect(all).toContainEqual(
+    matching(/^The system recovers if web stays slow for .*, but not if that lasts /),
+  );
+  expect(all).toContain("The system recovers even if ads stays slow for 5 min.");
   expect(all.at(-1)).toBe("Faults were tried one at a time. Together they may do more harm.");
 }, 300_000);
 

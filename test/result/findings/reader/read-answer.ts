@@ -196,7 +196,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   ["Nothing gets much worse (.+)", isNoWorse],
   [
-    "No switch is needed if the only fault is (.+)",
+    "No switch is needed for (.+) alone",
     (asked, names) => {
       const isNamed = ({ partner, service, queue }: Entry) =>
         names.includes(String(partner ?? service ?? queue));
@@ -215,7 +215,10 @@ const FORMS: readonly Form<Asked>[] = [
     "If a load of .+ went on, it would be too much for [^,]+, even without (.+?)(?:\\. At (\\d+) % of that load, (?:the queue keeps up|at least 19 in 20 requests get a full answer))?",
     isOverloaded,
   ],
-  ["The system does not recover in the scenario’s own run\\. .+ still fail (.+) later\\. Ask .+", failsLater],
+  [
+    "The system does not recover in the scenario’s own run\\. In a run that is (.+) longer, requests still fail at the end\\. Ask .+",
+    failsLater,
+  ],
   [
     `The system never fully recovers\\. In a run where (.+) (?:for|lasts?) ${DURATION}, (?:about \\d+ %|nearly all) of the threads of (\\S+) were still blocked on (\\S+) long afterwards\\. Each such fault takes more threads, unless these calls get a time-out(?:\\. If the fault lasts ${DURATION}, the system stays down)?`,
     async (asked, words, time, from, to, down) => {
@@ -261,7 +264,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No setting or size that was tried helps|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No change that was tried lets the system recover|In the file, .+|With .+, there is no need for .+|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

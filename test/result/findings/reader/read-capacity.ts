@@ -46,10 +46,10 @@ export async function falseCapacities(
   search: Search,
   lines: readonly string[],
 ): Promise<string[]> {
-  const base = lines[0]?.startsWith("Without its faults") ? withoutFaults(runs) : [];
+  const base = lines[0]?.startsWith("Without the faults") ? withoutFaults(runs) : [];
   const wrong: string[] = [];
   for (const sentence of lines.flatMap((line) => line.replace(/\.$/, "").split(/\. (?=[A-Z“\d])/))) {
-    const plain = sentence.replace(/^Without its faults, (.)/, (_, first: string) => first.toUpperCase());
+    const plain = sentence.replace(/^Without the faults, (.)/, (_, first: string) => first.toUpperCase());
     const verdict = await checked(FORMS, { ...runs, search, base }, plain);
     if (verdict !== true) wrong.push(`${sentence} (${verdict})`);
   }
@@ -135,20 +135,27 @@ const FORMS: readonly Form<Searched>[] = [
         () => isTooMuch(searched, searched.base),
       ),
   ],
-  [`The plan (?:fits|does not fit): ${REACH}`, isMetUpTo],
+  [`(?:The plan|Today’s traffic) (?:fits|probably fits|may not fit|does not fit): ${REACH}`, isMetUpTo],
   [
-    `The plan is ${COUNT}, ([\\d.]+) times today’s ${COUNT}`,
+    `The plan is ${RATE}, ([\\d.]+) times today’s ${COUNT}`,
     (_, plan, factor, today) =>
       Math.abs((Number(factor) * numberIn(today)) / numberIn(plan) - 1) < 0.06 || "another factor",
   ],
-  [`Today’s traffic hardly fits: ${REACH}`, isMetUpTo],
   [
-    `All goals are met up to at least ${RATE}, and not at ${COUNT}`,
+    `.+ fits?: the first goal breaks between ${COUNT} and ${RATE}`,
     (searched, low, high) =>
       allOf(
         () => isMetUpTo(searched, "", low),
         () => isTooMuch(searched, atRate(searched, high, ABOUT)),
       ),
+  ],
+  [
+    "All goals are met (?:with \\w+=|if \\S+ is at (?:most|least) )([^, ]+).*",
+    (searched, value) => isCarried(searched, [`${searched.search.axis}=${value}`]),
+  ],
+  [
+    "The unchanged system met all goals in one simulation",
+    (searched) => isCarried(searched, withoutFaults(searched)),
   ],
   [`No limit found up to ${RATE}.*`, (searched, rate) => isMetUpTo(searched, "", rate)],
   [
@@ -156,14 +163,14 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, load) => isTooMuch(searched, atLoad(searched, Number(load))),
   ],
   [
-    "(?:Note: without its faults, all|All) goals are met up to (?:about )?([\\d.]+) times its traffic",
+    "(?:Note: without its faults, all|All) goals are met up to (?:about )?([\\d.]+) times its traffic(?:, by estimate)?",
     (searched, load) =>
       isCarried(searched, [
         ...withoutFaults(searched),
         ...atLoad({ ...searched, base: [] }, Number(load) / ABOUT),
       ]),
   ],
-  ["Today’s traffic does not fit", (searched) => isTooMuch(searched, searched.base)],
+  ["Today’s traffic does not fit either", (searched) => isTooMuch(searched, searched.base)],
   ["Its traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
   [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
@@ -184,20 +191,12 @@ const FORMS: readonly Form<Searched>[] = [
       isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
   ],
   [
-    String.raw`To move the limit towards ${RATE}, try .+ \(not simulated\)`,
-    (searched, rate) =>
-      isCarried(searched, [
-        ...atRate(searched, rate, 1 / ABOUT),
-        ...(searched.search.system?.larger?.sets ?? []),
-      ]),
-  ],
-  [
-    `.+ full from ${RATE} on, with all goals met`,
+    `.+ full from ${RATE} on, which no goal notices`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
-  ["(?:With less, t|T)he first goals? to break: (.+)", breakFirst],
+  ["The first goal to break: (.+)", breakFirst],
   [
-    "With its faults, the goals? (.+) (?:is|are) missed at every tested load",
+    "With the faults, (?:the goals? (.+)|a goal) (?:is|are) missed even at .+",
     (searched, goals) =>
       haveVerdict(
         searched,
@@ -206,15 +205,20 @@ const FORMS: readonly Form<Searched>[] = [
         false,
       ),
   ],
-  ["If the data centre (\\S+) is lost, (?:only )?(.+) requests are answered", losesCampus],
+  ["If the data centre (\\S+) is lost, (?:only )?(.+?)(?: of the)? requests are answered", losesCampus],
   [
     `Not even ${SIZE} (?:is|are) enough.*`,
     (searched, count) => isTooMuch(searched, withSize(searched, Number(count))),
   ],
   [
-    `${SIZE} may be enough.*, and (\\d+) are`,
-    (searched, _, count) => isCarried(searched, withSize(searched, Number(count))),
+    "More .+ are no fix: no tested number up to (\\d+) meets all goals",
+    (searched, count) => isTooMuch(searched, withSize(searched, Number(count))),
   ],
+  [
+    `(?:All goals are met with|With) (\\d+)(?: .+, but not with .+|, the goals are met on average, .+)`,
+    (searched, count) => isCarried(searched, withSize(searched, Number(count))),
+  ],
+  [`At ${RATE}, “.+ is missed, too`, (searched, rate) => isTooMuch(searched, atRate(searched, rate, ABOUT))],
   [
     `(?:With )?${SIZE}(?: (?:is|are) enough.*|, .+ so a check passes there)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
@@ -222,11 +226,11 @@ const FORMS: readonly Form<Searched>[] = [
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
   [
     [
-      "Today’s busiest second has .+|The next, at .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|That hardly depends on .+|Ask .+",
+      "Today’s busiest second has .+|With .+ is missed, too|Just beyond the limit, its figure .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|Full at every tested value: .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part), at .+)",
-      "But even where all goals are met, .+|These runs cannot promise .+|Longer runs, .+|Nearer the limit, .+|More runs .+|Higher loads .+|To (?:test|search) .+|This range has .+|Larger values .+",
-      "No bottleneck was found|This assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|The plan does not fit|This is the limit with the scenario’s faults|Even .+ did not carry .+|Note: .+",
-      "No tested value .+|They miss different goals.+|To find it, .+|The limit is not known|At an end .+|A goal has no figure .+",
+      "A warning from the runs .+|Also, .+|No value near it .+|Higher loads .+|To (?:test|search) .+|This range has .+|Values above .+",
+      "This (?:answer )?assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|These runs include the scenario’s faults|But with .+, a simulation still missed .+|Note: .+",
+      "No tested value .+|To find the limits: .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
     () => true,
   ],

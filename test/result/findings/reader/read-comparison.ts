@@ -36,7 +36,8 @@ export async function falseComparisons(
   };
   const text = lines.join(" ");
   const met = lines.flatMap((line) => {
-    const [, both, goals = ""] = /^(Both A and )?B miss(?:es)? (the goals? .+)\.$/.exec(line) ?? [];
+    const [, both, goals = ""] =
+      /^(?:(Both A and )|Only )?B miss(?:es)? (the goals? .+?)(?:, and A may, too)?\.$/.exec(line) ?? [];
     return (both ? ([0, 1] as const) : ([1] as const)).flatMap((side) =>
       goalsIn(goals)
         .filter((goal) => pairs.every((pair) => verdictOn(pair[side], goal) === true))
@@ -46,7 +47,9 @@ export async function falseComparisons(
   if (met.length > 0) return met;
   if (text.startsWith("No difference was seen beyond chance")) return [];
   return Object.entries(seen).flatMap(([way, [harm]]) =>
-    harm === undefined || new RegExp(`\\b${way}\\b`, "i").test(text)
+    harm === undefined ||
+    (way === "worse" && /B (may miss|misses)/.test(text) && text.includes(`“${harm.split(" ")[0]}”`)) ||
+    new RegExp(`\\b${way}\\b`, "i").test(text)
       ? []
       : `${text} (B is ${way}: with ${way === "worse" ? "B" : "A"}, ${harm})`,
   );

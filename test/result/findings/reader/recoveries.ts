@@ -151,7 +151,7 @@ const RECOVERIES: readonly Form<Recovered>[] = [
       recovers(asked, words, time, [], asked.afterMs, Number(height) / (unit === "%" ? 100 : 1)),
   ],
   [
-    `But ${DURATION} of that cost about ${COUNT} messages, which are lost or given up`,
+    `But in a run with ${DURATION}, about ${COUNT} messages were lost or given up`,
     async (asked, time) => {
       const { missing } = await minutesAround(asked, asked.words, msIn(time), [], asked.afterMs);
       return missing > 0 || "no message is missing";
@@ -165,7 +165,7 @@ export function isRecovery(asked: Asked, text: string, set: Changes = []): Promi
   const afterMs = msIn(/recovery took up to (.+?)\.(?: |$)/.exec(text)?.[1] ?? "");
   const [, words = "", time] =
     new RegExp(
-      `, the system recovers (?:even )?${LASTING}(?:, but not if that lasts [^.]+)?\\.(?: In these|$)`,
+      `, the system recovers (?:even )?${LASTING}(?:, but not if that lasts [^.]+)?\\.(?: In these| This assumes|$)`,
     ).exec(text) ?? [];
   if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, afterMs);
   const sentences = text

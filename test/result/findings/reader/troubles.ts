@@ -15,8 +15,8 @@ export const curvesOf = ({ own }: Asked) =>
 
 /** Words that tell kinds of faults apart. */
 const KINDS: Readonly<Record<string, RegExp>> = {
-  grayService: /(slow|silent|failing) (service|server|shard)|is slow|does not answer|fails/,
-  grayPartner: /partner|is slow|does not answer|fails/,
+  grayService: /(slow|silent|failing) (service|server|shard)|stays slow|does not answer|fails/,
+  grayPartner: /partner|stays slow|does not answer|fails/,
   loseServers: /loss of|are lost/,
   restartServers: /deployment/,
   degradeCalls: /calls/,
@@ -102,5 +102,5 @@ export const namesPart = ({ faults }: Pick<Trouble, "faults">, words: string): b
     words.includes(String(partner ?? service ?? queue ?? from ?? idc)),
   );
 
-/** "if bank is slow for 8 s", with the words for the trouble and the duration. */
+/** "if bank stays slow for 8 s", with the words for the trouble and the duration. */
 export const LASTING = `if (.+?) (?:for|lasts?) (?:up to |only )?${DURATION}`;

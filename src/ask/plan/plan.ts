@@ -1,23 +1,27 @@
-import { timeOfDay } from "../result/clock-text.ts";
-import type { Cure } from "../result/cures.ts";
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
-import { effectText } from "../result/findings/change-text.ts";
-import { comparisonOf, type Finding, type FindingOf } from "../result/findings/finding.ts";
-import { harmful, remedies } from "../result/findings/remedies.ts";
-import { messagesText } from "../result/findings/switch-text.ts";
-import { plainText } from "../result/message.ts";
-import type { Result } from "../result/result.ts";
-import type { Switch } from "../scenario/scenario.ts";
-import { notesOnGivenUp } from "../scenario/services/given-up.ts";
-import type { AnswerDetails, Experiment } from "./answer-details.ts";
-import { cureRecord } from "./cures/cure-list.ts";
-import { findPlan, type SwitchEffect, WORTH } from "./find-plan.ts";
-import { reducedHarms, type TrialOutcome } from "./outcome.ts";
-import { combinedText, switchText, thrownText } from "./switches.ts";
+import { timeOfDay } from "../../result/clock-text.ts";
+import type { Cure } from "../../result/cures.ts";
+import type { AnswerFinding } from "../../result/findings/answer-text.ts";
+import { conditionsText, effectText } from "../../result/findings/change-text.ts";
+import { comparisonOf, type Finding, type FindingOf } from "../../result/findings/finding.ts";
+import { harmful, remedies } from "../../result/findings/remedies.ts";
+import { messagesText } from "../../result/findings/switch-text.ts";
+import { listText } from "../../result/listed.ts";
+import { joined, plainText } from "../../result/message.ts";
+import type { Result } from "../../result/result.ts";
+import type { Switch } from "../../scenario/scenario.ts";
+import { notesOnGivenUp } from "../../scenario/services/given-up.ts";
+import type { AnswerDetails, Experiment } from "../answer-details.ts";
+import { cureRecord } from "../cures/cure-list.ts";
+import type { TrialOutcome } from "../outcome.ts";
+import { combinedText, switchText, thrownText } from "../switches.ts";
+import { findPlan, type SwitchEffect } from "./find-plan.ts";
 
 /** Which switches to use and until when, which do harm, and which have no effect. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, beginsMs, endsMs, switches, together, combined, harmless } = await findPlan(trials, scenario);
+  const { own, beginsMs, endsMs, switches, together, thrown, clashing, harmless } = await findPlan(
+    trials,
+    scenario,
+  );
   const result = await trials.result();
   const missed = own.goalsThatAre("missed");
   const clock = (atMs: number | undefined) =>
@@ -28,8 +32,20 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     finding?.kind === "messages"
       ? messagesText(finding)
       : finding?.kind === "ofRun" && (finding.finding.kind === "remedy" || finding.finding.kind === "harmful")
-        ? plainText(effectText(result, finding.finding))
+        ? plainText(
+            joined(
+              [
+                effectText(result, finding.finding),
+                ...(finding.finding.kind === "remedy" ? conditionsText(result, finding.finding) : []),
+              ],
+              " ",
+            ),
+          )
         : "";
+  const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
+  const all = together && cureRecord(result, own, together, { what: combinedText(scenario, thrown), goals });
+  const ofAll = all ? remedies({ ...result, cures: [all] }).flatMap(ofRun) : [];
+  const combined = ofAll.length > 0 ? thrown : [];
   const rows = switches.map((effect) => {
     const text = switchText(scenario, effect.switch);
     const [keepsUntil, helpsUntil] = [clock(effect.keepsUntilMs), clock(effect.helpsUntilMs)];
@@ -42,9 +58,26 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ofRun(findingOf(result, own, effect, { what, ...refusedBy(effect.switch) }, hint))[0];
     const does = finding === undefined ? "nothing" : effect.does;
     const isUnsure = does !== effect.does;
-    return { ...effect, text, keepsUntil, helpsUntil, finding, does, isUnsure } as const;
+    const inPlan = combined.find((one) => one.switch === effect.switch);
+    const isTradeOff =
+      does === "harms" && finding?.kind === "ofRun" && comparisonOf(finding.finding)?.effect === "better";
+    const isClashing = does === "helps" && clashing.includes(effect);
+    return {
+      ...effect,
+      inPlan,
+      isTradeOff,
+      isClashing,
+      text,
+      keepsUntil,
+      helpsUntil,
+      finding,
+      does,
+      isUnsure,
+    } as const;
   });
-  const rowsThat = (...does: SwitchEffect["does"][]) => rows.filter((row) => does.includes(row.does));
+  // What a switch of the combination fails to do alone would read as advice against the combination.
+  const rowsThat = (...does: SwitchEffect["does"][]) =>
+    rows.filter((row) => does.includes(row.does) && (row.does === "helps" || !row.inPlan));
   const findingsThat = (does: SwitchEffect["does"]) =>
     rowsThat(does).flatMap(
       ({ finding, saved, keepsUntil, helpsUntil, isOnlyLater, atMs }): AnswerFinding[] => [
@@ -68,39 +101,30 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ([name, { scaling }]) => scaling !== undefined && set === `services.${name}.servers`,
     );
   const helpful = findingsThat("helps");
-  const hasTradeOff =
-    missed.length > 0 &&
-    findingsThat("harms").some(
-      (one) => one.kind === "ofRun" && comparisonOf(one.finding)?.effect === "better",
-    );
+  const hasTradeOff = missed.length > 0 && rows.some(({ isTradeOff }) => isTradeOff);
   const unhelped: AnswerFinding =
     missed.length === 0
       ? { kind: "noneMissed", isClear: own.marginalGoals.length === 0 }
       : { kind: "helpless", tried: "switch" };
-  const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
-  const [best] = rowsThat("helps");
-  const isWorseTogether =
-    best &&
-    together &&
-    rowsThat("helps").length > 1 &&
-    reducedHarms(together, best.outcome, WORTH).includes("unanswered");
-  const all =
-    together && cureRecord(result, own, together, { what: combinedText(scenario, combined), goals });
-  const isBest = rowsThat("helps").every(({ saved }) => saved.length < goals.length);
-  // Nobody throws more switches for nothing.
-  const isBetterTogether =
-    isBest || (best && together && reducedHarms(best.outcome, together, WORTH).length > 0);
-  const ofAll =
-    all === undefined || isWorseTogether || !isBetterTogether
-      ? []
-      : remedies({ ...result, cures: [all] }).flatMap(ofRun);
+  const advised = combined.length > 0 ? rows.filter(({ inPlan }) => inPlan) : rowsThat("helps").slice(0, 1);
+  const spare = rowsThat("helps").filter((row) => !advised.includes(row));
+  const quoted = (some: typeof rows) => some.map(({ text }) => `"${text}"`);
+  const isWorseTogether = spare.some(({ isClashing }) => isClashing);
   return {
     tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
     findings: [
-      ...(isBest ? ofAll : []),
+      ...ofAll,
       ...(helpful.length > 0 || hasTradeOff ? helpful : [unhelped]),
-      ...(isBest ? [] : ofAll),
-      { kind: "notTogether", all: isWorseTogether ? rowsThat("helps").map(({ text }) => `"${text}"`) : [] },
+      {
+        kind: "notTogether",
+        all: quoted(spare.filter(({ isClashing }) => isClashing)),
+        tried: listText(quoted(advised)),
+      },
+      {
+        kind: "needless",
+        all: quoted(spare.filter(({ isClashing }) => !isClashing)),
+        tried: listText(quoted(advised)),
+      },
       ...findingsThat("harms"),
       {
         kind: "idle",
@@ -123,7 +147,17 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tries: [
       { what: "nobody acts", outcome: own },
       ...rowsThat("helps", "harms").map(({ text, outcome }) => ({ what: text, outcome })),
-      ...(together === undefined ? [] : [{ what: "all that help alone, together", outcome: together }]),
+      ...(together === undefined || combined.length === 0
+        ? []
+        : [
+            {
+              what: `${listText(
+                thrown.map((one) => switchText(scenario, one.switch)),
+                thrown.length,
+              )} together`,
+              outcome: together,
+            },
+          ]),
     ],
     more: {
       plan: {
@@ -131,15 +165,31 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         to: clock(endsMs) ?? "",
         harmless: harmless.map(({ name }) => name),
         ...(isWorseTogether && { isWorseTogether }),
-        switches: rows.map(
-          ({ text, does, finding, saved, spoiled, keepsUntil, helpsUntil, against, atMs, backMs }) => ({
-            ...{ text, does, effect: inWords(finding) },
-            ...{ saved: [...saved], spoiled: [...spoiled], keepsUntil, helpsUntil },
+        ...(combined.length > 0 && { together: inWords(ofAll[0]) }),
+        switches: rows.map((row) => {
+          const { text, does, finding, saved, spoiled, against, inPlan } = row;
+          const { atMs, backMs } = inPlan ?? row;
+          // What is known of a switch alone holds only at its own time.
+          const isAsAlone = !inPlan || (does === "helps" && atMs === row.atMs && backMs === row.backMs);
+          const use = advised.includes(row)
+            ? "set"
+            : row.isClashing
+              ? "onlyInstead"
+              : does === "helps"
+                ? "instead"
+                : row.isTradeOff
+                  ? "tradeOff"
+                  : undefined;
+          return {
+            ...{ text, does, effect: isAsAlone ? inWords(finding) : "", ...(use && { use }) },
+            ...{ saved: [...saved], spoiled: [...spoiled] },
+            keepsUntil: isAsAlone ? row.keepsUntil : null,
+            helpsUntil: isAsAlone ? row.helpsUntil : null,
             ...(atMs > beginsMs && { from: timeOfDay(scenario.run.from, atMs) }),
             ...(backMs !== undefined && { back: timeOfDay(scenario.run.from, backMs) }),
             against: against?.map(({ name }) => name) ?? null,
-          }),
-        ),
+          };
+        }),
       },
     },
   };

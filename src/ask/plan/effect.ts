@@ -1,0 +1,44 @@
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
+
+/** A switch is worth using if it reduces a harm by at least this share. */
+export const WORTH = 0.2;
+
+/** What a switch does to goals and users. */
+export interface Effect {
+  readonly does: "helps" | "harms" | "nothing";
+  /** Missed goals that it meets, and met goals that it breaks. */
+  readonly saved: readonly string[];
+  readonly spoiled: readonly string[];
+}
+
+export const isHelp = (before: TrialOutcome, after: TrialOutcome): boolean =>
+  effectOf(before, after).does === "helps";
+
+export const isAsGood = (before: TrialOutcome, after: TrialOutcome): boolean =>
+  before.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
+  reducedHarms(after, before).length === 0;
+
+/** The effect of a change on goals and users. Meeting goals by rejecting core requests or losing messages is harm. */
+export function effectOf(before: TrialOutcome, after: TrialOutcome): Effect {
+  const unmet = new Set([...before.goalsThatAre("missed"), ...before.missedInRun]);
+  const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
+  const spoiled = brokenGoals(before, after);
+  const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
+  // A required goal is worth any number of warnings.
+  const isRequired = (goal: string) => !before.isOnlyWarning(goal);
+  const { length: cost } = saved.some(isRequired) ? spoiled.filter(isRequired) : spoiled;
+  const isShedding = saved.length > 0 && cost === 0 && after.lostCore <= before.lostCore;
+  const harms =
+    (more.includes("unanswered") && !isShedding) || cost > saved.length || after.losesMoreMessages(before);
+  const helps = saved.length > cost || less.length > 0 || savesOneKind(before, after);
+  const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
+  return { does, saved, spoiled };
+}
+
+/** The fault that a switch is for may hit a rare kind of requests, whose losses hardly show among all. */
+const savesOneKind = (before: TrialOutcome, after: TrialOutcome): boolean =>
+  Object.entries(before.peopleBySeed[0]?.unanswered ?? {}).some(
+    ([step, lost]) =>
+      lost - after.people("unanswered", step) >= Math.max(REPORTED_MIN * before.trial.k, lost / 2),
+  );
