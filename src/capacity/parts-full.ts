@@ -1,5 +1,7 @@
+import { mean } from "d3-array";
 import type { SystemPart } from "../result/capacity/system.ts";
 import { familyWord, partLabel } from "../result/first/words.ts";
+import { lastPartWindow } from "../result/last-window.ts";
 import { saturatedBottlenecks } from "../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../result/parts/headroom.ts";
 import { pairText } from "../result/parts/kinds.ts";
@@ -31,11 +33,20 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
   const parts = new Map<string, Fullest>();
   for (const room of headroomByPart(result, isSeen)) {
     if (hasNoHeadroom(room) && !own.has(idOf(room.load))) continue;
-    const [name, busy] = [nameOf(result, room), hasNoHeadroom(room) ? 1 : room.full.value];
+    const [name, busy] = [
+      nameOf(result, room),
+      hasNoHeadroom(room) ? 1 : Math.max(room.full.value, steadyUse(result, room.load)),
+    ];
     if (busy > (parts.get(name)?.busy ?? 0)) parts.set(name, { load: room.load, busy });
   }
   return parts;
 }
+
+/** The mean utilisation of consumers in a run without faults. The headroom of their queue counts on a lag, which a steady load uses up. */
+const steadyUse = (result: Result, { kind, full }: PartLoad): number =>
+  kind.mayLag === undefined || result.incidents?.length
+    ? 0
+    : (mean(full.slice(0, lastPartWindow(result) + 1)) ?? 0);
 
 /**
  * The utilisation of parts at each tested load, apart from faults. If no part is full then at the first load that misses a goal, the limit is
@@ -44,11 +55,11 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
  * @param last index of the last load that meets all goals
  */
 export function busyByLoad(results: readonly Result[], last: number): Map<string, Fullest>[] {
-  const calm = results.map((result) => withTime(result, "calm", busyParts(result)));
+  const calm = results.map((result) => markedWhen(result, "calm", busyParts(result)));
   const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
   if (last < 0 || [...(calm[last + 1]?.values() ?? [])].some(isFull)) return calm;
   const always = results.map((result) =>
-    withTime(
+    markedWhen(
       result,
       "fault",
       busyParts(result, () => true),
@@ -63,7 +74,7 @@ export function busyByLoad(results: readonly Result[], last: number): Map<string
 }
 
 /** Marks the time that utilisations are of, if a run has times with a fault and times without one. */
-const withTime = (
+const markedWhen = (
   result: Result,
   when: Fullest["when"],
   parts: Map<string, Fullest>,

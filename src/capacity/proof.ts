@@ -19,6 +19,7 @@ const [FIRST_SEEDS, FIRST_SHARE] = [5, 0.1];
 export const TRIES = 2;
 /** With spare runs, further values are tried with most seeds and `FIRST_SHARE`. Each lies this share of its value beyond the last. */
 const FURTHER = [0.08, 0.16, 0.32];
+/** Longest of the first steps if there are spare runs, as a share of the limit. */
 const STEP_MAX = 0.08;
 /**
  * Factor by which steps are made longer than computed, because a slightly too short step wastes a try. The first step is less certain.
@@ -47,7 +48,12 @@ export async function prove(
   const stepFor = (beyond: number) =>
     error === undefined ? LEAP_STEPS * Math.abs(good - bad) : (LONGER * Math.max(0, beyond)) / steepness;
   const atGood = proofOf(tested, good, mostSeeds(tested, good));
-  if (tested.binding.length === 0 || isTooShort(tested, good, atGood)) return undefined;
+  if (tested.binding.length === 0 || isTooShort(tested, good, atGood)) {
+    // Runs that are too short for a proof may still show a collapse.
+    if (tested.replications(good).some(mayHideCollapse) && mostSeeds(tested, good) > PROOF_SEEDS)
+      await tested.test([good], SEEDS_MAX);
+    return undefined;
+  }
   // A flat or noisy figure asks for a step to the end of the range. Further tries make that unnecessary.
   const longest = mostSeeds(tested, good) > PROOF_SEEDS ? STEP_MAX * Math.abs(at) : Number.POSITIVE_INFINITY;
   let [x, unproven] = [good, good];

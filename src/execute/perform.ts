@@ -4,7 +4,7 @@ import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Caveat, Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
-import { caveatsOf, hasRetries, mayRetryInFault } from "../result/findings/caveat.ts";
+import { caveatsOf, hasRetries, mayRetryUnderStress } from "../result/findings/caveat.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
@@ -100,7 +100,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     people: peopleOf(result),
     needs: result.needs,
     isRetrying: hasRetries(result),
-    mayRetry: mayRetryInFault(result),
+    mayRetry: mayRetryUnderStress(result),
     caveats: caveatsOf(result),
     encode: () => encodeResult(result),
   };

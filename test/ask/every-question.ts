@@ -23,7 +23,7 @@ export function systemWithReferences(seed: string): string {
     { name: "less browsing", set: "requests.browse.admit", to: "50%" },
   ];
   const [first] = system.faults;
-  if (first !== undefined) {
+  if (first?.for !== undefined) {
     first.name = "first";
     system.budgets.push(
       { id: "during", figure: "availability", when: { during: "first" }, min: "90%" },

@@ -123,3 +123,19 @@ test("If the shortest loss of servers misses a goal, the answer names their time
     "However short the fault is, lost servers need 15 s to start.",
   );
 });
+
+test("A queue is not called overloaded by messages that a partner's limit holds back.", async () => {
+  const verdictWith = async (steps: string) => {
+    const { trials } = questioned(
+      system(`traffic: {pay: ${steady(33)}}
+requests: {pay: {does: [call: api]}}
+services: {api: {threads: 100, does: [${steps}]}}
+partners: {psp: {serviceTime: 100ms, limit: 25/s, whenFull: refuse}}
+queues: {receipts: {consumers: 3, serviceTime: 100ms}}
+budgets: [{id: soon, figure: queueAge, queue: receipts, max: 40s}]`),
+    );
+    return (await trials.result()).goals?.[0]?.isKept;
+  };
+  expect(await verdictWith("call: psp, publish: receipts")).toBe(true);
+  expect(await verdictWith("publish: receipts, call: psp")).toBe(null);
+});

@@ -93,14 +93,14 @@ test("without a proven limit, the headline has the lower end of the limit's inte
     capacityAnswer({ ...found, limit, proven: null, first: null, budgets: [], ...more } as never);
   expect(answer({})).toMatchObject({
     tone: "warn",
-    headline: "All goals are met up to 1.25 times its traffic, by estimate",
+    headline: "The goals may be met up to 1.25 times its traffic",
   });
   expect(answer({ proven: { at: place(1.45), seeds: 10 } })).toMatchObject({
     tone: "good",
     headline: "All goals are met up to 1.45 times its traffic",
   });
   const servers = { axis: "access.servers", find: "smallest" };
-  expect(answer(servers).headline).toBe("1.6 access servers are enough, by estimate");
+  expect(answer(servers).headline).toBe("1.6 access servers may be enough");
 });
 
 test("a range without a limit is reported after all seeds have run at both ends", async () => {

@@ -56,6 +56,8 @@ test("one server is the answer if it is enough, because no system has fewer", as
 
 test("the smallest size of a range is no answer if fewer servers are possible", async () => {
   const { exitCode, stdout } = await searched("2..3");
-  expect(stdout).toMatch(/^2 servers of shop are enough .*, and perhaps fewer\./);
+  expect(stdout).toMatch(
+    /^2 servers of shop are enough for [\d.]+ requests a second\.\nNo tested value misses a goal\./,
+  );
   expect(exitCode).toBe(3);
 });

@@ -50,10 +50,10 @@ test("capacity prints the limit up to which all budgets hold, and writes it as J
   expect(code).toBe(0);
   expect(stdout).toMatch(/^All goals are met if sources\.users\.arrivals\.poisson is at most [\d.]+\/s\.\n/);
   expect(stdout).toMatch(
-    /\nThe first goal to break: “wait”\. With poisson=[\d.]+\/s, “full” is missed, too\.\n/,
+    /\nThe first goal to break: “wait”\. With\s+\S+poisson=[\d.]+\/s,\s+“full”\s+is\s+missed,\s+too\.\n/,
   );
   expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s\.\n/);
-  expect(stdout).toMatch(/\nWith poisson=[\d.]+\/s, the goal was met in 10 simulations, /);
+  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, the goal was met in 10\s+simulations,/);
   const found = documents("here");
   expect(Object.keys(found).sort()).toEqual(["capacity.json", "points.csv", "report.html", "runs.csv"]);
   expect(capacityResultSchema.parse(JSON.parse(found["capacity.json"] ?? ""))).toMatchObject({
@@ -116,7 +116,7 @@ test("if the limit is outside the range, capacity exits with 3 when all budgets 
   expect(all).toMatchObject({
     code: 3,
     stdout: expect.stringMatching(
-      /^20 servers of desk are enough .*, and perhaps fewer\.\n[\s\S]*--vary\s+\S+=LOWEST\.\.HIGHEST/,
+      /^20 servers of desk are enough .*\.\nNo tested value misses a goal[\s\S]*--vary\s+\S+=LOWEST\.\.HIGHEST/,
     ),
   });
   const none = await here("--vary", "stations.desk.servers=2..3", "--out", out("none"));
@@ -193,9 +193,9 @@ test("Given several ranges, capacity finds the cheapest mix that meets all budge
   // Erlang C: with 11 and 6 servers requests wait 82 and 71 ms on average; with 10 and 5 servers 205 and 277 ms.
   expect(stdout).toMatch(/^\d+ EUR\/h is enough: \d+ servers of front and \d+ servers of back\.\n/);
   expect(stdout).toMatch(
-    /\nWith one server fewer of front, front-wait is missed: \d+ ms, at most 150 ms\.\n/,
+    /\nWith one server fewer of front, “front-wait” is missed: \d+ ms, at most 150 ms\.\n/,
   );
-  expect(stdout).toMatch(/\nWith one server fewer of back, back-wait is missed: /);
+  expect(stdout).toMatch(/\nWith one server fewer of back, “back-wait” is missed: /);
   const found = documents("mix");
   expect(Object.keys(found).sort()).toEqual(["mix.json", "points.csv", "report.html", "runs.csv"]);
   const { mixes, cheapest, runs } = mixResultSchema.parse(JSON.parse(found["mix.json"] ?? ""));

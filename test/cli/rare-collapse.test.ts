@@ -69,3 +69,18 @@ test("A load that capacity calls proven passes a check with twenty seeds.", asyn
   );
   expect(notes[0]).toMatch(/chance decides: a goal is missed by far in \d+ of \d+ runs$/);
 }, 300_000);
+
+test("A comparison tells of a collapse in some runs, although its interval contains no change.", async () => {
+  const { stdout } = await command(
+    "compare",
+    "--a",
+    "traffic.load=0.3",
+    "--b",
+    "traffic.load=0.4827",
+    "--seeds",
+    "20",
+  );
+  expect(stdout.split("\nA: ")[0]).toMatch(
+    /worse: the share of .+ answered went from (100|99\.\d+) % to 9[0-5]/,
+  );
+});

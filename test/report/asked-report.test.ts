@@ -75,7 +75,7 @@ test("A plan lists the switches to set, with their times, then those to leave al
     .replace(/\s+/g, " ");
   expect(text).toContain("Set one switch, and avoid one");
   expect(text).toMatch(
-    /✓ Set a longer pause from 23:59:30 on core is kept by 00:00:30 to meet the goals, by 00:01:00 for half of the effect .*✗ Do not use shut the door from \S+ on all are lost .*No clear effect: a tea\./,
+    /✓ Set a longer pause from 23:59:30 on core is kept Set it by 00:00:30 to meet the goals, by 00:01:00 for half of the effect .*✗ Do not use shut the door from \S+ on all are lost .*No clear effect: a tea\./,
   );
   // Half of the two minutes that are left, and three quarters, over midnight.
   expect(

@@ -31,7 +31,12 @@ export function effectOf(before: TrialOutcome, after: TrialOutcome): Effect {
   const isShedding = saved.length > 0 && cost === 0 && after.lostCore <= before.lostCore;
   const harms =
     (more.includes("unanswered") && !isShedding) || cost > saved.length || after.losesMoreMessages(before);
-  const helps = saved.length > cost || less.length > 0 || savesOneKind(before, after);
+  // Faster messages are no help if only goals on requests are missed.
+  const isWanted = (harm: string) =>
+    harm !== "late" ||
+    unmet.size === 0 ||
+    [...unmet].some((goal) => !before.isOf("availability", goal) && !before.isOf("latency", goal));
+  const helps = saved.length > cost || less.some(isWanted) || savesOneKind(before, after);
   const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
   return { does, saved, spoiled };
 }

@@ -88,7 +88,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     const unknown = { keepsUntilMs: undefined, helpsUntilMs: undefined, against: undefined };
     const { does } = effectOf(unchanged, timed.outcome);
     if (does === "nothing") return { ...timed, ...unknown, does, saved: [], spoiled: [] };
-    const few = await run([timed], does === "helps" ? SEEDS : 1, asked);
+    const few = await run([timed], does === "helps" || k === asked ? SEEDS : 1, asked);
     const effect = effectOf(own, few);
     const outcome = effect.saved.length > 0 ? await withManySeeds(trials, own, few) : few;
     const saved = effect.saved.filter((goal) => outcome.stateOf(goal) === "kept");
@@ -112,15 +112,16 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     const safeMs =
       saved.length > 0 && keepsGoals(early) ? await lastUseful(keepsMargin, own.seedsAtLimit) : undefined;
     const [harm] = reducedHarms(unchanged, early, WORTH);
+    const halfMs =
+      harm &&
+      (await lastUseful(
+        (late) => 2 * late.people(harm) <= unchanged.people(harm) + early.people(harm),
+        SEEDS,
+      ));
     return {
       // "No time to react" needs a run that misses a goal.
       keepsUntilMs: safeMs === timed.atMs ? await lastUseful(keepsGoals, own.seedsAtLimit) : safeMs,
-      helpsUntilMs:
-        harm &&
-        (await lastUseful(
-          (late) => 2 * late.people(harm) <= unchanged.people(harm) + early.people(harm),
-          SEEDS,
-        )),
+      helpsUntilMs: halfMs === timed.atMs ? undefined : halfMs,
     };
   }
 
@@ -148,9 +149,13 @@ const isAllMet = (outcome?: TrialOutcome): boolean =>
   outcome.marginalGoals.length === 0 &&
   outcome.caveat === undefined;
 
+const requiredSaved = ({ saved, outcome }: SwitchEffect): number =>
+  saved.filter((goal) => !outcome.isOnlyWarning(goal)).length;
+
 const compareHelp = (a: SwitchEffect, b: SwitchEffect): number =>
-  b.saved.length - a.saved.length ||
+  requiredSaved(b) - requiredSaved(a) ||
   a.outcome.people("unanswered") - b.outcome.people("unanswered") ||
+  b.saved.length - a.saved.length ||
   a.outcome.totalOf("degraded") - b.outcome.totalOf("degraded");
 
 /** Bisects for the last time at which something still helps. */

@@ -1,7 +1,7 @@
 import { timeOfDay } from "../../result/clock-text.ts";
 import type { Cure } from "../../result/cures.ts";
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
-import { conditionsText, effectText } from "../../result/findings/change-text.ts";
+import { conditionsText, doubtText, effectText } from "../../result/findings/change-text.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../../result/findings/finding.ts";
 import { harmful, remedies } from "../../result/findings/remedies.ts";
 import { messagesText } from "../../result/findings/switch-text.ts";
@@ -36,7 +36,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
             joined(
               [
                 effectText(result, finding.finding),
-                ...(finding.finding.kind === "remedy" ? conditionsText(result, finding.finding) : []),
+                ...(finding.finding.kind === "remedy"
+                  ? [...conditionsText(result, finding.finding), ...doubtText(finding.finding.changed)]
+                  : []),
               ],
               " ",
             ),

@@ -40,20 +40,18 @@ function row(plan: Plan, one: Switch): Markup {
   const use = useOf(plan, one) ?? "avoid";
   const { sign, word, look } = USES[use];
   const { text, from = plan.at, back, effect, against } = one;
+  const isCombined = plan.together !== undefined && use === "set";
+  const isOneOfSeveral = isCombined || use === "instead" || use === "onlyInstead";
   const sentences = [
-    ...(effect === ""
-      ? []
-      : [
-          plan.together !== undefined && use === "set"
-            ? `If only this switch is set: ${effect.replace(/^Then /, "")}`
-            : effect,
-        ]),
     ...(against?.length ? [`It helps against ${listText(against, 8)}.`] : []),
+    isOneOfSeveral
+      ? effect.replace(/^Then /, "With this switch alone, ").replace(/^This /, "This switch alone ")
+      : effect,
   ];
   return html`<li class="${look}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
 <div><strong>${withNbsp(text)}</strong> from ${from} ${back === undefined ? "on" : `to ${back}`}
 <p>${use === "onlyInstead" ? html`<em>Do not add it to the ticked switches.</em> ` : null}${withNbsp(sentences.join(" "))}</p></div>
-${plan.together !== undefined && use === "set" ? null : usefulTime(plan, one)}</li>
+${isCombined ? null : usefulTime(plan, one)}</li>
 `;
 }
 
@@ -67,7 +65,7 @@ function usefulTime({ at, to }: Plan, { keepsUntil, helpsUntil, saved }: Switch)
     keepsUntil === null
       ? html`<br>for half of this effect`
       : html`<br>to meet the ${saved.length === 1 ? "goal" : "goals"}${helpsUntil === null || helpsUntil === last ? null : html`,<br>by ${helpsUntil} for half of the effect`}`;
-  return html`<p class="until">by <strong>${last}</strong>${half}${to === undefined ? null : bar(shareOf(keepsUntil), shareOf(helpsUntil))}</p>`;
+  return html`<p class="until">Set it by <strong>${last}</strong>${half}${to === undefined ? null : bar(shareOf(keepsUntil), shareOf(helpsUntil))}</p>`;
 }
 
 const [WIDTH, HEIGHT] = [160, 12];

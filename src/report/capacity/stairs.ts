@@ -1,5 +1,5 @@
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { fullWord, priceLines, wantedLoad } from "../../result/capacity/load-words.ts";
+import { FIXED_SIZE, fullWord, priceLines, wantedLoad } from "../../result/capacity/load-words.ts";
 import { perSecondText } from "../../result/capacity/search-words.ts";
 import { nextFull, type System, type SystemPart } from "../../result/capacity/system.ts";
 import { capitalised } from "../../result/message.ts";
@@ -61,7 +61,7 @@ export function stairs({ limit, status, from, to }: CapacityResult, system: Syst
   const title = isShort ? "What is full first, and what is missing" : "What is full first, and what next";
   return html`<figure class="picture"><div class="row"><h2>${title}, in requests a second</h2></div>
 ${LAYOUTS.map((layout) => drawPicture(layout, system, parts, marks, end, isShort ? wanted.load : undefined))}
-<p class="note">Strong: proven. Faint: seen in a run. Outlined: estimated from how busy it was.</p></figure>`;
+<p class="note">Strong: proven. Faint: seen in a run. Outlined: estimated from how busy it was.${parts.some(({ size }) => size?.key.startsWith("queues.")) ? " In a rush, a queue is full when its messages get late." : ""}</p></figure>`;
 }
 
 function drawPicture(
@@ -126,6 +126,7 @@ function neededFor(system: System, part: SystemPart, wanted: number | undefined)
   const isThere = larger !== null && Math.abs(larger.load / load - 1) < 0.001;
   const count = isThere ? larger.to.find((size) => parts[size.part] === part)?.count : undefined;
   const lines = priceLines(system, part, load, count);
-  if (wanted !== undefined || lines.length === 1) return lines;
-  return [...lines.slice(0, -1), `${lines.at(-1)}, for ${perSecondText(system, load)}`];
+  if (wanted !== undefined || lines.length === 1 || lines[0] === FIXED_SIZE) return lines;
+  const price = part.size?.each == null || system.bill === null ? "" : `${lines.at(-1)}, `;
+  return [...lines.slice(0, -1), `${price}for ${perSecondText(system, load)} a second`];
 }

@@ -87,5 +87,5 @@ function measuredMisses(result: CapacityResult, place: number): string[] {
 function costAt({ system }: CapacityResult, number: number): string {
   const { bill, varied } = system ?? {};
   if (bill == null || varied === undefined || varied.each === null) return "";
-  return costText(bill.total + (number - varied.today) * varied.each, bill.unit);
+  return `${costText(bill.total + (number - varied.today) * varied.each, bill.unit)} for the whole system`;
 }

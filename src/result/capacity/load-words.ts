@@ -118,6 +118,14 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     );
   if (isProven) {
     const reach = `all goals are met up to ${figure} requests/s`;
+    const [first] = system.parts;
+    if (system.caveat !== undefined && first?.full && first.full.load < load)
+      return answer(
+        "warn",
+        `${whose} meets all goals, but ${theName(first.name)} ${isMany(first.name) ? "are" : "is"} full`,
+        `${opening}.`,
+        `${capitalised(reach)}.`,
+      );
     return plan === null
       ? answer("good", `${capitalised(reach)}, ${timesWords(most / own.load)} today’s traffic`)
       : answer("good", `The plan fits: ${reach}`, `${opening}.`);
@@ -244,6 +252,8 @@ export function keysText(needs: System["needs"]): string[] {
 export const proofCommand = ({ command, larger }: System): string | undefined =>
   larger === null ? undefined : changedCommand(command, larger.sets);
 
+export const FIXED_SIZE = "Cannot be enlarged";
+
 /** The additions that a part needs for a load, and their cost: "2 more sets", "each a database", "8,800 EUR/month". */
 export function priceLines(
   { bill }: System,
@@ -252,10 +262,10 @@ export function priceLines(
   to?: number,
 ): string[] {
   if (full === null || full.load >= load) return ["Enough"];
-  if (size === null) return ["Cannot be enlarged", "the scenario has no size for it"];
+  if (size === null) return [FIXED_SIZE, "the scenario has no size for it"];
   const needed = (size.count * load) / full.load;
   const count = to ?? (size.isCounted ? Math.ceil(needed) : needed);
-  if (count > largestUseful(size)) return ["Cannot be enlarged", "there are no connections for more"];
+  if (count > largestUseful(size)) return [FIXED_SIZE, "there are no connections for more"];
   const cost = size.each === null || bill === null ? undefined : (count - size.count) * size.each;
   return [
     moreText(size, count),

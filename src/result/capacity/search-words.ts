@@ -50,10 +50,10 @@ export function valueTexts(
   return [figure, requestsText(figure)];
 }
 
-/** "at 140 requests a second", "with 3 servers of web", "with timeout=2s" */
+/** "at 140 requests a second", "with 3 servers of web", "with client.retries=2" */
 export function atText(result: Pick<CapacityResult, "axis" | "system">, place: Place): string {
   const { axis } = result;
-  if (axis !== LOAD && nounAt(axis) === undefined) return `with ${axis.split(".").at(-1)}=${place.text}`;
+  if (axis !== LOAD && nounAt(axis) === undefined) return `with ${axis}=${place.text}`;
   return `${axis === LOAD ? "at" : "with"} ${valueTexts(result, place)[1]}`;
 }
 
@@ -87,7 +87,7 @@ export function missAt(
   const budget = budgets.find((budget) => budget.id === id);
   const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
   const estimate = tested.points[place]?.figures[at]?.estimate;
-  const missed = `${words === undefined ? id : `“${words}”`} is missed`;
+  const missed = `${words === undefined ? `“${id}”` : `“${words}”`} is missed`;
   if (budget === undefined) return missed;
   const { max, min, unit } = budget;
   const limit = words === undefined ? `, ${limitText(max, min, unit)}` : "";
@@ -115,7 +115,7 @@ export function sureText(result: CapacityResult): string[] {
   if (limit === null || result.gap !== undefined) return [];
   const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
   const count = budgets.filter(({ severity }) => severity === "error").length;
-  return [
+  const sentences = [
     low === high
       ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
       : `The ${result.find === "smallest" ? "minimum" : "limit"} lies between ${low} and ${most}.`,
@@ -123,6 +123,8 @@ export function sureText(result: CapacityResult): string[] {
       ? "That is an estimate. No value near it has passed a check, which may take longer runs."
       : `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.`,
   ];
+  // A second minimum would compete with the proven one.
+  return sentences.slice(proven !== null && result.find === "smallest" && nounAt(axis) !== undefined ? 1 : 0);
 }
 
 /** "97 %", "full" */

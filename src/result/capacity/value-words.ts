@@ -21,7 +21,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   const { axis, from, to, bound, assumes, status, find, limit, proven, inside, system } = result;
   const valueWords = (place: Place): string => valueTexts(result, place)[1];
   const vary = `--vary ${axis}=LOWEST..HIGHEST`;
-  const elsewhere = `This range has no limit in it. To search another: ${vary}`;
+  const elsewhere = `No tested value misses a goal. To search further: ${vary}`;
   const answer = (
     tone: Answer["tone"],
     place: Place,
@@ -32,6 +32,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     details: [
       ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
       ...details,
+      ...(system?.hasFaults && status === "found" ? ["These runs include the scenario’s faults."] : []),
       ...(bound === undefined ? [] : [`Values above ${to.text} were not tested: ${bound}.`]),
       ...(system?.plan
         ? [
@@ -43,21 +44,15 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   const isCounted = nounAt(axis) !== undefined;
   const forLoad =
     system === undefined || !isCounted ? "" : ` for ${requestsText(perSecondText(system, system.own.load))}`;
+  const enough = (place: Place) =>
+    system?.caveat === undefined
+      ? `${enoughText(valueWords(place), place)}${forLoad}`
+      : `With ${valueWords(place)}, the goals are met, but the runs have a warning`;
   if (result.isLeast === true)
-    return answer(
-      "good",
-      from,
-      `${enoughText(valueWords(from), from)}${forLoad}`,
-      ...differenceFromToday(result, from),
-    );
+    return answer("good", from, enough(from), ...differenceFromToday(result, from));
   if (status === "all hold")
     return isCounted
-      ? answer(
-          "good",
-          from,
-          `${enoughText(valueWords(from), from)}${forLoad}${from.text === "1" ? "" : ", and perhaps fewer"}`,
-          elsewhere,
-        )
+      ? answer("good", from, enough(from), elsewhere)
       : answer(
           "good",
           to,
@@ -75,7 +70,9 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     );
   if (status === "none holds") {
     const noun = nounAt(axis);
-    const isHopeless = !isBetterWithMore(result);
+    // While the varied part is still full, time-outs may keep a figure from getting better.
+    const isStillFull = alwaysFull(result).some((name) => name.split(" ").includes(axis.split(".")[1] ?? ""));
+    const isHopeless = !isStillFull && !isBetterWithMore(result);
     return answer(
       "bad",
       axis === LOAD ? from : to,
@@ -101,7 +98,8 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   const { at, low, high } = limit;
   // At an estimate, about half of the runs miss a goal.
   const sure = proven?.at ?? (find === "largest" ? low : high);
-  const [tone, byEstimate] = proven === null ? (["warn", ", by estimate"] as const) : (["good", ""] as const);
+  const [tone, met] =
+    proven === null ? (["warn", "The goals may be met"] as const) : (["good", "All goals are met"] as const);
   if (axis === LOAD && find === "largest" && high.number < 1)
     return answer(
       "bad",
@@ -112,15 +110,14 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     return answer(
       tone,
       sure,
-      `All goals are met if ${axis} is at ${find === "largest" ? "most" : "least"} ${sure.text}${byEstimate}`,
+      `${met} if ${axis} is at ${find === "largest" ? "most" : "least"} ${sure.text}`,
     );
-  if (find === "largest")
-    return answer(tone, sure, `All goals are met up to ${valueWords(sure)}${byEstimate}`);
-  if (!isCounted) return answer(tone, sure, `All goals are met from ${valueWords(sure)} on${byEstimate}`);
+  if (find === "largest") return answer(tone, sure, `${met} up to ${valueWords(sure)}`);
+  if (!isCounted) return answer(tone, sure, `${met} from ${valueWords(sure)} on`);
   return answer(
     tone,
     sure,
-    `${enoughText(valueWords(sure), sure)}${forLoad}${system?.caveat === undefined ? byEstimate : ", but with a warning"}`,
+    proven === null ? `${valueWords(sure)} may be enough${forLoad}` : enough(sure),
     ...differenceFromToday(result, sure),
     ...(proven !== null && at.number < sure.number
       ? [`With ${at.text}, the goals are met on average, but the margin is too small to be sure.`]
@@ -138,12 +135,17 @@ const isBetterWithMore = (result: CapacityResult): boolean =>
     return (shares.at(-1) ?? 0) < (1 - SAME) * (shares[0] ?? 0);
   });
 
+/** The parts that are full at every tested value. */
+const alwaysFull = ({ system }: CapacityResult): string[] =>
+  system?.parts.flatMap(({ name }, part) =>
+    system.loads.every(({ busy }) => busy[part] === 1) ? name : [],
+  ) ?? [];
+
 /** What the runs show about the reason why no value meets all goals. */
 function obstacleText(result: CapacityResult): string[] {
-  const { parts = [], loads = [], isMetWithoutFaults } = result.system ?? {};
-  if (isMetWithoutFaults)
+  if (result.system?.isMetWithoutFaults)
     return ["Without the faults, the unchanged system met all goals in one simulation."];
-  const full = parts.flatMap(({ name }, part) => (loads.every(({ busy }) => busy[part] === 1) ? name : []));
+  const full = alwaysFull(result);
   return full.length === 0 ? [] : [`Full at every tested value: ${listText(full)}.`];
 }
 

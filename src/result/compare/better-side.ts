@@ -36,6 +36,11 @@ function isNoticeable({ unit, a, b }: FigureSides): boolean {
   return unit === "share" ? by >= SHARE_MIN : by >= PART_MIN * Math.max(Math.abs(a), Math.abs(b));
 }
 
+/** A collapse in a few runs moves the mean by this much, and widens the interval so that it contains no change. */
+const MANY = 0.04;
+const movesManyAnswers = ({ id, a, b }: FigureSides): boolean =>
+  id.endsWith(".answered") && Math.abs(b - a) >= MANY;
+
 /** Removes duplicates, because a budget may measure a standard figure. */
 export function onceEach<T extends FigureSides>(figures: readonly T[]): T[] {
   const seen = new Set<string>();
@@ -59,6 +64,9 @@ const BY_ANSWERS = /^(.+?)\.(?:(trips|hops|bytes|client\.p50|service\.p\d+)|fail
 
 /** Whether a figure moved only because more or fewer requests are answered, or because refusals and failures replaced each other. */
 function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean {
+  // Requests that fail publish no messages.
+  if (/\bmessages?\b/.test(figure.text) && directionOf(figure) === "better")
+    return all.some((other) => other.move === "worse" && movesManyAnswers(other));
   const [, step, cost] = BY_ANSWERS.exec(figure.id) ?? [];
   const answered = all.find(({ id }) => id === `${step}.answered`);
   if (answered === undefined) return false;
@@ -69,7 +77,7 @@ function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean
     number,
   ];
   // Retries of the requests without an answer change the cost a little more.
-  return !isAlike && own < 2 * ofAnswers;
+  return !isAlike && own <= 2 * ofAnswers;
 }
 
 export const MORE_SEEDS = "More seeds (--seeds) would show whether that is chance.";
@@ -133,7 +141,12 @@ export function betterSide(
   const figures = onceEach(compared).filter(({ id }) => !(isOtherTraffic && id.endsWith(".goodput")));
   const moved = figures.filter((figure) => isNoticeable(figure) && !isForAnswers(figure, compared));
   const sure = moved.filter(isSureMove);
-  const perhaps = moved.filter(({ move }) => move.startsWith("perhaps") || move === "not judged");
+  const perhaps = moved.filter(
+    (figure) =>
+      figure.move.startsWith("perhaps") ||
+      figure.move === "not judged" ||
+      (!isSureMove(figure) && movesManyAnswers(figure)),
+  );
   const isSure = sure.length > 0;
   // A latency that counts unanswered requests hides that requests are lost.
   const isLeading = (figure: MovedFigure) =>
@@ -147,7 +160,13 @@ export function betterSide(
   const against = all.find(isAgainst);
   // A more noticeable figure may have changed in the other direction, but without significance.
   const unsure = isSure
-    ? perhaps.toSorted(byNotice).find((figure) => isAgainst(figure) && byNotice(figure, first) < 0)
+    ? perhaps
+        .toSorted(byNotice)
+        .find(
+          (figure) =>
+            (isAgainst(figure) || (movesManyAnswers(figure) && first.unit !== "share")) &&
+            byNotice(figure, first) < 0,
+        )
     : undefined;
   const side = `${sideText(changes)} ${isSure ? "is" : "may be"}`;
   const doubts = isSure ? [] : [MORE_SEEDS];
@@ -157,7 +176,7 @@ export function betterSide(
       headline: `${side} better in one way and worse in another.`,
       details: [...[first, against].map((figure) => capitalised(movedText(figure))), ...doubts],
     };
-  if (unsure?.unit === "share" && Math.abs(unsure.b - unsure.a) >= LARGE)
+  if (unsure?.unit === "share" && isAgainst(unsure) && Math.abs(unsure.b - unsure.a) >= LARGE)
     return {
       tone: "warn",
       headline: `${side} ${directionOf(first)} in one way and perhaps ${directionOf(unsure)} in another.`,
@@ -249,6 +268,7 @@ export function settingText(path: string, written: string): string {
   const words = clip(name.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase(), 40);
   const value = clip(written.replace(/^"(.*)"$/, "$1"), 40);
   if (/^faults\..*\.off$/.test(path)) return value === "true" ? "without the fault" : "with the fault";
+  if (/^faults\..*\.for$/.test(path)) return `with a fault that lasts ${value}`;
   if (value === "true") return `with ${words}`;
   if (value === "false" || value === "not there") return `without ${words}`;
   if (/^[a-z]+$/i.test(value) && words !== name) return `with ${clip(name, 40)}: ${value}`;

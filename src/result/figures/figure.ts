@@ -145,7 +145,7 @@ export const replicationSchema = z.strictObject({
   people: peopleSchema.optional(),
   /** Whether many calls to a service were sent again. With another seed, such a system may collapse. */
   isRetrying: z.literal(true).optional(),
-  /** Whether the run has a fault, and calls that are sent again after a time-out. A lucky run has no such time-out. */
+  /** Whether the run has a fault or a saturated service, and calls that are sent again after a time-out. A lucky run has no such time-out. */
   mayRetry: z.literal(true).optional(),
   caveats: z.array(caveatSchema).optional(),
   /** Loads of parts without a limit in the scenario. */

@@ -8,6 +8,7 @@ import { RECOVERY_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { constant, joined, minus, msg, plainText, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
+import { FULL, partLoads } from "../parts/part-loads.ts";
 import { repeatedMessages } from "../people-of.ts";
 import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
@@ -153,12 +154,25 @@ export function mostlyDegradedText(result: Result): Sentence | undefined {
 export const hasRetries = ({ services = {}, scale }: Result): boolean =>
   Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
 
-/** Whether a fault may make services repeat calls that have timed out. */
-export function mayRetryInFault(result: Result): boolean {
+/** Whether a fault or a saturated service may make services or users repeat calls that have timed out. */
+export function mayRetryUnderStress(result: Result): boolean {
   const names = Object.keys(result.services ?? {});
   const isRetried = (from: string, to: string) =>
     ["retries", "timeout"].every(
       (key) => Number(scenarioValue(result, "services", from, "calls", to, key)) > 0,
     );
-  return Boolean(result.incidents?.length) && names.some((from) => names.some((to) => isRetried(from, to)));
+  const areCallsRetried = names.some((from) => names.some((to) => isRetried(from, to)));
+  if (areCallsRetried && result.incidents?.length) return true;
+  const doUsersRetry = coreStepsOf(result).some(
+    (step) =>
+      Number(
+        scenarioValue(result, "requests", step, "retries") ?? scenarioValue(result, "client", "retries"),
+      ) > 0,
+  );
+  return (
+    (areCallsRetried || doUsersRetry) &&
+    partLoads(result).some(
+      ({ kind, full }) => kind.family === "services" && full.some((share) => (share ?? 0) > FULL),
+    )
+  );
 }

@@ -101,7 +101,7 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
     unsure === ""
       ? ""
       : `Chance decides whether the system recovers if ${back + down === "" ? lasts : "that lasts"} ${unsure}.`,
-    finding.isWide ? "Chance decides in between." : "",
+    finding.isWide ? "Chance decides somewhere in between." : "",
     // A queue that throws its backlog away recovers soon.
     afterMs === undefined || (lostMessages && afterMs <= SOON_MS)
       ? ""

@@ -22,6 +22,9 @@ export function saturatedAtEndText(result: Result): Sentence | undefined {
   const queue = stuckQueue(result, last);
   const hot = hotQueue(result, last);
   const what =
+    (found && queue
+      ? msg`${{ name: found.name }} and the consumers of ${{ name: queue }} were`
+      : undefined) ??
     (found && msg`${{ name: found.name }} was`) ??
     (queue && msg`the consumers of ${{ name: queue }} were`) ??
     (hot && msg`the hot partition of ${{ name: hot }} was nearly`);

@@ -41,10 +41,10 @@ function inTimeText({
     ...(isOnlyLater ? ["If the switch is thrown too early, it does not help."] : []),
     ...(keepsUntil !== null
       ? [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]
-      : helpsUntil !== null && helpsUntil !== thrownAt
+      : helpsUntil !== null
         ? [`To get at least half of this effect, throw the switch by ${helpsUntil}.`]
         : []),
-    ...((keepsUntil ?? helpsUntil) === thrownAt ? ["A few seconds later may be too late."] : []),
+    ...(keepsUntil === thrownAt ? ["A few seconds later may be too late."] : []),
   ];
   return sentences.length === 0 ? [] : [sentences.join(" ")];
 }

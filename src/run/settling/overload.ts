@@ -15,7 +15,7 @@ import {
   type OfferedLoad,
   utilisationOf,
 } from "../../scenario/flow/flow.ts";
-import { operationsOf } from "../../scenario/flow/operations.ts";
+import { callsOf, messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
@@ -130,7 +130,7 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
     const [asked, can] = ratesApart(service.leastRps, service.capacityRps);
     return `${service.label} receives ${asked} and can serve ${can}, so the queue ${queue} grows without limit`;
   }
-  if (leastRps <= CERTAINLY_MORE * capacityRps) return undefined;
+  if (leastRps - heldBackRps(queue, scenario, flow) <= CERTAINLY_MORE * capacityRps) return undefined;
   const partner = partners.get(calls);
   if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
     return overloadText({ id: queue, leastRps, capacityRps, isTemporary: false });
@@ -138,6 +138,26 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
   const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));
   return `${calls}, which the consumers of ${queue} call, receives ${asked} and can serve ${can}`;
+}
+
+/** Messages that are never published, because their work fails or waits at an overloaded partner before that [1/s]. */
+function heldBackRps(queue: string, { services = {} }: Scenario, flow: LoadEstimate): number {
+  const loads = [flow.access, ...flow.services.values()].flatMap((part) => part.loads);
+  return sum(loads, ({ service, work, rateRps }) => {
+    const before = work.slice(
+      0,
+      Math.max(
+        0,
+        work.findIndex((step) => messagesTo(queue, [step]) > 0),
+      ),
+    );
+    const partners = callsOf(before)
+      .filter(
+        ({ to, times }) => times >= 1 && (services[service]?.calls[to]?.whenFailed ?? "fail") === "fail",
+      )
+      .flatMap(({ to }) => flow.partners.get(to) ?? []);
+    return rateRps * messagesTo(queue, work) * (1 - 1 / Math.max(1, ...partners.map(utilisationOf)));
+  });
 }
 
 function accessAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {

@@ -186,3 +186,10 @@ test("A value is found between two ends that both miss a goal.", async () => {
   expect(lines[0]).toMatch(/^All goals are met with .+, but not with 0 or 200\.$/);
   expect(await refuted()).toEqual([]);
 });
+
+test("More servers are not ruled out while they are still full.", async () => {
+  const text = SHOP.replace("50/s", "400/s").replace("threads: 20", "threads: 20, queue: 20");
+  const { lines } = await (await searched(text)).capacity("--vary", "services.web.servers=2..3");
+  expect(lines[0]).toMatch(/^Not even 3 servers of web are enough/);
+  expect(lines).toContain("Full at every tested value: service web.");
+});

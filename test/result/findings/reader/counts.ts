@@ -359,7 +359,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`At the end, the consumers of (\S+) were saturated, so a longer run may miss goals`,
+    String.raw`At the end, (?:\S+ and )?the consumers of (\S+) were saturated, so a longer run may miss goals`,
     (own, queue) =>
       lastValues(own, "queues", queue, /^utilisation$/).some((share) => share > 0.95) || "they had time",
   ],

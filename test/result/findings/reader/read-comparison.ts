@@ -48,7 +48,8 @@ export async function falseComparisons(
   if (text.startsWith("No difference was seen beyond chance")) return [];
   return Object.entries(seen).flatMap(([way, [harm]]) =>
     harm === undefined ||
-    (way === "worse" && /B (may miss|misses)/.test(text) && text.includes(`“${harm.split(" ")[0]}”`)) ||
+    (new RegExp(`${way === "worse" ? "B" : "A"} (may miss|misses)`).test(text) &&
+      text.includes(`“${harm.split(" ")[0]}”`)) ||
     new RegExp(`\\b${way}\\b`, "i").test(text)
       ? []
       : `${text} (B is ${way}: with ${way === "worse" ? "B" : "A"}, ${harm})`,
