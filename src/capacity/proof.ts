@@ -147,7 +147,7 @@ export async function checkAt<Searched extends SearchSpace>(
   return proof;
 }
 
-/** Short runs get as many seeds as in a check. */
+/** As many seeds as in a check, if the command sets no limit on runs, and enough runs are left. */
 const mostSeeds = (tested: SearchRuns<SearchSpace>, x: number): number =>
   tested.spareRuns > 0 && tested.affords([x], SEEDS_MAX) ? SEEDS_MAX : PROOF_SEEDS;
 

@@ -186,7 +186,7 @@ async function helpfulRemedies(
   const { longest } = lengthsOf(disturbance);
   const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
   const down = await runs.resultAfter(recoversMs);
-  const isSmall = trials.hasRunsToSpare && (await runs.ownRun(0, 1)).isQuick;
+  const isSmall = await runs.isSmall();
   const all = remediesFor(runs.changed(), down)
     .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
     .filter(({ isFree }, i) => i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && !isFree));

@@ -93,7 +93,7 @@ async function checkedSide(
 /** Tries further seeds with the short runs of the search, if the system is small. */
 async function alwaysRecovers(runs: TroubleRuns, lastsMs: number): Promise<boolean> {
   const { trials } = runs;
-  if (!trials.hasRunsToSpare || !(await runs.ownRun(0, 1)).isQuick) return true;
+  if (!(await runs.isSmall())) return true;
   for (const seed of MORE_SEEDS.filter((one) => one < trials.setup.seeds.length))
     if ((await runs.recovery(1, lastsMs, { seed })).how !== "back") return false;
   return true;

@@ -111,6 +111,11 @@ export class TroubleRuns {
     return runAtAnyPhase(this.trials, scenario, [], seeds);
   }
 
+  /** Whether runs are so short that the search can afford trials that its answer could do without. */
+  async isSmall(): Promise<boolean> {
+    return this.trials.hasRunsToSpare && (await this.ownRun(0, 1)).isQuick;
+  }
+
   resultAfter(lastsMs: number): Promise<Result> {
     this.runs.left--;
     return this.trials.resultOf(this.task(1, lastsMs, {}));

@@ -87,7 +87,7 @@ export function missAt(
   const budget = budgets.find((budget) => budget.id === id);
   const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
   const estimate = tested.points[place]?.figures[at]?.estimate;
-  const missed = `${words === undefined ? `“${id}”` : `“${words}”`} is missed`;
+  const missed = `“${words ?? id}” is missed`;
   if (budget === undefined) return missed;
   const { max, min, unit } = budget;
   const limit = words === undefined ? `, ${limitText(max, min, unit)}` : "";

@@ -157,6 +157,7 @@ export const hasRetries = ({ services = {}, scale }: Result): boolean =>
 /** Whether a fault or a saturated service may make services or users repeat calls that have timed out. */
 export function mayRetryUnderStress(result: Result): boolean {
   const names = Object.keys(result.services ?? {});
+  if (names.length === 0) return false;
   const isRetried = (from: string, to: string) =>
     ["retries", "timeout"].every(
       (key) => Number(scenarioValue(result, "services", from, "calls", to, key)) > 0,

@@ -150,7 +150,7 @@ const FORMS: readonly Form<Searched>[] = [
       ),
   ],
   [
-    "All goals are met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
+    "(?:All goals are|The goals may be) met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
     (searched, value) => isCarried(searched, [`${searched.search.axis}=${value}`]),
   ],
   [
@@ -164,7 +164,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, load) => isTooMuch(searched, atLoad(searched, Number(load))),
   ],
   [
-    "(?:Note: without its faults, all|All) goals are met up to (?:about )?([\\d.]+) times its traffic",
+    "(?:Note: without its faults, all|All|The) goals (?:are|may be) met up to (?:about )?([\\d.]+) times its traffic",
     (searched, load) =>
       isCarried(searched, [
         ...withoutFaults(searched),
@@ -221,7 +221,7 @@ const FORMS: readonly Form<Searched>[] = [
   ],
   [`At ${RATE}, “.+ is missed, too`, (searched, rate) => isTooMuch(searched, atRate(searched, rate, ABOUT))],
   [
-    `(?:With )?${SIZE}(?: (?:is|are) enough.*|, .+ so a check passes there|, the goals are met, but the runs have a warning)`,
+    `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ so a check passes there|, the goals are met, but the runs have a warning)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
@@ -229,7 +229,7 @@ const FORMS: readonly Form<Searched>[] = [
     [
       "Today’s busiest second has .+|With .+ is missed, too|Just beyond the limit, its figure .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|Full at every tested value: .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part), at .+)",
-      "A warning from the runs .+|Also, .+|No value near it .+|Higher loads .+|To (?:test|search) .+|The goals may be met .+|.+ may be enough.*|.+ meets all goals, but .+ full|Values above .+",
+      "A warning from the runs .+|Also, .+|No value near it .+|Higher loads .+|To (?:test|search) .+|The goals may be met from .+|.+ meets all goals, but .+ full|Values above .+",
       "This (?:answer )?assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|These runs include the scenario’s faults|But with .+, a simulation still missed .+|Note: .+",
       "No tested value .+|To find the limits: .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
