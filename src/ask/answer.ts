@@ -18,7 +18,10 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
   const isReassuring = tone !== "bad" && question !== "alerts";
   const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
-  const records = [...found.filter(({ kind }) => !(isMissed && kind === "noneMissed")), ...doubts];
+  const records = [
+    ...found.filter(({ kind }) => !(isMissed && ["noneMissed", "undecided"].includes(kind))),
+    ...doubts,
+  ];
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   for (const { id, min = 0 } of assumed)
     records.push(...answerRecords({ kind: "assumedGoal", goal: id, min, isOfCore }));

@@ -5,7 +5,7 @@ import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
 import type { NumberParameter } from "../scenario/dials.ts";
-import { sizeParametersOf } from "../scenario/levers.ts";
+import { extraCost, sizeParametersOf } from "../scenario/levers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { workRangeOf } from "../scenario/services/work-range.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
@@ -18,6 +18,7 @@ import { findSizes } from "./cures/find-sizes.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
+import { resizeOverrides } from "./lacking.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { mergeOverrides, pathOf } from "./overrides.ts";
@@ -185,8 +186,10 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   const isHelpless = list.found.length === 0;
   await addUnconditional(search);
   await addBoth(search);
-  if (!isQuick && own.isShort && untried.length === 0)
+  if (!isQuick && own.isShort && untried.length === 0) {
     for (const first of partialFixes(list)) await addOnTop(search, first);
+    await addCheaper(search);
+  }
   const cures = await ranked(search);
   const { left } = list;
   // Without a complete search, something may still help.
@@ -293,6 +296,30 @@ async function addOnTop(search: CureSearch, first: Change): Promise<void> {
     ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),
   );
   if (second !== undefined) await addTogether(search, first, second.cure, (kept) => kept.some(isLeft));
+}
+
+/** Number of settings that are tried with fewer servers. */
+const SETTINGS_MAX = 2;
+
+/** If only more servers meet all goals, a setting that is no fix alone may save some of them. */
+async function addCheaper(search: CureSearch): Promise<void> {
+  const { trials, scenario, list } = search;
+  const areAll = (goals: readonly string[]) => list.missed.every((goal) => goals.includes(goal));
+  const [only, other] = list.found.filter(({ cure }) => cure.condition === undefined && areAll(cure.goals));
+  const [lever, second] = only?.way?.levers ?? [];
+  if (!lever?.key.endsWith(".servers") || other || second || list.missed.length === 0) return;
+  const bought = advisedAmount(lever, only?.way?.factor ?? 1) - lever.count;
+  const settings = list.partial.filter(({ condition, isFeltByUsers }) => !condition && !isFeltByUsers);
+  const before = list.found.length;
+  for (const share of [1 / 4, 1 / 2].filter((one) => one * bought >= 1))
+    for (const { what, sets } of settings.slice(0, SETTINGS_MAX)) {
+      const to = lever.count + Math.floor(share * bought);
+      const set = [...resizeOverrides(scenario, lever, to)];
+      const more = [{ what: lever.what, isCounted: true, from: lever.count, to, tooFew: lever.count }];
+      if (list.found.length > before || !trials.hasRunsToSpare) return;
+      const cost = extraCost(scenario, lever, to);
+      await addTogether(search, { what, more: [], set: [...sets] }, { more, set, cost }, areAll);
+    }
 }
 
 /** If no change meets all missed goals, but two share them, tries both together. */

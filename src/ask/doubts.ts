@@ -19,11 +19,9 @@ export async function doubtsAboutOwnRun(
   trials: Trials,
   told: readonly { readonly text: string }[],
 ): Promise<AnswerFinding[]> {
-  const run = (seeds: number) => trials.runIfAffordable({ sets: [], k: trials.setup.window.k, seeds });
-  const own = await run(1);
+  const own = await runUnchanged(trials, 1);
   if (own === undefined || own.goalsMissedIn(0).length > 0) return [];
-  const all = own.mayBeLucky ? await run(SEEDS_MAX) : undefined;
-  const missedByChance = all && missedByChanceIn(all, [...own.readings.keys()]);
+  const missedByChance = await unluckyRuns(trials);
   const isTold = (clause: string) =>
     told.some(({ text }) => text.includes(capitalised(clause)) || text.includes(clause));
   const caveat = warningText(own.caveats.filter(({ text }) => !isTold(text)));
@@ -31,6 +29,16 @@ export async function doubtsAboutOwnRun(
     ...(missedByChance ? findingsOn("sure", { ...(await trials.result()), missedByChance }) : []),
     ...(caveat ? [{ kind: "caveat", run: OWN_RUN, caveat } as const] : []),
   ];
+}
+
+const runUnchanged = (trials: Trials, seeds: number) =>
+  trials.runIfAffordable({ sets: [], k: trials.setup.window.k, seeds });
+
+/** The runs with other seeds that miss goals, if the scenario's own run misses none. */
+export async function unluckyRuns(trials: Trials): Promise<Result["missedByChance"]> {
+  const own = await runUnchanged(trials, 1);
+  const all = own?.mayBeLucky && own.goalsMissedIn(0).length === 0 && (await runUnchanged(trials, SEEDS_MAX));
+  return all ? missedByChanceIn(all, [...all.readings.keys()]) : undefined;
 }
 
 /** The outcome of the same trial with more seeds, and with many if the system may collapse. */

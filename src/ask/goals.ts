@@ -12,8 +12,9 @@ import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import { whyNoQuantile } from "../scenario/budgets/unknown-spread.ts";
 import { byKind } from "../scenario/by-kind.ts";
 import { budgetsSchema } from "../scenario/parts/budgets.ts";
+import { queuesByName } from "../scenario/parts/queues.ts";
 import type { AnyScenario, Budget, Scenario } from "../scenario/scenario.ts";
-import { share } from "../scenario/units/unit.ts";
+import { duration, share } from "../scenario/units/unit.ts";
 import { type Excess, excessOf, hasFigure, type Judged, judgedOf } from "./excess.ts";
 
 /** Whether a goal is met. `edge`: seeds disagree. `unseen`: too few samples to judge. */
@@ -49,15 +50,29 @@ function judgedBudgets(scenario: Scenario): Budget[] {
 export const isRequired = (scenario: AnyScenario): boolean =>
   limitsOf(scenario).some((limit) => limit.severity === "error" && isJudged(limit));
 
-/** Adds the default goals if the scenario has no error-level budget. */
-export const withRequired = (scenario: AnyScenario): AnyScenario =>
+/** Adds the default goals if the scenario has no error-level budget, and `more` in any case. */
+export const withRequired = (scenario: AnyScenario, more: readonly Budget[] = []): AnyScenario =>
   byKind<AnyScenario, AnyScenario>(scenario, {
     architecture: (architecture) => {
       const judged = { ...architecture, budgets: judgedBudgets(architecture) };
-      return isRequired(judged) ? judged : withGoals(judged);
+      const { budgets } = isRequired(judged) ? judged : withGoals(judged);
+      return { ...judged, budgets: [...budgets, ...more] };
     },
     lab: (lab) => lab,
   });
+
+/** Goals for queues whose keys are varied, and that no budget covers. Without one, a single consumer would always be enough. */
+export function goalsForQueues(scenario: Scenario, keys: readonly string[]): Budget[] {
+  return budgetsSchema.parse(
+    [...queuesByName(scenario.queues)].flatMap(([queue, { allowedLag }]) =>
+      allowedLag !== undefined &&
+      keys.some((key) => key.startsWith(`queues.${queue}.`)) &&
+      !scenario.budgets.some((budget) => "queue" in budget && budget.queue === queue)
+        ? { id: `${queue}-in-time`, figure: "queueAge", queue, max: duration.print(allowedLag) }
+        : [],
+    ),
+  );
+}
 
 /** Nearly all requests must be answered. */
 const USUAL_GOALS: readonly Budget[] = budgetsSchema.parse([

@@ -238,7 +238,9 @@ export class TrialOutcome {
 
 /** Number of seeds that confirm a limit, given outcomes near it. Retries may bring down a few runs, of which the other runs show nothing. */
 export function seedsToConfirm(own: TrialOutcome, near: readonly TrialOutcome[]): number {
-  const mayTip = near.some((one) => one.isTipping || one.replications.some(({ isRetrying }) => isRetrying));
+  const mayTip = near.some(
+    (one) => one.isTipping || one.replications.some(({ isRetrying, mayRetry }) => isRetrying || mayRetry),
+  );
   return mayTip && own.isShort ? SEEDS_MAX : own.seedsAtLimit;
 }
 

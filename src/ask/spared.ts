@@ -6,6 +6,8 @@ export const MOST_ANSWERED_GOAL = "";
 
 /** Maximum share of unanswered requests that may remain. */
 const SPARES = 0.5;
+/** Factor on the number of requests that shows that clients are no longer stuck. */
+const MORE_SENT = 1.5;
 
 /** Whether an outcome meets a goal. */
 export type IsKept = (outcome: TrialOutcome, goal: string) => boolean;
@@ -33,6 +35,14 @@ function spares(before: TrialOutcome, after: TrialOutcome): boolean {
   const isHalved = (was: number, is: number) => was >= REPORTED_MIN * before.trial.k && is <= SPARES * was;
   const harm = lossOf(before);
   if (harm !== undefined && isHalved(before.people(harm), after.people(harm))) return true;
+  // Closed clients that wait for lost answers lose one request each, and never send the others.
+  const sendsMore = after.people("asked") >= MORE_SENT * before.people("asked");
+  if (
+    sendsMore &&
+    before.people("unanswered") > 0 &&
+    after.people("unanswered") <= before.people("unanswered")
+  )
+    return true;
   // A late message is better than a lost one.
   if (harm === "late" && isHalved(before.totalOf("missing"), after.totalOf("missing"))) return true;
   const countOf = (outcome: TrialOutcome, goal: string) =>

@@ -65,7 +65,7 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
   }
   const missed = brokenThroughout(whole).map(({ id }) => id);
   const { larger } = found.system;
-  const harm = larger && architecture && (await harmWithFaults(trials, architecture, larger.sets));
+  const harm = larger && architecture && (await harmWithFaults(searching, architecture, larger.sets));
   return {
     ...found,
     notes: [
@@ -83,13 +83,15 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
 
 /** A layout that was sized without the faults may fare worse with them: more consumers send a backlog to their partner faster. */
 async function harmWithFaults(
-  trials: Trials<Window>,
+  { trials, spareRuns }: SearchContext,
   scenario: Scenario,
   sets: Overrides,
 ): Promise<string | undefined> {
   if (!trials.isValid(sets)) return undefined;
   const { k } = windowOf(scenario, trials.setup.window);
-  const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
+  const [before, after] = await trials.run(
+    [[], sets].map((sets) => ({ sets, k, seeds: spareRuns ? SEEDS : 1 })),
+  );
   return before && after && rejectionOf(before, after);
 }
 

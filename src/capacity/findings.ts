@@ -1,4 +1,3 @@
-import { sum } from "d3-array";
 import { resizeOverrides } from "../ask/lacking.ts";
 import type { SystemPart } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
@@ -92,13 +91,6 @@ export function caveatAt(
 /** Texts of the goals, by the ids of their budgets. */
 export const goalsOf = (result: Result): Record<string, string> =>
   Object.fromEntries((result.goals ?? []).map(({ id }, i) => [id, plainText(goalWords(result, i).text)]));
-
-/** The share of all requests that got an answer, in all these runs together. */
-export function answeredIn(runs: readonly Replication[]): number {
-  const total = (kind: "asked" | "unanswered") =>
-    sum(runs, ({ people }) => sum(Object.values(people?.[kind] ?? {})));
-  return 1 - total("unanswered") / Math.max(1, total("asked"));
-}
 
 function sizeOf(
   scenario: Scenario,

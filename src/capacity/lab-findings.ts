@@ -1,7 +1,14 @@
+import { sum } from "d3-array";
 import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { endOfRun, rateAt } from "../run/settling/arrival-rates.ts";
 import type { SystemFindings } from "./seen.ts";
+
+/** A lab's load, and its arrivals a second at the end of the run. */
+export function labTraffic(lab: LabScenario): SystemFindings["own"] {
+  const load = lab.traffic?.load ?? 1;
+  return { load, perSecond: sum(lab.sources, (source) => rateAt(source, load, endOfRun(lab))) };
+}
 
 /** The findings about a lab's stations; undefined with closed sources, whose request rate is unknown. */
 export function labFindings(
@@ -10,9 +17,7 @@ export function labFindings(
   tested: SweepResult,
 ): SystemFindings | undefined {
   const { sources, stations } = lab;
-  const load = lab.traffic?.load ?? 1;
-  const endMs = endOfRun(lab);
-  const perSecond = sources.reduce((sum, source) => sum + rateAt(source, load, endMs), 0);
+  const { load, perSecond } = labTraffic(lab);
   if (!(perSecond > 0) || sources.some(({ arrivals }) => arrivals.closed !== undefined)) return undefined;
   const figureAt = (place: number, id: string): number | undefined =>
     tested.points[place]?.figures[tested.figures.findIndex((figure) => figure.id === id)]?.estimate;

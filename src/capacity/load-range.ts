@@ -7,6 +7,7 @@ import { begunTogether } from "../scenario/flow/rates.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import { plainDecimal } from "../scenario/units/decimal.ts";
 import { parseRange, type Range } from "../scenario/units/range.ts";
+import { labTraffic } from "./lab-findings.ts";
 import { busyParts } from "./parts-full.ts";
 import { measure, type SearchContext, tellKnown } from "./trying.ts";
 
@@ -24,13 +25,11 @@ const FURTHER = 1.2;
 
 /** The scenario's own `traffic.load`, the planned one or 0, and the highest load that is always tried. */
 export function usualLoads(scenario: AnyScenario, plan: SearchContext["plan"]) {
-  const own = byKind(scenario, {
-    architecture: ({ traffic }) => traffic.load ?? 1,
-    lab: ({ traffic }) => traffic?.load ?? 1,
+  const traffic = byKind(scenario, {
+    architecture: (night) => ({ load: night.traffic.load ?? 1, perSecond: begunTogether(night) }),
+    lab: labTraffic,
   });
-  const architecture = architectureOf(scenario);
-  const planned =
-    architecture === undefined ? 0 : (plan?.({ load: own, perSecond: begunTogether(architecture) }) ?? 0);
+  const [own, planned] = [traffic.load, plan?.(traffic) ?? 0];
   return { own, planned, high: Math.max(2 * own, BEYOND_PLAN * planned) };
 }
 

@@ -55,11 +55,11 @@ const steadyUse = (result: Result, { kind, full }: PartLoad): number =>
  * @param last index of the last load that meets all goals
  */
 export function busyByLoad(results: readonly Result[], last: number): Map<string, Fullest>[] {
-  const calm = results.map((result) => markedWhen(result, "calm", busyParts(result)));
+  const calm = results.map((result) => withPeriod(result, "calm", busyParts(result)));
   const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
   if (last < 0 || [...(calm[last + 1]?.values() ?? [])].some(isFull)) return calm;
   const always = results.map((result) =>
-    markedWhen(
+    withPeriod(
       result,
       "fault",
       busyParts(result, () => true),
@@ -74,7 +74,7 @@ export function busyByLoad(results: readonly Result[], last: number): Map<string
 }
 
 /** Marks the time that utilisations are of, if a run has times with a fault and times without one. */
-const markedWhen = (
+const withPeriod = (
   result: Result,
   when: Fullest["when"],
   parts: Map<string, Fullest>,

@@ -26,7 +26,8 @@ export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS): Promis
   if (typeof first === "string") return noLimit(tested, first);
   const proven = await prove(tested, first.bracket);
   // The seeds of the proof may have moved the limit.
-  const isMoved = !tested.holds(first.bracket.good);
+  const { good } = first.bracket;
+  const isMoved = tested.values.some((x) => (x - good) * (x - (proven?.x ?? good)) <= 0 && !tested.holds(x));
   const moved = isMoved ? await narrowLimit(tested, endSeeds, 0) : first;
   const { bracket, badEnd, isTight } = typeof moved === "string" ? first : moved;
   await findNextFailure(tested, bracket, badEnd);
@@ -36,11 +37,15 @@ export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS): Promis
   // A single collapse decides the mean of a few runs, so the interval from their figures is far too narrow.
   const collapse = firstCollapse(tested, bracket, proven?.x);
   const ends = [bracket.low, bracket.high, ...(collapse ? [proven?.x ?? collapse.x] : [])];
-  const fromProven = ends.map((x) => (bracket.bad > bracket.good ? Math.max : Math.min)(x, proven?.x ?? x));
+  const [notBefore, notBeyond] = bracket.bad > bracket.good ? [Math.max, Math.min] : [Math.min, Math.max];
+  const missed = tested.values.filter(
+    (x) => notBefore(x, bracket.bad) === x && tested.breaks(x) && tested.isClear(x),
+  );
+  const possible = ends.map((x) => notBeyond(notBefore(x, proven?.x ?? x), ...missed));
   const widened = {
     ...bracket,
-    low: Math.min(...fromProven, bracket.at),
-    high: Math.max(...fromProven, bracket.at),
+    low: Math.min(...possible, bracket.at),
+    high: Math.max(...possible, bracket.at),
   };
   const { again, gap } = furtherLimits(tested, widened);
   return {

@@ -1,6 +1,7 @@
 import type { SearchAxis } from "../ask/limit/span.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/overrides.ts";
+import { answeredIn } from "../check/figures-of-runs.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import { nounAt } from "../result/capacity/size-words.ts";
 import type { System, SystemPart } from "../result/capacity/system.ts";
@@ -12,7 +13,7 @@ import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import { placesAt } from "../scenario/places-at.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
-import { answeredIn, caveatAt, findingsOf } from "./findings.ts";
+import { caveatAt, findingsOf } from "./findings.ts";
 import { lastFitting } from "./fitting-range.ts";
 import { labFindings } from "./lab-findings.ts";
 import { largerFor, MARGINS } from "./larger.ts";

@@ -3,7 +3,7 @@ import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.t
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
 import { faultsUnderSuspicion } from "../ask/suspects.ts";
 import type { Trials } from "../ask/trials.ts";
-import { budgetFigures } from "../check/figures-of-runs.ts";
+import { answeredIn, budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
 import type { System } from "../result/capacity/system.ts";
@@ -16,7 +16,6 @@ import { architectureOf } from "../scenario/by-kind.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { makePlan } from "../sweep/make-plan.ts";
 import { tabulate } from "../sweep/tabulate.ts";
-import { answeredIn } from "./findings.ts";
 
 /** The scenario and the options of a search. */
 export interface SearchContext {

@@ -202,7 +202,7 @@ function noteOnOldReleases(
   const wasMissed =
     value !== undefined && ((max !== undefined && value > max) || (min !== undefined && value < min));
   if (wasMissed) return null;
-  return `${percentText(unheard / all)} of the requests got no answer before their users gave up or the run ended, and count against this budget`;
+  return `the losses include the ${percentText(unheard / all)} of all requests that got no answer before their users gave up or the run ended`;
 }
 
 interface Decided {

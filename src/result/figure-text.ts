@@ -54,10 +54,13 @@ export function sliceText(ms: number): string {
 
 /** A difference: "+12.5 ms", "-0.2 points" for percentage points. */
 export function changeText(change: number, unit: FigureUnit): string {
-  const size = Math.abs(change);
-  const text = unit === "share" ? `${countText(100 * size)} points` : figureText(size, unit);
-  return `${change < 0 ? "-" : change > 0 ? "+" : ""}${text}`;
+  return `${change < 0 ? "-" : change > 0 ? "+" : ""}${differenceText(Math.abs(change), unit)}`;
 }
+
+const differenceText = (size: number, unit: FigureUnit): string =>
+  unit === "share"
+    ? `${countText(100 * size)} points`.replace(/^1 points/, "1 point")
+    : figureText(size, unit);
 
 /** "+0.1 s to +0.3 s", or "-" if there was one run of each. */
 export function changeIntervalText(low: number | null, high: number | null, unit: FigureUnit): string {
@@ -78,7 +81,7 @@ export function limitText(max: number | null, min: number | null, unit: FigureUn
   return [...least, ...most].join(", ");
 }
 
-/** Distance of a figure from its limit, as a share of the limit: "17 % within", "226 % beyond". A limit of 0 has no shares. */
+/** The margin in JUnit messages, as a share of the limit: "17 % within", "226 % beyond". A limit of 0 has no shares. */
 export function marginText({
   margin,
   max,
@@ -86,6 +89,20 @@ export function marginText({
 }: Readonly<Record<"margin" | "max" | "min", number | null>>): string {
   if (margin === null || (max ?? min) === 0) return "-";
   return `${sizeOfPercent(margin)} ${margin < 0 ? "beyond" : "within"}`;
+}
+
+/** Distance of a figure from its nearest limit: "24 s to spare", "68.5 points too low". */
+export function distanceText(
+  value: number,
+  max: number | null,
+  min: number | null,
+  unit: FigureUnit,
+): string {
+  const below = (max ?? Number.POSITIVE_INFINITY) - value;
+  const above = value - (min ?? Number.NEGATIVE_INFINITY);
+  const distance = Math.min(below, above);
+  if (distance === 0) return "-";
+  return `${differenceText(Math.abs(distance), unit)} ${distance > 0 ? "to spare" : below < 0 ? "too high" : "too low"}`;
 }
 
 /** A relative change with its sign: "+12 %", "-0.3 %", "+<0.1 %". */

@@ -1,11 +1,11 @@
 import { inPlainWords } from "../lab/result/lab-figures.ts";
 import { timeOfDay } from "./clock-text.ts";
 import {
+  distanceText,
   figureText,
   intervalText,
   LOST_COUNTS,
   limitText,
-  marginText,
   NOT_RECOVERED,
 } from "./figure-text.ts";
 import type { FigureUnit } from "./figures/figure.ts";
@@ -81,7 +81,7 @@ export function verdictTable<Of extends BudgetVerdict>(
     terminalColumns: 6,
     rows: sorted.map((judged) => [
       `${LOOKS[judged.verdict].sign} ${judged.verdict}`,
-      judged.id,
+      [judged.id, ...(/^(?:in|de)crease(?= of )/.exec(judged.text) ?? [])].join(": "),
       ...figureCells(judged),
       String(judged.replications),
       countText(judged.samples),
@@ -110,10 +110,11 @@ function figureCells(judged: BudgetVerdict): string[] {
   const limit = limitText(max, min, unit);
   if (verdict === "fail" && isOfLostMessages(judged)) return ["messages lost", "-", limit, "-"];
   if (verdict === "fail" && text.endsWith(NOT_RECOVERED)) return [`over ${figure}`, "-", limit, "-"];
-  return [figure, intervalText(low, high, unit), limit, marginText(judged)];
+  const margin = estimate === null || judged.margin === null ? "-" : distanceText(estimate, max, min, unit);
+  return [figure, intervalText(low, high, unit), limit, margin];
 }
 
-/** Why there is no verdict, and the worst seed: "worst seed: gala/3 with 2.6 s at sz, 22:33:31 to 22:33:32". */
+/** Why there is no verdict, and the worst seed: "worst run: 2.6 s at sz, 22:33:31 to 22:33:32 (--seed=gala/3)". */
 export const verdictDetails =
   (start: string | null) =>
   ({ why, worst, unit, max, min }: BudgetVerdict): string[] => {
@@ -123,6 +124,6 @@ export const verdictDetails =
     const place = part === "" ? "" : ` at ${part}`;
     return [
       ...(why === null ? [] : [why]),
-      `worst seed: ${seed} with ${figureText(value, unit, max, min)}${place}${when}`,
+      `worst run: ${figureText(value, unit, max, min)}${place}${when} (--seed=${seed})`,
     ];
   };

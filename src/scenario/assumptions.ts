@@ -119,11 +119,13 @@ function leaves(scenario: Scenario): Assumption[] {
 }
 
 /** Every value of a scenario as text, with its unit: also budgets, and values that are no assumptions. */
-export function settingsOf(scenario: Scenario): Pick<Assumption, "path" | "value">[] {
-  const found: Pick<Assumption, "path" | "value">[] = [];
+export function settingsOf(scenario: Scenario) {
+  const found: { path: string; value: string; isDefault: boolean }[] = [];
+  const defaults = defaultPaths(scenario);
   const clock = clockOf(scenario);
   collect(scenario, schemaOfRead(scenario), "", (path, value, { unit }) => {
-    if (unit !== "text") found.push({ path, value: printValue(value, unit, clock) });
+    if (unit !== "text")
+      found.push({ path, value: printValue(value, unit, clock), isDefault: defaults.has(path) });
   });
   return found;
 }

@@ -49,10 +49,8 @@ test("capacity prints the limit up to which all budgets hold, and writes it as J
   const { code, stdout } = whole;
   expect(code).toBe(0);
   expect(stdout).toMatch(/^All goals are met if sources\.users\.arrivals\.poisson is at most [\d.]+\/s\.\n/);
-  expect(stdout).toMatch(
-    /\nThe first goal to break: “wait”\. With\s+\S+poisson=[\d.]+\/s,\s+“full”\s+is\s+missed,\s+too\.\n/,
-  );
-  expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s\.\n/);
+  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, “wait” is missed\.\n/);
+  expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s, but a check needs a margin\.\n/);
   expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, the goal was met in 10\s+simulations,/);
   const found = documents("here");
   expect(Object.keys(found).sort()).toEqual(["capacity.json", "points.csv", "report.html", "runs.csv"]);

@@ -84,3 +84,20 @@ test("A comparison tells of a collapse in some runs, although its interval conta
     /worse: the share of .+ answered went from (100|99\.\d+) % to 9[0-5]/,
   );
 });
+
+test("A comparison shows the worst run beside a mean, and calls a large change within chance unclear.", async () => {
+  const { stdout } = await command(
+    "compare",
+    "--a",
+    "traffic.load=0.3",
+    "--b",
+    "traffic.load=0.4827",
+    "--seeds",
+    "20",
+  );
+  expect(stdout).toMatch(
+    /The runs of B differ widely: the best answered (100|99\.\d+) % of all requests, the worst [1-6]\d/,
+  );
+  expect(stdout).toMatch(/\? unclear +pages /);
+  expect(stdout).not.toMatch(/lines\.load|clusters\.load|page\.full/);
+});

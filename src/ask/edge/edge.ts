@@ -11,10 +11,11 @@ import { type AnswerDetails, type Experiment, testedAt } from "../answer-details
 import { SEEDS } from "../base-run.ts";
 import { lastingFindings } from "../limit/lasting.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
+import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import { segmentOf } from "../suspects.ts";
 import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-edge.ts";
 import { staysDownMs } from "./stays-down.ts";
-import { peakRateOf } from "./trouble.ts";
+import { type Disturbance, peakRateOf } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
 /** Traffic counts as changing if it grows by this factor after the start of a fault. */
@@ -37,7 +38,14 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
     // The search has missed this outage, so its limits would mislead.
     const { points: _, trouble, ...edge } = dataOf(found, null);
     return {
-      ...{ tone: "bad", findings: [{ kind: "staysDown", forMs }], tries: [] },
+      ...{
+        tone: "bad",
+        findings: [
+          { kind: "staysDown", forMs, hasTrouble: !found.isAssumed || activeFaults(scenario).length > 0 },
+          { kind: "endless", all: missingTimeouts(scenario).map(({ waiting }) => waiting) },
+        ],
+        tries: [],
+      },
       more: {
         edge: {
           ...edge,
@@ -123,13 +131,7 @@ function findingsOf(
   ];
   const ifSlow = (afterMs: number | null) => afterMs !== null && afterMs >= AT_ONCE_MS && { afterMs };
   const { atMs, kind } = found.disturbance;
-  // Of a rush, only the height is changed.
-  const traffic = kind === "rush" ? "the extra traffic" : "the current load";
-  const atLoad = (load: number) =>
-    recovery(
-      lengths.longest,
-      `${load < 1 ? `${percentText(load, 2)} of` : load === 2 ? "twice" : `${load} times`} ${traffic}`,
-    );
+  const atLoad = (load: number) => recovery(lengths.longest, loadText(load, kind));
   const between = [peakRateOf(scenario, atMs, atMs), peakRateOf(scenario, atMs, scenario.run.to)] as const;
   // The other load has a single run. With more load, only luck lets it recover much sooner.
   const isLucky = (otherLoad?.load ?? 1) > 1 && (otherLoad?.afterMs ?? 0) + AT_ONCE_MS < (backAfterMs ?? 0);
@@ -162,10 +164,9 @@ function findingsOf(
       : lastingFindings(found.words, goal, given.join(" and ")).filter(
           ({ kind }) => kind !== "caveat" || !blocked,
         )),
-    ...(isAssumed
-      ? [{ kind: "assumedFault", trouble, isInstead: activeFaults(scenario).length > 0 } as const]
-      : []),
+    ...(isAssumed ? [{ kind: "assumedFault", isInstead: activeFaults(scenario).length > 0 } as const] : []),
     ...(isHidden || blocked ? [] : ofRecovery),
+    { kind: "endless", all: above === null || blocked ? [] : (found.endless ?? []) },
     ...(isAssumed ? [] : [{ kind: "ownLength", lasts, lastsMs: found.disturbance.lastsMs } as const]),
     ...(kind === "faults" && between[1] > HIGHER * between[0]
       ? [{ kind: "heldTraffic", rps: found.ownRps, between } as const]
@@ -191,6 +192,14 @@ function findingsOf(
   ];
 }
 
+/** Another load, as text that fits after "with". Of a rush, only the height is changed. */
+function loadText(load: number, kind: Disturbance["kind"]): string {
+  const times = load < 1 ? percentText(load, 2) : load === 2 ? "twice" : `${load} times`;
+  return kind === "rush"
+    ? `a rush that adds ${load < 1 ? "only " : ""}${times} as much traffic`
+    : `${times}${load < 1 ? " of" : ""} the current load`;
+}
+
 /** Goals that the scenario's other faults miss, each alone, now or if they last longer. A fault that the system recovers from is not harmless for that. */
 async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<AnswerFinding[]> {
   const found: AnswerFinding[] = [];
@@ -203,16 +212,14 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
     const missed =
       (await missedWith(1)).length > 0 ? await missedWith(other.trials.hasRunsToSpare ? SEEDS : 1) : [];
     const fails = { at: `if ${other.words.lasts} ${durationText(lastsMs)} as in the file`, missed };
+    const limit = goal?.without.isQuick && other.trials.hasRunsToSpare ? await goalLimit(other) : undefined;
+    if (limit?.kept && limit.missed)
+      found.push(
+        ...lastingFindings(other.words, limit, "without the other faults").filter(
+          ({ kind }, i) => i === 0 || ["caveat", "tipping"].includes(kind),
+        ),
+      );
     if (missed.length > 0) found.push({ kind: "limit", given: "without the other faults", fails });
-    else if (goal?.without.isQuick && other.trials.hasRunsToSpare) {
-      const limit = await goalLimit(other);
-      if (limit.kept && limit.missed)
-        found.push(
-          ...lastingFindings(other.words, limit, "without the other faults").filter(
-            ({ kind }, i) => i === 0 || ["caveat", "tipping"].includes(kind),
-          ),
-        );
-    }
   }
   return found;
 }
@@ -266,6 +273,7 @@ function dataOf(found: EdgeFound, check: string | null): NonNullable<AskResult["
       kind: disturbance.kind,
       lastsMs: disturbance.lastsMs,
       isBack: isOwnBack(found),
+      ...(found.isAssumed && { isAssumed: true as const }),
     },
     ...{ ownRps, k, shortestMs: lengths.shortest, longestMs: lengths.longest, well, safe },
     backAfterMs: limit?.backAfterMs ?? null,

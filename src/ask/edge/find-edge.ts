@@ -11,9 +11,10 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { harmsQuietDay } from "../cures/quiet-day.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
-import { type LastingLimit, lastingLimit } from "../limit/lasting.ts";
+import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import { brokenGoals, type TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
+import { type Overrides, pathOf } from "../overrides.ts";
+import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import type { Trials } from "../trials.ts";
 import {
   type CheckedLimit,
@@ -71,6 +72,8 @@ export interface EdgeFound {
   readonly goal?: LastingLimit & { readonly without: TrialOutcome; readonly runMs: number };
   /** Changes with which the system recovers from a trouble that it does not recover from today [ms]. */
   readonly remedies: readonly (Remedy & { readonly recoversMs: number; readonly afterMs: number | null })[];
+  /** Calls and requests that the trouble loses, and that no time-out ends, in words. */
+  readonly endless?: readonly string[];
   /** All changes that were tried, in words. */
   readonly changes?: readonly string[];
   /** The other faults that were tried. */
@@ -100,13 +103,13 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
     const part = overloadedIn(await runs.quietResult());
     return { ...common, k: runs.k, well, overloaded: part, safe: { holds: null, fails: null }, remedies: [] };
   };
-  if (!(await runs.isWell())) return overloaded((load) => runs.isWell(load));
+  if (!(await runs.isWell()) || !runs.keepsUp(1)) return overloaded((load) => runs.isWell(load));
   const limit = await recoveryLimit(runs);
   // A backlog may grow so slowly that only long runs show it. It would look like a failure to recover.
   const staysWell = async (load: number) => (await runs.checked(load, 0)).how === "back";
   if (limit.fails !== null && !(await staysWell(1))) return overloaded(staysWell);
-  const goal = await goalLimit(runs);
   const checked = await checkLimit(runs, limit);
+  const goal = await belowCollapse(runs, await goalLimit(runs), checked);
   const recovered = checked.below === null ? undefined : await runs.resultAfter(checked.below);
   const blocked = recovered && blockedThreadsText(recovered) && recovered;
   const safe = blocked
@@ -117,6 +120,7 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
   return {
     ...{ ...common, k: runs.k, goal, ...safe, remedies, changes },
     well: { holds: 1, fails: null },
+    endless: missingTimeouts(runs.changed()).map(({ waiting }) => waiting),
     limit: { ...limit, ...checked },
     ...(blocked && { blocked }),
     ...(recovered && lostMessagesIn(runs.changed(), recovered)),
@@ -177,6 +181,19 @@ export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFoun
   return { ...limit, without, runMs: toMs - fromMs };
 }
 
+/** Some long runs have stayed down after durations between the checked ones, so the goals are not safe there either. */
+async function belowCollapse<Limit extends LastingLimit>(
+  runs: TroubleRuns,
+  goal: Limit,
+  { below, above, isBelowSure }: CheckedLimit,
+): Promise<Limit> {
+  const { kept, missed, close } = goal;
+  if (!kept || !missed || !isBelowSure || below === null || above === null) return goal;
+  if (kept.ms <= below || kept.ms >= above) return goal;
+  const outcome = await runs.ownRun(below, kept.outcome.trial.seeds);
+  return unmetIn(outcome, close).length > 0 ? goal : { ...goal, kept: { ms: below, outcome } };
+}
+
 /** Remedies with which the system recovers from the longest trouble, or at least from twice the trouble that is too much today. */
 async function helpfulRemedies(
   runs: TroubleRuns,
@@ -194,8 +211,10 @@ async function helpfulRemedies(
   const remedies: EdgeFound["remedies"][number][] = [];
   for (const remedy of all.filter((_, i) => isHelpful[i])) {
     const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
-    // A change that contains an advised one adds only risks.
-    const isRedundant = remedies.some(({ sets }) => sets.every((set) => remedy.sets.includes(set)));
+    // A change of the same settings as an advised one adds only risks.
+    const isRedundant = remedies.some(({ sets }) =>
+      sets.every((set) => remedy.sets.map(pathOf).includes(pathOf(set))),
+    );
     if (isRedundant || alike.length >= (remedy.isFree ? FREE : PAID) || (await isHarmful(trials, remedy)))
       continue;
     const lastsMs = (await runs.recovers(1, longest, remedy.sets)) ? longest : recoversMs;

@@ -1,4 +1,5 @@
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
+import { budgetIdOf } from "../../result/first/goal-words.ts";
 import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
 import { SEEDS, SEEDS_MAX } from "../base-run.ts";
@@ -145,6 +146,8 @@ export function lastingFindings(
     close.length > 0 &&
     missed !== undefined &&
     unmetIn(missed.outcome, close).every((goal) => close.includes(goal));
+  const unmet = missed ? unmetIn(missed.outcome, close) : [];
+  const isOfWarnings = unmet.every((goal) => kept.outcome.isOnlyWarning(goal));
   const end = kept.ms < twoDigits(longestMs) ? "that was tried" : "that fits into the run";
   const at = `if ${lasts} ${shorter ? "" : "up to "}${time(kept)}${missed ? "" : `, the longest time ${end}`}`;
   return [
@@ -152,10 +155,11 @@ export function lastingFindings(
       ...{ ...common, holds: { ...heldAt(at, [kept.outcome], close), ...(isOfCloseGoals && { met: [] }) } },
       ...(missed && { fails: failing(`with ${time(missed)}`, missed) }),
     },
+    { kind: "limitingWarning", all: isOfWarnings ? [...new Set(unmet.map((id) => budgetIdOf({ id })))] : [] },
     ...(caveat === undefined ? [] : [{ kind: "caveat", run: `the run with ${time(kept)}`, caveat } as const]),
     {
       kind: "narrow",
-      all: kept.outcome.closeGoals.filter((goal) => !close.includes(goal)),
+      all: limit.isTipping ? [] : kept.outcome.closeGoals.filter((goal) => !close.includes(goal)),
       tried: `with ${time(kept)}`,
     },
     ...(limit.isTipping ? [{ kind: "tipping", runs: kept.outcome.replications.length } as const] : []),

@@ -1,5 +1,5 @@
 import type { Scenario } from "../../scenario/scenario.ts";
-import { SEEDS } from "../base-run.ts";
+import { SEEDS, SEEDS_MAX } from "../base-run.ts";
 import { coarseScale } from "../coarse-scale.ts";
 import { withManySeeds } from "../doubts.ts";
 import { ownOutcome } from "../losses.ts";
@@ -10,13 +10,13 @@ import { beginOfFault, switchesOf, switchOverrides, type Thrown } from "../switc
 import type { Trials } from "../trials.ts";
 import { type Combination, combine } from "./combine.ts";
 import { type Effect, effectOf, isHelp, WORTH } from "./effect.ts";
-import { bestTime, momentsOf, type Rehearsal, type Timed } from "./timing.ts";
+import { bestTime, DRAIN_MS, momentsOf, type Rehearsal, type TimedSwitch } from "./timing.ts";
 
 /** Precision of times [ms]. */
 const CLOSE_MS = 4000;
 
 /** The effect of a switch at its best time. */
-export interface SwitchEffect extends Timed, Effect {
+export interface SwitchEffect extends TimedSwitch, Effect {
   /** The last times at which it still meets these goals, and still has half of its effect [ms]. */
   readonly keepsUntilMs: number | undefined;
   readonly helpsUntilMs: number | undefined;
@@ -64,7 +64,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const found: SwitchEffect[] = [];
   for (const one of switchesOf(scenario)) {
     const timed = await bestTime(rehearsal, one);
-    if (timed !== undefined) found.push(await confirmed(timed));
+    if (timed !== undefined) found.push(await withTimeToReact(await confirmed(timed)));
   }
   const helpers = found.filter(({ does }) => does === "helps").sort(compareHelp);
   const others = found.filter(({ does }) => does !== "helps");
@@ -84,7 +84,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   };
 
   /** The coarse scale identifies switches without effect; the others are tried at the scenario's own scale. */
-  async function confirmed(timed: Timed): Promise<SwitchEffect> {
+  async function confirmed(timed: TimedSwitch): Promise<SwitchEffect> {
     const unknown = { keepsUntilMs: undefined, helpsUntilMs: undefined, against: undefined };
     const { does } = effectOf(unchanged, timed.outcome);
     if (does === "nothing") return { ...timed, ...unknown, does, saved: [], spoiled: [] };
@@ -99,18 +99,29 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     return { ...timed, ...effect, ...times, outcome, saved };
   }
 
-  async function deadlines(timed: Timed, saved: readonly string[]) {
+  /** A switch that is thrown late may only have to stay on for longer. */
+  async function withTimeToReact(effect: SwitchEffect): Promise<SwitchEffect> {
+    const { atMs, backMs, keepsUntilMs, saved } = effect;
+    if (backMs === undefined || keepsUntilMs !== atMs || backMs + DRAIN_MS >= toMs) return effect;
+    const later = { ...effect, backMs: backMs + DRAIN_MS };
+    const longer = await confirmed({ ...later, outcome: await run([later], SEEDS) });
+    const isAsGood = saved.every((goal) => longer.saved.includes(goal)) && longer.spoiled.length === 0;
+    return isAsGood && (longer.keepsUntilMs ?? atMs) > atMs ? longer : effect;
+  }
+
+  async function deadlines(timed: TimedSwitch, saved: readonly string[]) {
     const { outcome: early } = timed;
     const lastUseful = (isGood: (late: TrialOutcome) => boolean, seeds: number) =>
-      lastMoment(timed.atMs, timed.backMs ?? toMs, async (atMs) => {
+      lastMoment(timed.atMs, timed.backMs ?? toMs, seeds, async (atMs, some) => {
         const late = [{ ...timed, atMs }];
-        return isGood(await run(late, 1)) && isGood(await run(late, seeds));
+        return isGood(await run(late, 1)) && isGood(await run(late, some));
       });
     const keepsGoals = (late: TrialOutcome) => saved.every((goal) => late.stateOf(goal) === "kept");
     const keepsMargin = (late: TrialOutcome) =>
       keepsGoals(late) && saved.every((goal) => early.isClose(goal) || !late.isClose(goal));
-    const safeMs =
-      saved.length > 0 && keepsGoals(early) ? await lastUseful(keepsMargin, own.seedsAtLimit) : undefined;
+    // Just before a deadline, a few runs may collapse.
+    const seeds = own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : own.seedsAtLimit;
+    const safeMs = saved.length > 0 && keepsGoals(early) ? await lastUseful(keepsMargin, seeds) : undefined;
     const [harm] = reducedHarms(unchanged, early, WORTH);
     const halfMs =
       harm &&
@@ -120,12 +131,12 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
       ));
     return {
       // "No time to react" needs a run that misses a goal.
-      keepsUntilMs: safeMs === timed.atMs ? await lastUseful(keepsGoals, own.seedsAtLimit) : safeMs,
+      keepsUntilMs: safeMs === timed.atMs ? await lastUseful(keepsGoals, seeds) : safeMs,
       helpsUntilMs: halfMs === timed.atMs ? undefined : halfMs,
     };
   }
 
-  async function faultsAgainst(timed: Timed): Promise<Suspect[] | undefined> {
+  async function faultsAgainst(timed: TimedSwitch): Promise<Suspect[] | undefined> {
     if (alone.length === 0) return undefined;
     const troubled = alone.filter(({ outcome }) => missed.some((goal) => outcome.stateOf(goal) === "missed"));
     const outcomes = await coarsely(
@@ -158,18 +169,21 @@ const compareHelp = (a: SwitchEffect, b: SwitchEffect): number =>
   b.saved.length - a.saved.length ||
   a.outcome.totalOf("degraded") - b.outcome.totalOf("degraded");
 
-/** Bisects for the last time at which something still helps. */
+/** Bisects for the last time at which something still helps, then steps back until this many seeds agree. */
 async function lastMoment(
   firstMs: number,
   endMs: number,
-  isGood: (atMs: number) => Promise<boolean>,
+  seeds: number,
+  isGood: (atMs: number, seeds: number) => Promise<boolean>,
 ): Promise<number> {
   let [good, late] = [firstMs, endMs];
   while (late - good > CLOSE_MS) {
     const middle = 1000 * Math.round((good + late) / 2000);
-    if (await isGood(middle)) good = middle;
+    if (await isGood(middle, SEEDS)) good = middle;
     else late = middle;
   }
+  for (let stepMs = CLOSE_MS / 2; good > firstMs && !(await isGood(good, seeds)); stepMs *= 2)
+    good = Math.max(firstMs, good - stepMs);
   return good;
 }
 

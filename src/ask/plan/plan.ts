@@ -2,22 +2,39 @@ import { timeOfDay } from "../../result/clock-text.ts";
 import type { Cure } from "../../result/cures.ts";
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
 import { conditionsText, doubtText, effectText } from "../../result/findings/change-text.ts";
-import { comparisonOf, type Finding, type FindingOf } from "../../result/findings/finding.ts";
+import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { harmful, remedies } from "../../result/findings/remedies.ts";
 import { messagesText } from "../../result/findings/switch-text.ts";
 import { listText } from "../../result/listed.ts";
-import { joined, plainText } from "../../result/message.ts";
+import { capitalised, joined, plainText } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
 import type { Switch } from "../../scenario/scenario.ts";
 import { notesOnGivenUp } from "../../scenario/services/given-up.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { cureRecord } from "../cures/cure-list.ts";
+import { unluckyRuns } from "../doubts.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { combinedText, switchText, thrownText } from "../switches.ts";
 import { findPlan, type SwitchEffect } from "./find-plan.ts";
 
 /** Which switches to use and until when, which do harm, and which have no effect. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
+  const { fromMs, toMs } = trials.setup.window;
+  const [at = "", to] = [fromMs, toMs].map((ms) => timeOfDay(scenario.run.from, ms));
+  const without = (finding: AnswerFinding): AnswerDetails => ({
+    ...{ tone: "warn", findings: [finding], tries: [] },
+    more: { plan: { at, to, harmless: [], switches: [] } },
+  });
+  if (scenario.switches?.length === 0) return without({ kind: "lacking", what: "switches" });
+  // In a lucky run, every switch would seem useless or harmful.
+  const unlucky = await unluckyRuns(trials);
+  return unlucky ? without({ kind: "lucky", all: [unlucky.seed] }) : rehearsed({ trials, scenario });
+}
+
+async function rehearsed({
+  trials,
+  scenario,
+}: Pick<Experiment, "trials" | "scenario">): Promise<AnswerDetails> {
   const { own, beginsMs, endsMs, switches, together, thrown, clashing, harmless } = await findPlan(
     trials,
     scenario,
@@ -38,7 +55,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
                 effectText(result, finding.finding),
                 ...(finding.finding.kind === "remedy"
                   ? [...conditionsText(result, finding.finding), ...doubtText(finding.finding.changed)]
-                  : []),
+                  : finding.finding.hint
+                    ? [[`${capitalised(finding.finding.hint)}.`]]
+                    : []),
               ],
               " ",
             ),
@@ -62,7 +81,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const isUnsure = does !== effect.does;
     const inPlan = combined.find((one) => one.switch === effect.switch);
     const isTradeOff =
-      does === "harms" && finding?.kind === "ofRun" && comparisonOf(finding.finding)?.effect === "better";
+      does === "harms" &&
+      finding?.kind === "ofRun" &&
+      finding.finding.kind === "harmful" &&
+      finding.finding.isTradeOff;
     const isClashing = does === "helps" && clashing.includes(effect);
     return {
       ...effect,
@@ -223,6 +245,16 @@ function lostMessages(
   };
 }
 
+const ENDS_OVERLOAD = "but it ends the overload, so it may pay off in a longer run";
+/** Queues that begin empty explain at most this factor between the losses of two runs. */
+const HEAD_START = 1.5;
+
+function endsOverload(before: TrialOutcome, after: TrialOutcome): boolean {
+  const isOverloaded = ({ caveats, unsettled }: TrialOutcome) =>
+    unsettled !== undefined || caveats.some(({ kind }) => kind === "saturated");
+  return isOverloaded(before) && !isOverloaded(after) && after.lostCore < HEAD_START * before.lostCore;
+}
+
 /** What a switch would do, if its run proves a help or a harm. */
 function findingOf(
   result: Result,
@@ -233,7 +265,12 @@ function findingOf(
 ): FindingOf<"remedy"> | FindingOf<"harmful"> | undefined {
   const recordOf = (goals: readonly string[]) =>
     cureRecord(result, own, outcome, { ...how, goals: [...goals] });
-  if (does === "harms") return harmful(result, recordOf(spoiled), hint);
+  if (does === "harms") {
+    const found = harmful(result, recordOf(spoiled), hint);
+    return found && spoiled.length === 0 && endsOverload(own, outcome)
+      ? { ...found, isTradeOff: true, hint: ENDS_OVERLOAD }
+      : found;
+  }
   if (does === "nothing") return undefined;
   return remedies({ ...result, cures: [recordOf(saved)] }).find((finding) => finding.kind === "remedy");
 }

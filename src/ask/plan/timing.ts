@@ -24,6 +24,9 @@ export interface Moments {
   readonly troubles: readonly Omit<Thrown, "switch">[];
 }
 
+/** A switch may have to stay on for this long after a trouble, until the backlog is gone [ms]. */
+export const DRAIN_MS = 20_000;
+
 const roundedUp = (ms: number): number => 1000 * Math.ceil(ms / 1000);
 
 /** The times at which the troubles of a run begin and end. */
@@ -59,7 +62,7 @@ export function momentsOf(
 }
 
 /** A switch at a time, and its runs. */
-export interface Timed extends Thrown {
+export interface TimedSwitch extends Thrown {
   readonly outcome: TrialOutcome;
   /** Whether it did not help when it was set earlier. */
   readonly isOnlyLater: boolean;
@@ -76,11 +79,11 @@ export interface Rehearsal extends Moments {
 }
 
 /** The best of the times at which a switch may be thrown, and thrown back; undefined if the scenario refuses the switch. */
-export async function bestTime(rehearsal: Rehearsal, one: Switch): Promise<Timed | undefined> {
+export async function bestTime(rehearsal: Rehearsal, one: Switch): Promise<TimedSwitch | undefined> {
   const { beginsMs, lossesMs, ends, troubles, unchanged, isThorough } = rehearsal;
   const first = await rehearsal.run({ switch: one, atMs: beginsMs });
   if (first === undefined) return undefined;
-  let best: Timed = { switch: one, atMs: beginsMs, outcome: first, isOnlyLater: false };
+  let best: TimedSwitch = { switch: one, atMs: beginsMs, outcome: first, isOnlyLater: false };
   const attempt = async (atMs: number, backMs?: number) => {
     const outcome = await rehearsal.run({ switch: one, atMs, backMs });
     const isOnlyLater =
@@ -96,11 +99,13 @@ export async function bestTime(rehearsal: Rehearsal, one: Switch): Promise<Timed
       await attempt(atMs, best.backMs);
     if (isThorough) await attempt(atMs, backMs);
   }
+  if (isThorough && best.backMs === undefined && isHelp(unchanged, best.outcome))
+    for (const endMs of ends) await attempt(best.atMs, endMs + DRAIN_MS);
   return best;
 }
 
 /** Of two times that help alike, that of a later trouble is better, or that with fewer degraded answers. */
-function isBetter({ unchanged, troubles }: Rehearsal, best: Timed, next: Timed): boolean {
+function isBetter({ unchanged, troubles }: Rehearsal, best: TimedSwitch, next: TimedSwitch): boolean {
   const [before, after] = [best.outcome, next.outcome];
   const [was, is] = [effectOf(unchanged, before), effectOf(unchanged, after)];
   const isAtTrouble = troubles.some(({ atMs }) => atMs === next.atMs);

@@ -3,12 +3,14 @@ import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
 import { maxAt } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { callsOf } from "../../scenario/flow/operations.ts";
 import { quantileMs } from "../../scenario/flow/times.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
-import { usualMs } from "../../scenario/patience.ts";
+import type { ServiceWork } from "../../scenario/parts/services.ts";
+import { timeoutOf, usersTimeout, usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { callsForRequests, type ServiceSpec } from "../../scenario/services/work.ts";
+import { callsForRequests, type ServiceSpec, serviceOf } from "../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { twoDigits } from "../limit/edge.ts";
@@ -127,12 +129,26 @@ export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): Readonly
     }),
   );
 
-/** Time-outs for calls that a fault loses, and that would block their threads for good. */
+/** Time-outs for calls and requests that a fault loses, and that would block their threads or clients for good. */
 export const missingTimeouts = (scenario: Scenario) =>
   [...partsLosingCalls(scenario)]
-    .flatMap((part) => callsTo(scenario, part))
-    .filter(({ to, terms }) => (terms?.timeout ?? scenario.partners?.[to]?.timeout ?? NO_LIMIT) === NO_LIMIT)
-    .map((calls) => {
-      const { text, sets } = timeoutFor(scenario, calls);
-      return { what: `a time-out of ${text} for calls from ${calls.from} to ${calls.to}`, sets };
-    });
+    .flatMap((part) => [...endlessCalls(scenario, part), ...endlessRequests(scenario, part)])
+    .map(({ waiting, text, sets }) => ({ what: `a time-out of ${text} for ${waiting}`, waiting, sets }));
+
+const endlessCalls = (scenario: Scenario, part: string) =>
+  callsTo(scenario, part)
+    .filter(({ terms }) => (terms?.timeout ?? scenario.partners?.[part]?.timeout ?? NO_LIMIT) === NO_LIMIT)
+    .map((calls) => ({ ...timeoutFor(scenario, calls), waiting: `calls from ${calls.from} to ${part}` }));
+
+/** Closed clients wait without end, unless the file gives them a time-out. */
+const endlessRequests = (scenario: Scenario, part: string) =>
+  Object.entries(scenario.requests ?? {}).flatMap(([step, { does }]) => {
+    const isCalled = callsOf(does as readonly ServiceWork[]).some(({ to }) => serviceOf(to) === part);
+    if (!isCalled || Number.isFinite(timeoutOf(scenario, step).wifi)) return [];
+    const ms = twoDigits(usersTimeout(scenario, step).wifi);
+    return {
+      waiting: `${step} requests`,
+      text: durationText(ms),
+      sets: [`requests.${step}.timeout=${duration.print(ms)}`],
+    };
+  });

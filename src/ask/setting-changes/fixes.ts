@@ -18,7 +18,7 @@ export interface SettingFix {
 }
 
 /** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
-export interface PartialFix extends Pick<SettingChange, "what" | "sets" | "condition"> {
+export interface PartialFix extends Pick<SettingChange, "what" | "sets" | "condition" | "isFeltByUsers"> {
   readonly distance: number;
   /** Whether it meets a goal or halves the harm, with one seed. */
   readonly isHelpful: boolean;

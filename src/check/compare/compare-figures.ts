@@ -1,4 +1,4 @@
-import type { ComparedFigure, Comparison } from "../../result/compare/comparison.ts";
+import { type ComparedFigure, type Comparison, NO_SAMPLES } from "../../result/compare/comparison.ts";
 import { LATER_FAULT_APART, LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../../result/figure-text.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { tBeyond, tQuantile } from "../../stats/student.ts";
@@ -82,10 +82,14 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
     return notCompared(`A measures “${ofA.text}”, but B “${ofB.text}”`);
   if (a.length !== b.length) return notCompared("not all runs have it");
   const [inA, inB] = [jackknifed(a), jackknifed(b)];
-  if (inA === undefined || inB === undefined)
+  if (inA === undefined || inB === undefined) {
+    const where = inA === undefined ? (inB === undefined ? "both" : "A") : "B";
     return notCompared(
-      `too few samples in ${inA === undefined ? (inB === undefined ? "both" : "A") : "B"}, ${ofB.samplesMin} needed`,
+      ofB.samplesMin > 1
+        ? `too few samples in ${where}, ${ofB.samplesMin} needed`
+        : `${NO_SAMPLES} in ${where}`,
     );
+  }
   return {
     figure: ofA.text.length > ofB.text.length ? { ...ofB, text: ofA.text } : ofB,
     isBudget,

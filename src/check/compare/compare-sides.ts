@@ -1,3 +1,4 @@
+import { extent } from "d3-array";
 import type { z } from "zod";
 import {
   COMPARISON_FORMAT,
@@ -10,6 +11,7 @@ import { type ResolvedScenario, scenarioChanges } from "../../result/compare/sce
 import type { Replication } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
 import { judgedSchema } from "../check-report.ts";
+import { answeredIn } from "../figures-of-runs.ts";
 import { CONFIDENCE, compareFigures } from "./compare-figures.ts";
 
 /** A side of a comparison after its runs. */
@@ -29,6 +31,14 @@ export function incompleteOf(replications: readonly Replication[]): string[] {
     .map(({ seed, incompleteBecause }) => `seed ${seed}: ${incompleteBecause.join("; ")}`);
 }
 
+/** Runs differ widely if their answered shares are this far apart. */
+const WIDELY = 0.15;
+
+function unevenRuns(side: "A" | "B", runs: readonly Replication[]): NonNullable<Comparison["uneven"]> {
+  const [worst = 0, best = 0] = extent(runs, (run) => answeredIn([run]));
+  return best - worst < WIDELY ? [] : [{ side, worst, best }];
+}
+
 /** The document of a comparison, from both sides and their pairs of runs. */
 export function compareSides(
   a: Side,
@@ -38,6 +48,7 @@ export function compareSides(
   version: string,
 ): Comparison {
   const complete = [...pairs.a, ...pairs.b].every((replication) => replication.complete);
+  const uneven = [...unevenRuns("A", pairs.a), ...unevenRuns("B", pairs.b)];
   return {
     format: COMPARISON_FORMAT,
     version: COMPARISON_VERSION,
@@ -50,6 +61,7 @@ export function compareSides(
     confidence: CONFIDENCE,
     changes: scenarioChanges(a.scenario, b.scenario).map((change) => ({ ...change })),
     ...compareFigures(pairs.a, pairs.b, complete),
+    ...(complete && uneven.length > 0 && { uneven }),
     complete,
   };
 }

@@ -1,9 +1,9 @@
 import type { Replication } from "../../result/figures/figure.ts";
 import { budgetIdOf } from "../../result/first/goal-words.ts";
-import { judge } from "../judge.ts";
+import { judge, marginOf } from "../judge.ts";
 import { alphaOf, isJudged, type Limit } from "../limit.ts";
 
-/** Ids of the goals that the runs of one side miss beyond chance, and that they miss on average. The better side may miss goals, too. */
+/** Ids of the goals that the runs of one side miss beyond chance, and that they miss on average or in some run. The better side may miss goals, too. */
 export function missedGoals(
   limits: readonly Limit[],
   runs: readonly Replication[],
@@ -17,8 +17,10 @@ export function missedGoals(
   return {
     clearly: verdicts.flatMap(({ id, verdict }) => (verdict === "fail" ? id : [])),
     // A figure that keeps getting worse has no margin.
-    perhaps: verdicts.flatMap(({ id, verdict, margin }) =>
-      verdict === "undecided" && (margin ?? -1) < 0 ? id : [],
+    perhaps: verdicts.flatMap(({ id, verdict, margin, worst, max, min }) =>
+      verdict === "undecided" && ((margin ?? -1) < 0 || (worst && marginOf(worst.value, max, min) < 0))
+        ? id
+        : [],
     ),
   };
 }

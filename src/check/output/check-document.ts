@@ -11,8 +11,16 @@ import {
   worstText,
 } from "./facts.ts";
 
-/** A check for the terminal and Markdown. */
-export const checkDocument = (report: CheckReport, title = "hongbao check"): ReportDocument => ({
+/**
+ * A check for the terminal and Markdown.
+ *
+ * @param told sentences that stand above the document, which it does not repeat
+ */
+export const checkDocument = (
+  report: CheckReport,
+  title = "hongbao check",
+  told: readonly string[] = [],
+): ReportDocument => ({
   title,
   sentences: [countsText(report), ...leftOutText(report)],
   tables: report.scenarios.map((scenario) => {
@@ -26,11 +34,14 @@ export const checkDocument = (report: CheckReport, title = "hongbao check"): Rep
         ...(judged.why === null
           ? []
           : [`${judged.why} (${judged.samples} samples of ${judged.replications} seeds${needed})`]),
-        ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
+        ...(worst === undefined ? [] : [`worst run: --seed=${worst}`]),
       ];
     });
     const broken = error === null ? undefined : `${brokenText(scenario)}: ${error}`;
     const notes = [caveat, onlyIf?.text, confidenceText(scenario), broken];
-    return { ...table, notes: notes.filter((note) => note !== undefined) };
+    return {
+      ...table,
+      notes: notes.filter((note) => note !== undefined).filter((note) => !told.includes(note)),
+    };
   }),
 });

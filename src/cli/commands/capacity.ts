@@ -10,6 +10,7 @@ import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import { commandText, hongbao } from "../../result/command-text.ts";
+import { durationText } from "../../result/number-text.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
@@ -112,7 +113,14 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { RUNS_MIN } = await import("../../capacity/search.ts");
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-capacity`);
   const where = whereOption(args, terminal.env);
-  const { withRequired } = await import("../../ask/goals.ts");
+  const { goalsForQueues, withRequired } = await import("../../ask/goals.ts");
+  const architecture = architectureOf(scenario);
+  const added = architecture
+    ? goalsForQueues(
+        architecture,
+        ranges.map(({ path }) => path),
+      )
+    : [];
   const { ends, files } = await endsOf(file, input, sets, ranges);
   const [first] = ends;
   const { searchedWindow } = await import("../sweep/searched-window.ts");
@@ -124,10 +132,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const runsMax = countOption("runs", textOption(args, "runs") ?? String(usualRuns), 10_000, RUNS_MIN);
   const flags = [...sets.flatMap((set) => ["--set", set]), ...windowFlags];
   const hasSpareRuns =
-    textOption(args, "runs") === undefined && architectureOf(scenario) !== undefined && ranges.length === 1;
+    textOption(args, "runs") === undefined && architecture !== undefined && ranges.length === 1;
   const setup: ExperimentSetup<Window> = {
     sets,
-    read: (all) => withRequired(read(all).scenario),
+    read: (all) => withRequired(read(all).scenario, added),
     window,
     seeds: seedsOf(textOption(args, "seed") ?? first.run.seed, runsMax),
   };
@@ -144,6 +152,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
+  for (const { id, max = 0 } of added)
+    await terminal.stderr.write(
+      `No budget covers the varied queue, so “${id}” was added: no message waits over ${durationText(max)}\n`,
+    );
 
   return withSearch(file, args, context, where, async (runs) => {
     const { signal, endProgress, onFinding } = runs;
@@ -162,7 +174,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     const { limitsOf } = await import("../../scenario/budgets/limits-of.ts");
     const found = await find(ranges, isOpen, mixes, {
       trials: new Trials(setup, { version: buildVersion(), store, executor, signal, onFinding }),
-      limits: limitsOf(first),
+      limits: limitsOf(withRequired(first, added)),
       runsMax,
       spareRuns: hasSpareRuns ? SPARE_RUNS : 0,
       flags,

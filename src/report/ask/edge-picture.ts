@@ -31,7 +31,7 @@ export function edgePicture(edge: Edge, headline: string): Markup {
 <details><summary>Table: the limits</summary>${tableMarkup({
     caption: `How long ${trouble.happens}, at the current load`,
     columns: ["the system", "duration"],
-    rows: rows.map(([what, ms]) => [what, ms === null ? "not known" : durationText(ms, 2)]),
+    rows: rows.map(([what, ms]) => [what, ms === null ? "none found" : durationText(ms, 2)]),
   })}</details></figure>`;
 }
 
@@ -63,7 +63,7 @@ function drawPicture(edge: Edge, { name, width }: (typeof FRAMES)[number], headl
 ${part(LEFT, safe, "var(--l1)")}${part(safe, lost, "var(--box)")}${part(lost, right, "var(--lost)")}
 ${safe - LEFT > 70 ? `<text x="${LEFT + 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" fill="var(--accent)">recovers</text>` : ""}
 ${right - lost > 80 ? `<text x="${right - 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" text-anchor="end" fill="var(--page)">stays down</text>` : ""}
-${mark(trouble.lastsMs, `yours: ${durationText(trouble.lastsMs, 2)}`, 20)}
+${trouble.isAssumed ? "" : mark(trouble.lastsMs, `yours: ${durationText(trouble.lastsMs, 2)}`, 20)}
 ${goal?.missedMs == null ? "" : mark(goal.missedMs, `a goal ${goal.isSure ? "is" : "may be"} missed: ${durationText(goal.missedMs, 2)}`, 44)}
 ${shown.map((ms) => `<text x="${x(ms)}" y="${BAR_TOP + BAR + 18}" text-anchor="${ms === shortestMs ? "start" : "middle"}" fill="var(--muted)">${durationText(ms)}</text>`).join("")}
 <text x="${right}" y="${HEIGHT - 6}" text-anchor="end" font-weight="700" fill="var(--ink)">${title}</text>

@@ -23,7 +23,7 @@ export function overloadSentence(result: CapacityResult): Markup | null {
   const budget = budgets.find(({ id }) => id === first);
   if (limit === null || budget === undefined) return null;
   const { title, text } = beyondLoad(result, limit.at.number) ?? {
-    title: "The first goal to break",
+    title: "Where the goals break",
     text: "",
   };
   return html`<section><h2>${title}</h2>

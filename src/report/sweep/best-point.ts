@@ -1,6 +1,7 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../../result/answer.ts";
-import { byNotice, MORE_SEEDS, settingText } from "../../result/compare/better-side.ts";
+import { MORE_SEEDS, settingText } from "../../result/compare/better-side.ts";
+import { byNotice } from "../../result/compare/noticed.ts";
 import { figureText } from "../../result/figure-text.ts";
 import { budgetIdOf } from "../../result/first/goal-words.ts";
 import { capitalised } from "../../result/message.ts";

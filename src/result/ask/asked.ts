@@ -69,6 +69,8 @@ const edge = z.strictObject({
     lastsMs: z.number(),
     /** Whether the system recovers from the scenario's own fault; null if seeds disagree. */
     isBack: z.boolean().nullable(),
+    /** Whether the scenario lacks this fault. */
+    isAssumed: z.literal(true).optional(),
   }),
   /** First attempts a second at the scenario's own load. */
   ownRps: z.number(),

@@ -76,18 +76,25 @@ export function firstText(
   }));
   const beyond =
     find === "largest"
-      ? places.filter(({ number }) => number > limit.at.number)
-      : places.filter(({ number }) => number < limit.at.number).reverse();
+      ? places.filter(({ number }) => number > limit.at.number && number >= limit.high.number)
+      : places.filter(({ number }) => number < limit.at.number && number <= limit.low.number).reverse();
   const seenAt = (id: string) => {
     const shares = budgets.flatMap((budget) => (budget.id === id ? sharesOfLimit(tested, budget) : []));
     return beyond.find((place) => shares.some(({ text, value }) => text === place.text && value > 1));
   };
-  const where = next === null ? undefined : seenAt(next);
+  const isRequired = budgets.some(({ id, severity }) => id === next && severity === "error");
+  const [firstAt, nextAt] = [seenAt(first), next !== null && isRequired ? seenAt(next) : undefined];
+  if (next !== null && nextAt !== undefined && nextAt === beyond[0] && firstAt === nextAt)
+    return [`${capitalised(atText(result, nextAt))}, both ${named(first)} and ${named(next)} are missed.`];
   return [
     [
-      `The first goal to break: ${named(first)}.`,
-      ...(isGrowing ? ["Just beyond the limit, its figure is still good, but keeps getting worse."] : []),
-      ...(next && where ? [`${capitalised(atText(result, where))}, ${named(next)} is missed, too.`] : []),
+      result.axis !== LOAD && firstAt !== undefined && firstAt === beyond[0]
+        ? `${capitalised(atText(result, firstAt))}, ${named(first)} is missed.`
+        : `The first goal to break: ${named(first)}.`,
+      ...(isGrowing
+        ? ["Just beyond the limit, waits keep growing, so only a longer run misses that goal."]
+        : []),
+      ...(next && nextAt ? [`${capitalised(atText(result, nextAt))}, ${named(next)} is missed, too.`] : []),
     ].join(" "),
   ];
 }

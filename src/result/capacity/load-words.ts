@@ -157,9 +157,13 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   if (first === undefined || first.full === null) return [];
   const is = ({ name }: SystemPart) => `${capitalised(theName(name))} ${isMany(name) ? "are" : "is"}`;
   const { busy, when } = first.full;
-  const used = `${percentText(busy, 2)} busy${when === undefined ? "" : when === "calm" ? " outside the faults" : " at its peak"}`;
+  const used = `${percentText(busy, 2)} busy${when === undefined ? " near the limit" : when === "calm" ? " outside the faults" : " at its peak"}`;
+  // The figure of a queue includes the time for which messages may wait, so it is not how busy consumers are.
+  const isQueue = first.size?.key.startsWith("queues.");
   const state =
-    busy >= NEARLY ? "full first" : `the ${busy < BUSY_MIN ? "busiest part" : "bottleneck"}, at ${used}`;
+    busy >= NEARLY
+      ? "full first"
+      : `the ${busy < BUSY_MIN ? "busiest part" : "bottleneck"}${isQueue ? "" : `, at ${used}`}`;
   // A part that is full long before any goal is missed may have nothing to do with the limit.
   const full =
     first.full.load < EARLY * limit && next?.full != null && EARLY * next.full.load < limit
@@ -178,7 +182,7 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const added = addedText({ parts, larger, bill, ...system }, larger.to);
   const load = perSecondText(system, larger.load);
   if (larger.holds === false)
-    return [`${full}. But with ${added}, a simulation still missed a goal at ${load} requests/s.`];
+    return [`${full}. With ${added}, the limit was still below ${load} requests/s.`];
   const cost = larger.cost === null || bill === null ? "" : `: ${costText(larger.cost, bill.unit)} more`;
   const isScaled = larger.sets.some((set) => set.includes(".scaling.min="));
   const what = `${added}${isScaled ? " and higher limits in the scaling rule" : ""}`;

@@ -33,7 +33,7 @@ export const requestsText = (figure: string): string =>
   `${figure} ${figure === "1" ? "request" : "requests"} a second`;
 
 /** Most scenarios have one set, and do not know the word. */
-export const forSets = (system: System | undefined, text: string): string =>
+export const inScenarioWords = (system: System | undefined, text: string): string =>
   system?.hasOneSet ? inOwnWords(text, true) : text;
 
 /** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests a second". */
@@ -44,8 +44,8 @@ export function valueTexts(
   if (axis !== LOAD)
     return nounAt(axis) === undefined
       ? [text, text]
-      : [groupedText(text), forSets(system, partText(axis, text))];
-  if (system === undefined) return [factorText(number), `${factorText(number)} times its traffic`];
+      : [groupedText(text), inScenarioWords(system, partText(axis, text))];
+  if (system === undefined) return [factorText(number), `${factorText(number)} times the scenario’s traffic`];
   const figure = perSecondText(system, number);
   return [figure, requestsText(figure)];
 }
@@ -115,17 +115,27 @@ export function sureText(result: CapacityResult): string[] {
   if (limit === null || result.gap !== undefined) return [];
   const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
   const count = budgets.filter(({ severity }) => severity === "error").length;
-  const sentences = [
+  const what = result.find === "smallest" ? "minimum" : "limit";
+  const where =
     low === high
-      ? `The ${result.find === "smallest" ? "minimum" : "limit"} is ${nounAt(axis) === undefined ? "about " : ""}${most}.`
-      : `The ${result.find === "smallest" ? "minimum" : "limit"} lies between ${low} and ${most}.`,
-    proven === null
-      ? "That is an estimate. No value near it has passed a check, which may take longer runs."
-      : `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.`,
-  ];
+      ? `is ${nounAt(axis) === undefined ? "about " : ""}${most}`
+      : `lies between ${low} and ${most}`;
+  if (proven === null)
+    return [
+      `The ${what} ${where}.`,
+      "That is an estimate. No value near it has passed a check, which may take longer runs.",
+    ];
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.`;
   // A second minimum would compete with the proven one.
-  return sentences.slice(proven !== null && result.find === "smallest" && nounAt(axis) !== undefined ? 1 : 0);
+  if (result.find === "smallest" && nounAt(axis) !== undefined) return [passed];
+  if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];
+  const nearest = result.find === "smallest" ? limit.high : limit.low;
+  const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
+  return [`The ${what} ${where}${isApart ? ", but a check needs a margin" : ""}.`, passed];
 }
+
+/** A proven value that is further from the limit needs a reason. */
+const APART = 0.02;
 
 /** "97 %", "full" */
 export const busyText = (busy: number | null): string =>

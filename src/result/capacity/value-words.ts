@@ -7,7 +7,7 @@ import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
 import type { CapacityResult, Place } from "./capacity-result.ts";
 import {
   atText,
-  forSets,
+  inScenarioWords,
   missedText,
   perSecondText,
   requestsText,
@@ -21,7 +21,10 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   const { axis, from, to, bound, assumes, status, find, limit, proven, inside, system } = result;
   const valueWords = (place: Place): string => valueTexts(result, place)[1];
   const vary = `--vary ${axis}=LOWEST..HIGHEST`;
-  const elsewhere = `No tested value misses a goal. To search further: ${vary}`;
+  const [odd] = result.budgets.flatMap((budget) =>
+    budget.severity === "error" ? sharesOfLimit(result.tested, budget).filter(({ value }) => value > 1) : [],
+  );
+  const elsewhere = `${odd ? `But a goal was missed with ${axis}=${odd.text}` : "No tested value misses a goal"}. To search further: ${vary}`;
   const answer = (
     tone: Answer["tone"],
     place: Place,
@@ -72,7 +75,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     const noun = nounAt(axis);
     // While the varied part is still full, time-outs may keep a figure from getting better.
     const isStillFull = alwaysFull(result).some((name) => name.split(" ").includes(axis.split(".")[1] ?? ""));
-    const isHopeless = !isStillFull && !isBetterWithMore(result);
+    const isHopeless = !isStillFull && bound === undefined && !isBetterWithMore(result);
     return answer(
       "bad",
       axis === LOAD ? from : to,
@@ -81,7 +84,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
         : noun === undefined
           ? `No tested value of ${axis} from ${from.text} to ${to.text} meets all goals`
           : isHopeless
-            ? `More ${noun.one}s${forSets(system, noun.where)} are no fix: no tested number up to ${to.text} meets all goals`
+            ? `More ${noun.one}s${inScenarioWords(system, noun.where)} are no fix: no tested number up to ${to.text} meets all goals`
             : `Not even ${enoughText(valueWords(to), to)}${forLoad}`,
       `${missedText(result)} at every tested value.`,
       ...obstacleText(result),
@@ -104,13 +107,16 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     return answer(
       "bad",
       at,
-      `Its traffic does not fit: the first goal breaks at about ${valueWords(at).replace("its", "that")}`,
+      `The scenario’s traffic does not fit: the first goal breaks at about ${valueWords(at).replace("the scenario’s", "that")}`,
     );
   if (!isCounted && axis !== LOAD)
     return answer(
       tone,
       sure,
       `${met} if ${axis} is at ${find === "largest" ? "most" : "least"} ${sure.text}`,
+      ...(system && !/^(traffic|sources)\./.test(axis)
+        ? [`That is for ${requestsText(perSecondText(system, system.own.load))}.`]
+        : []),
     );
   if (find === "largest") return answer(tone, sure, `${met} up to ${valueWords(sure)}`);
   if (!isCounted) return answer(tone, sure, `${met} from ${valueWords(sure)} on`);

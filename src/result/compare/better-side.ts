@@ -1,84 +1,28 @@
 import { groups, sort } from "d3-array";
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../answer.ts";
-import { figureText, NO_ANSWER_COUNTS } from "../figure-text.ts";
+import { figureText, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../figure-text.ts";
 import { goalsText } from "../findings/verdict-text.ts";
 import { capitalised } from "../message.ts";
+import { percentText } from "../number-text.ts";
 import { clip } from "../terminal-text.ts";
-import type { ComparedFigure, Comparison } from "./comparison.ts";
+import type { Comparison } from "./comparison.ts";
+import {
+  byNotice,
+  directionOf,
+  isAskedFor,
+  isForAnswers,
+  isNoticeable,
+  isSeenByUsers,
+  type MovedFigure,
+  movesFar,
+  movesManyAnswers,
+  omitsLosses,
+  onceEach,
+} from "./noticed.ts";
 
-/** Patterns of ids, in the order in which users notice their figures. Other figures only matter to operators. */
-const NOTICED = [
-  /^ledger\./,
-  /^core\.answered$/,
-  /\.answered$/,
-  /\.(failed|timedOut|lost)$/,
-  /\.(refused|shed|abandoned)$/,
-  /^(credits|money)\./,
-  /^queues\..*\.late$/,
-  /\.full$/,
-  /\.(client|response)\./,
-  /^reads\./,
-];
-
-/** Smaller changes are not noticeable: 1 request in 10,000 for shares, 1 % for other figures. */
-const SHARE_MIN = 1e-4;
-const PART_MIN = 0.01;
 /** A share that moves this far belongs in the headline, even if more seeds have to confirm it. */
 const LARGE = 0.1;
-
-type FigureSides = Pick<ComparedFigure, "id" | "text" | "unit" | "a" | "b">;
-type MovedFigure = FigureSides & Pick<ComparedFigure, "move" | "better">;
-
-function isNoticeable({ unit, a, b }: FigureSides): boolean {
-  const by = Math.abs(b - a);
-  if (by === 0) return false;
-  return unit === "share" ? by >= SHARE_MIN : by >= PART_MIN * Math.max(Math.abs(a), Math.abs(b));
-}
-
-/** A collapse in a few runs moves the mean by this much, and widens the interval so that it contains no change. */
-const MANY = 0.04;
-const movesManyAnswers = ({ id, a, b }: FigureSides): boolean =>
-  id.endsWith(".answered") && Math.abs(b - a) >= MANY;
-
-/** Removes duplicates, because a budget may measure a standard figure. */
-export function onceEach<T extends FigureSides>(figures: readonly T[]): T[] {
-  const seen = new Set<string>();
-  return figures.filter(({ text, unit, a, b }) => {
-    const same = JSON.stringify([text.replace(/ an? /g, " "), unit, a, b]);
-    return !seen.has(same) && seen.add(same);
-  });
-}
-
-/** Sorts figures in the order in which users notice them. */
-export function byNotice(figure: FigureSides, other: FigureSides): number {
-  const rank = (figure: FigureSides): number => {
-    const at = NOTICED.findIndex((pattern) => pattern.test(figure.id));
-    return (at < 0 ? NOTICED.length : at) + (isNoticeable(figure) ? 0 : NOTICED.length + 1);
-  };
-  return rank(figure) - rank(other);
-}
-
-/** Figures of a kind of requests that follow from its answers: the network cost and median latency of those that are answered, and how the other requests ended. */
-const BY_ANSWERS = /^(.+?)\.(?:(trips|hops|bytes|client\.p50|service\.p\d+)|failed|refused)$/;
-
-/** Whether a figure moved only because more or fewer requests are answered, or because refusals and failures replaced each other. */
-function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean {
-  // Requests that fail publish no messages.
-  if (/\bmessages?\b/.test(figure.text) && directionOf(figure) === "better")
-    return all.some((other) => other.move === "worse" && movesManyAnswers(other));
-  const [, step, cost] = BY_ANSWERS.exec(figure.id) ?? [];
-  const answered = all.find(({ id }) => id === `${step}.answered`);
-  if (answered === undefined) return false;
-  const isAlike = directionOf(answered) === directionOf(figure);
-  if (cost === undefined) return !(isAlike && answered.move === figure.move);
-  const [own, ofAnswers] = [figure, answered].map(({ a, b }) => Math.abs(Math.log(b / a))) as [
-    number,
-    number,
-  ];
-  // Retries of the requests without an answer change the cost a little more.
-  return !isAlike && own <= 2 * ofAnswers;
-}
 
 export const MORE_SEEDS = "More seeds (--seeds) would show whether that is chance.";
 
@@ -88,26 +32,41 @@ export function surenessText({ confidence, figures }: Pick<Comparison, "confiden
   return `The risk that chance alone makes any of the ${figures.length} figures "better" or "worse" is 1 in ${wrong}. For "perhaps", each figure has that risk.`;
 }
 
-/** Whether the scenario has a budget for a figure. Only standard figures have ids with dots. */
-const isAskedFor = (figure: FigureSides): boolean => !figure.id.includes(".") && isNoticeable(figure);
-
 /** The better side, and the goals that B misses: a gain is no good news while goals are missed. */
-export function comparisonAnswer({ figures, changes, pairs, missed, perhapsMissed }: Comparison): Answer {
+export function comparisonAnswer({
+  figures,
+  changes,
+  pairs,
+  missed,
+  perhapsMissed,
+  uneven = [],
+}: Comparison): Answer {
   const stateOf = (side: "a" | "b", id: string) =>
     missed?.[side].includes(id) ? "missed" : perhapsMissed?.[side].includes(id) ? "perhaps" : "within";
   const answer = betterSide(
     sort(figures, ({ id }) => stateOf("a", id) === stateOf("b", id)),
     changes,
     pairs,
+    (id) =>
+      stateOf("a", id) === stateOf("b", id) &&
+      figures.some((one) => stateOf("a", one.id) !== stateOf("b", one.id)),
   );
   const goals = new Set(
     [missed?.b, perhapsMissed?.b, missed?.a, perhapsMissed?.a].flatMap((ids) => ids ?? []),
   );
   return {
     ...answer,
-    tone: answer.tone === "good" && (missed?.b.length || perhapsMissed?.b.length) ? "warn" : answer.tone,
+    tone:
+      answer.tone === "good" &&
+      (missed?.b.length || perhapsMissed?.b.length || uneven.some(({ side }) => side === "B"))
+        ? "warn"
+        : answer.tone,
     details: [
       ...answer.details,
+      ...uneven.map(
+        ({ side, worst, best }) =>
+          `The runs of ${side} differ widely: the best answered ${percentText(best)} of all requests, the worst ${percentText(worst)}.`,
+      ),
       ...groups(goals, (id) => MISSED_BY[stateOf("a", id)][stateOf("b", id)]).map(([text, ids]) =>
         text.replace("*", () => goalsText(ids)),
       ),
@@ -130,15 +89,24 @@ const MISSED_BY = {
   within: { missed: "Only B misses *.", perhaps: "B may miss *.", within: "" },
 } as const;
 
-/** The better side, and the figures that show it. */
+/**
+ * The better side, and the figures that show it.
+ *
+ * @param isMinor whether a figure decides no goal, while another figure does
+ */
 export function betterSide(
   compared: readonly MovedFigure[],
   changes: Comparison["changes"],
   pairs: number,
+  isMinor = (_id: string) => false,
 ): Answer {
   // Another traffic changes the rate of answers by itself.
   const isOtherTraffic = changes.some(({ path }) => path.startsWith("traffic."));
-  const figures = onceEach(compared).filter(({ id }) => !(isOtherTraffic && id.endsWith(".goodput")));
+  const figures = onceEach(compared)
+    .filter(({ id }) => !(isOtherTraffic && id.endsWith(".goodput")))
+    .map((figure) =>
+      omitsLosses(figure, compared) ? { ...figure, text: `${figure.text}, answered requests only` } : figure,
+    );
   const moved = figures.filter((figure) => isNoticeable(figure) && !isForAnswers(figure, compared));
   const sure = moved.filter(isSureMove);
   const perhaps = moved.filter(
@@ -157,7 +125,12 @@ export function betterSide(
   const [first] = all;
   if (first === undefined) return withoutDifference(compared, moved.length > 0 && pairs > 0);
   const isAgainst = (figure: MovedFigure): boolean => directionOf(figure) !== directionOf(first);
-  const against = all.find(isAgainst);
+  const isWeighty = (figure: MovedFigure): boolean =>
+    isSeenByUsers(figure) &&
+    (figure.unit === "share" || (!isMinor(figure.id) && (movesFar(figure) || !movesFar(first))));
+  const against =
+    all.filter(isAgainst).find(isWeighty) ??
+    all.filter(isAgainst).find((figure) => movesFar(figure) || !movesFar(first));
   // A more noticeable figure may have changed in the other direction, but without significance.
   const unsure = isSure
     ? perhaps
@@ -170,7 +143,7 @@ export function betterSide(
     : undefined;
   const side = `${sideText(changes)} ${isSure ? "is" : "may be"}`;
   const doubts = isSure ? [] : [MORE_SEEDS];
-  if (against !== undefined && isSeenByUsers(against))
+  if (against !== undefined && isWeighty(against))
     return {
       tone: "warn",
       headline: `${side} better in one way and worse in another.`,
@@ -196,7 +169,9 @@ export function betterSide(
       ...(hardest === undefined
         ? []
         : [`${isSureMove(hardest) ? "Much" : "Perhaps much"} ${movedText(hardest)}`]),
-      ...(against === undefined ? [] : [`${isSure ? "But" : "Perhaps"} ${movedText(against)}`]),
+      ...(against === undefined
+        ? []
+        : [`${isSure ? "But another figure is" : "Another figure may be"} ${movedText(against)}`]),
       ...(unsure === undefined ? [] : [`Perhaps ${movedText(unsure)} ${MORE_SEEDS}`]),
       ...doubts,
     ],
@@ -204,9 +179,6 @@ export function betterSide(
 }
 
 const isSureMove = ({ move }: MovedFigure): boolean => move === "better" || move === "worse";
-
-const isSeenByUsers = (figure: FigureSides): boolean =>
-  isAskedFor(figure) || NOTICED.some((pattern) => pattern.test(figure.id));
 
 /** @param isOpen whether a figure moved noticeably, but within chance */
 function withoutDifference(compared: readonly MovedFigure[], isOpen: boolean): Answer {
@@ -216,27 +188,29 @@ function withoutDifference(compared: readonly MovedFigure[], isOpen: boolean): A
     headline: isOpen
       ? "No difference was seen beyond chance."
       : `No difference was seen${isSame ? "" : " that users would notice"}.`,
-    details: isOpen ? [MORE_SEEDS] : [],
+    details: isOpen ? ["More seeds (--seeds) may show a difference."] : [],
   };
 }
 
 function sideText(changes: Comparison["changes"]): string {
   const called = calledBy(changes, "after");
-  return called === null ? "B" : `${capitalised(called)}, it`;
+  return called === null ? "B" : `${capitalised(called)}, the system`;
 }
-
-const directionOf = ({ a, b, better }: MovedFigure): "better" | "worse" =>
-  b > a === (better === "more") ? "better" : "worse";
 
 /** "better: the share of buy requests answered went from 97 % to 100 %." */
 function movedText(figure: MovedFigure): string {
   const { text, unit, a, b } = figure;
   const words = inPlainWords(text)
+    .replace(`, ${NOT_RECOVERED}`, "")
+    .replace("requests of all steps", "all requests")
+    .replace(/^(.+) later than allowed, or missing$/, "late or missing $1")
     .replace(/, (?!or )(.+)$/, " ($1)")
     .replace(/^attempts (?:a (.+)|for each of (.+)s)$/, "number of attempts per $1$2");
-  const isShareOf = unit === "share" && /answered|refused|failed|later than|not handled|^stale/.test(words);
+  const isShareOf = unit === "share" && /answered|refused|failed|^late |not handled|^stale/.test(words);
   const subject = isShareOf ? `the share of ${words}` : /^(what|the) /.test(words) ? words : `the ${words}`;
-  return `${directionOf(figure)}: ${subject} went from ${figureText(a, unit, b)} to ${figureText(b, unit, a)}.`;
+  const valueText = (value: number, other: number) =>
+    `${text.endsWith(NOT_RECOVERED) && value > other ? "over " : ""}${figureText(value, unit, other)}`;
+  return `${directionOf(figure)}: ${subject} went from ${valueText(a, b)} to ${valueText(b, a)}.`;
 }
 
 /** The changes of settings, without the name and description. */
@@ -272,6 +246,6 @@ export function settingText(path: string, written: string): string {
   if (value === "true") return `with ${words}`;
   if (value === "false" || value === "not there") return `without ${words}`;
   if (/^[a-z]+$/i.test(value) && words !== name) return `with ${clip(name, 40)}: ${value}`;
-  if (!/^\d+$/.test(value) || !words.endsWith("s")) return `with ${words} ${value}`;
+  if (!/^[\d.]+$/.test(value) || !words.endsWith("s")) return `with ${words} ${value}`;
   return `with ${value} ${value === "1" ? words.replace(/ies$/, "y").replace(/s$/, "") : words}`;
 }

@@ -2,8 +2,15 @@ import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import { changeIntervalText, changeText, figureText, relativeText } from "../figure-text.ts";
 import type { Tone } from "../judgement.ts";
 import { firstRows, type ReportDocument, type ReportTable } from "../report-table.ts";
-import { byNotice, comparisonAnswer, onceEach, settingsIn, surenessText } from "./better-side.ts";
-import { type ComparedFigure, type ComparedSide, type Comparison, MOVE_SIGNS } from "./comparison.ts";
+import { comparisonAnswer, settingsIn, surenessText } from "./better-side.ts";
+import {
+  type ComparedFigure,
+  type ComparedSide,
+  type Comparison,
+  MOVE_SIGNS,
+  NO_SAMPLES,
+} from "./comparison.ts";
+import { byNotice, isAskedFor, isRedundant, movesFar, omitsLosses, onceEach } from "./noticed.ts";
 
 const TONES: Readonly<Partial<Record<ComparedFigure["move"], Tone>>> = {
   better: "good",
@@ -47,33 +54,51 @@ export function changesTable(all: Comparison["changes"]): ReportTable {
   );
 }
 
+/** A large difference that may be chance, because the runs of a side differ as much. */
+const isUnclear = (figure: ComparedFigure): boolean => figure.move === "no change seen" && movesFar(figure);
+
+/** A share of at most 100 % cannot change by more. */
+const possible = (change: number | null, { unit, a, b }: ComparedFigure): number | null =>
+  change !== null && unit === "share" && Math.max(a, b) <= 1 ? Math.max(-1, Math.min(1, change)) : change;
+
 /** The figures that differ, over all seeds of both sides. Figures that users notice first come first. */
 export function figuresTable(comparison: Comparison): ReportTable {
   const { leftOut, confidence } = comparison;
-  const isStill = ({ move }: ComparedFigure) => move === "no change seen";
+  const isStill = (figure: ComparedFigure) => figure.move === "no change seen" && !isUnclear(figure);
   const counted = { ...comparison, figures: onceEach(comparison.figures) };
   const figures = counted.figures
-    .filter(({ move }) => move !== "same")
-    .toSorted((a, b) => Number(isStill(a)) - Number(isStill(b)) || byNotice(a, b));
+    .filter((figure) => figure.move !== "same" && !isRedundant(figure, comparison.figures))
+    .toSorted(
+      (a, b) =>
+        Number(isStill(a)) - Number(isStill(b)) ||
+        Number(isAskedFor(b)) - Number(isAskedFor(a)) ||
+        byNotice(a, b),
+    );
   const interval = `${Math.round(100 * confidence)} % interval`;
   return {
     caption: "In the figures",
     columns: ["moved", "figure", "A", "B", "change", "in per cent", interval, "in words"],
     terminalColumns: 7,
     rows: figures.map((figure) => [
-      `${MOVE_SIGNS[figure.move]} ${figure.move}`,
+      isUnclear(figure) ? "? unclear" : `${MOVE_SIGNS[figure.move]} ${figure.move}`,
       figure.id,
       figureText(figure.a, figure.unit, figure.b),
       figureText(figure.b, figure.unit, figure.a),
       changeText(figure.change, figure.unit),
       relativeText(figure.relative),
-      changeIntervalText(figure.low, figure.high, figure.unit),
+      changeIntervalText(possible(figure.low, figure), possible(figure.high, figure), figure.unit),
       inPlainWords(figure.text),
     ]),
-    marks: figures.map(({ move }) => ({ tone: TONES[move] })),
+    marks: figures.map((figure) => ({ tone: isUnclear(figure) ? "warn" : TONES[figure.move] })),
     notes: [
-      ...leftOut.map(({ id, why }) => `not compared: ${id}, ${why}`),
-      `${movesText(counted)}.`,
+      ...figures
+        .filter((figure) => omitsLosses(figure, comparison.figures))
+        .slice(0, 1)
+        .map(({ id }) => `Latencies such as ${id} leave out the requests without an answer.`),
+      ...leftOut
+        .filter(({ id, why }) => !(id.includes(".") && why.startsWith(NO_SAMPLES)))
+        .map(({ id, why }) => `not compared: ${id}, ${why}`),
+      `${countsText(counted, figures.length)}.`,
       methodText(counted),
     ],
   };
@@ -91,16 +116,16 @@ function sideText({ file, flags, name, k, seeds, engine, incomplete }: ComparedS
   return `${[file, ...flags].join(" ")}: ${name} (${facts.join(", ")})`;
 }
 
-/** "41 figures: 4 better, 2 worse, 2 perhaps, 30 with no change seen, 3 the same to the digit" */
-function movesText({ figures, pairs }: Comparison): string {
+/** The number of figures, and why some have no row. */
+function countsText({ figures, pairs }: Comparison, listed: number): string {
   if (figures.length === 0) return "Nothing is compared: no figure is in both with enough samples";
   const all = `${figures.length} figure${figures.length === 1 ? "" : "s"}`;
   if (figures.every(({ move }) => move === "not judged"))
     return `${all}, none of them judged: ${pairs < 2 ? "one run of each side gives no interval" : "a run was cut short"}`;
-  const count = (...moves: ComparedFigure["move"][]) =>
-    figures.filter(({ move }) => moves.includes(move)).length;
-  const moved = `${count("better")} better, ${count("worse")} worse, ${count("perhaps better", "perhaps worse")} perhaps`;
-  return `${all}: ${moved}, ${count("no change seen")} with no change seen, ${count("same")} the same to the digit`;
+  if (figures.every(({ move }) => move === "same")) return `${all}, all the same to the digit`;
+  return listed === figures.length
+    ? all
+    : `${all}, of which ${listed} ${listed === 1 ? "is" : "are"} listed. The others hardly moved, or follow from these (--json has all)`;
 }
 
 /** The basis of the intervals, and the meaning of "better" and "perhaps". */

@@ -83,8 +83,12 @@ export const comparisonSchema = z.strictObject({
   leftOut: z.array(z.strictObject({ id: z.string(), text: z.string(), why: z.string() })),
   /** Ids of the budgets that each side misses with these runs, as a check would judge them; absent if there are none. */
   missed: z.strictObject({ a: z.array(z.string()), b: z.array(z.string()) }).optional(),
-  /** Undecided goals that a side misses on average, or may miss in a longer run. */
+  /** Undecided goals that a side misses on average or in some run, or may miss in a longer run. */
   perhapsMissed: z.strictObject({ a: z.array(z.string()), b: z.array(z.string()) }).optional(),
+  /** Sides whose runs answer very different shares of all requests, which a mean hides. */
+  uneven: z
+    .array(z.strictObject({ side: z.enum(["A", "B"]), worst: z.number(), best: z.number() }))
+    .optional(),
   complete: z.boolean(),
 });
 
@@ -102,3 +106,6 @@ export const MOVE_SIGNS: Readonly<Record<ComparedFigure["move"], string>> = {
   same: "=",
   "not judged": " ",
 };
+
+/** Begins the reason for leaving out a figure, usually that of a part which the scenario lacks. */
+export const NO_SAMPLES = "no samples";

@@ -53,7 +53,11 @@ function leaves(
 /** A scenario with all its defaults, and its values as written in scenario files, if known. */
 export interface ResolvedScenario {
   readonly resolved: unknown;
-  readonly assumptions: readonly { readonly path: string; readonly value: string }[];
+  readonly assumptions: readonly {
+    readonly path: string;
+    readonly value: string;
+    readonly isDefault?: boolean;
+  }[];
 }
 
 /** All values of the resolved scenarios that differ, in the order of the later scenario. */
@@ -68,10 +72,16 @@ export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenari
     const only = a.has(path) && b.has(path) ? undefined : (a.get(path) ?? b.get(path));
     return only === EMPTY_LIST || only === EMPTY_MAP;
   };
+  // The first setting of a call brings defaults with it, which the call had anyway.
+  const isCallDefault = (path: string) =>
+    /^services\.[^.]+\.calls\.[^.]+\.[^.]+$/.test(path) &&
+    a.has(path) !== b.has(path) &&
+    (a.has(path) ? before : after).assumptions.some((one) => one.path === path && one.isDefault);
   return (
     paths
       // `silent` lists the keys that the file leaves out, and is no setting itself.
       .filter((path) => a.get(path) !== b.get(path) && !isNothing(path) && path !== "silent")
+      .filter((path) => !isCallDefault(path))
       .map((path) => ({
         path,
         before: a.has(path) ? (saidA.get(path) ?? a.get(path) ?? ABSENT) : ABSENT,

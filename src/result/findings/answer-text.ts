@@ -117,7 +117,15 @@ const LISTED = {
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
   /** Goals that all seeds meet, close to their limits. */
   narrow: (all, at = "") =>
-    `${capitalised(at)}, the margin is so small that a single run may miss ${goals(all)}.`,
+    `${capitalised(at)}, ${goals(all)} ${all.length === 1 ? "is" : "are"} met only narrowly.`,
+  /** Goals that set a limit, although they only warn. */
+  limitingWarning: (all) =>
+    `Missing ${goals(all)} is only a warning. For the limit of the other goals, add ${all.map((id) => `--set budgets.${id}.severity=off`).join(" ")}`,
+  /** A seed with which the scenario misses goals that its own run meets. */
+  lucky: ([seed]) =>
+    `This run misses no goal, but other runs do. To see which switch helps then, ask again with --seed=${seed}.`,
+  /** Calls and requests that a fault loses. */
+  endless: (all) => `${capitalised(names(all))} have no time-out, so they wait forever for a lost answer.`,
   /** Goals with too few requests for a figure. */
   unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */

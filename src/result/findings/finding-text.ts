@@ -111,7 +111,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return remedy(result, finding);
     case "harmful": {
       const hint = finding.hint === undefined ? "" : ` ${capitalised(finding.hint)}.`;
-      return msg`${finding.changed.effect === "better" ? "A trade-off:" : "Do not use"} ${finding.what}. ${effectText(result, finding)}${hint}`;
+      return msg`${finding.isTradeOff ? "A trade-off:" : "Do not use"} ${finding.what}. ${effectText(result, finding)}${hint}`;
     }
     case "notFound": {
       if (finding.runs === undefined) return ["No fix was found."];

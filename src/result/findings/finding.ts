@@ -250,7 +250,9 @@ export type Finding = {
       readonly what: Sentence;
       readonly changed: Comparison;
       readonly goals: readonly string[];
-      /** A setting without which it always does harm. */
+      /** Whether it does good, too. */
+      readonly isTradeOff: boolean;
+      /** A setting without which it always does harm, or a gain that its counts do not show. */
       readonly hint?: string;
     }
   | {

@@ -221,9 +221,11 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
     const offered = all
       .map(([step, spell]) => sumAt(result, "series", "steps", step, "offered", spell))
       .reduce(plus);
-    const [ofEnded, ofOffered] = [lostShare(result, some, kinds), dividedBy(lost, offered)];
+    const ended = lost.value + sum(all, ([step, spell]) => answeredIn(result, step, spell).value);
     const isOver = !isOpenEnded || some.every(([, end]) => end <= Math.min(lastBegins, last));
-    return isOver && offered.value > 0 && ofOffered.value < WAITED * ofEnded.value ? ofOffered : ofEnded;
+    return isOver && ended < WAITED * offered.value
+      ? dividedBy(lost, offered)
+      : lostShare(result, some, kinds);
   };
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
     ([first, end]): Spell => [

@@ -33,7 +33,7 @@ export type RecoveryFinding =
       readonly wellAt: number | null;
     }
   /** The scenario's own run still fails at its end, and also if its last traffic goes on for this long [ms]. */
-  | { readonly kind: "staysDown"; readonly forMs: number }
+  | { readonly kind: "staysDown"; readonly forMs: number; readonly hasTrouble: boolean }
   /** The traffic of runs for recovery, which differs from the scenario's [1/s]. */
   | { readonly kind: "heldTraffic"; readonly rps: number; readonly between: readonly [number, number] }
   /** The scenario has several faults, and each run has only one of them. */
@@ -43,7 +43,7 @@ export type RecoveryFinding =
   /** The scenario has a burst that is no round. */
   | { readonly kind: "fixedBurst" }
   /** A fault that the scenario lacks. */
-  | { readonly kind: "assumedFault"; readonly trouble: string; readonly isInstead: boolean };
+  | { readonly kind: "assumedFault"; readonly isInstead: boolean };
 
 export function recoveryText(finding: RecoveryFinding): string {
   switch (finding.kind) {
@@ -57,7 +57,7 @@ export function recoveryText(finding: RecoveryFinding): string {
       return `If a load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for ${finding.part ?? "the system"}, even without ${finding.trouble}.${well}`;
     }
     case "staysDown":
-      return `The system does not recover in the scenario’s own run. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. Ask “why” for the cause, and “cure” for a fix.`;
+      return `${finding.hasTrouble ? "The system does not recover in the scenario’s own run" : "Requests fail even without a fault"}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. Ask “why” for the cause, and “cure” for a fix.`;
     case "heldTraffic":
       return `Recovery was tried at a steady ${countText(finding.rps, 2)} requests a second. The scenario has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")}.`;
     case "ownLength":
@@ -67,7 +67,7 @@ export function recoveryText(finding: RecoveryFinding): string {
     case "oneAtATime":
       return "Faults were tried one at a time. Together they may do more harm.";
     case "assumedFault":
-      return `The scenario has no fault with a duration, so one was ${finding.isInstead ? "tried instead of its own faults" : "added"}: ${finding.trouble}.`;
+      return `The scenario has no fault with a duration, so its busiest parts were made to stop answering, one at a time${finding.isInstead ? ", without its own faults" : ""}.`;
   }
 }
 

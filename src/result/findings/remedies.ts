@@ -71,6 +71,7 @@ function found(result: Result): Finding[] {
       (step) => !changed.worse.some((worse) => worse.step === step),
     );
     const wasBeyond = (id: string) => result.goals?.some((goal) => goal.id === id && isBeyond(goal));
+    const isMissedByOthers = (id: string) => cure.others?.every(({ missed }) => missed?.includes(id));
     const unit = result.costs?.unit;
     return [
       {
@@ -89,7 +90,11 @@ function found(result: Result): Finding[] {
         ...(cure.caveat !== undefined && { caveat: cure.caveat }),
         missed: (cure.missed ?? []).filter(wasBeyond),
         undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
-          isKept === false && cure.missed?.includes(id) === false && !goals.includes(id) ? [id] : [],
+          (isKept === false || (isKept === null && isMissedByOthers(id))) &&
+          cure.missed?.includes(id) === false &&
+          !goals.includes(id)
+            ? [id]
+            : [],
         ),
         broken: (cure.missed ?? []).filter((id) => stateOf(id) !== undefined && !wasBeyond(id)),
         ...(cure.unsettled !== undefined && !isTold(result, cure.unsettled) && { unsettled: cure.unsettled }),
@@ -143,6 +148,7 @@ export function harmful(result: Result, cure: Cure, hint?: string): FindingOf<"h
     what: [{ name: what }],
     changed,
     goals,
+    isTradeOff: changed.effect === "better",
   } as const;
   return hint === undefined ? found : { ...found, hint };
 }

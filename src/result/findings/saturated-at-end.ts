@@ -1,7 +1,7 @@
 import { mean } from "d3-array";
 import { lastPartWindow } from "../last-window.ts";
 import { msg, type Sentence } from "../message.ts";
-import { consumerSkew } from "../parts/headroom.ts";
+import { CROWDED, consumerSkew } from "../parts/headroom.ts";
 import { FULL, partLoads } from "../parts/part-loads.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -16,16 +16,20 @@ export function saturatedAtEndText(result: Result): Sentence | undefined {
   // Blocked threads have a sentence of their own.
   if (blockedThreadsText(result)) return undefined;
   const last = lastPartWindow(result);
-  const found = partLoads(result).find(
+  const busy = partLoads(result).find(
     ({ kind, full }) => ["services", "items"].includes(kind.family) && (full[last] ?? 0) > FULL,
   );
   const queue = stuckQueue(result, last);
   const hot = hotQueue(result, last);
+  // A part that is nearly full all the time is full in single windows by chance.
+  const recent = busy?.full.slice(0, last + 1).slice(-WINDOWS) ?? [];
+  const isNearly = (mean(recent) ?? 0) < FULL && recent.every((share) => (share ?? 0) > CROWDED);
+  const found = isNearly && queue ? undefined : busy;
   const what =
     (found && queue
       ? msg`${{ name: found.name }} and the consumers of ${{ name: queue }} were`
       : undefined) ??
-    (found && msg`${{ name: found.name }} was`) ??
+    (found && msg`${{ name: found.name }} was${isNearly ? " nearly" : ""}`) ??
     (queue && msg`the consumers of ${{ name: queue }} were`) ??
     (hot && msg`the hot partition of ${{ name: hot }} was nearly`);
   return what ? msg`${what} saturated, so a longer run may miss goals` : undefined;

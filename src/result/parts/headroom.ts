@@ -27,7 +27,7 @@ export const hasNoHeadroom = ({ full, lost }: Pick<Headroom, "full" | "lost">): 
   full.value >= FULL || lost > LOST_MIN;
 
 /** A part that is this busy makes many requests wait, although it is not saturated. */
-const CROWDED = 0.8;
+export const CROWDED = 0.8;
 export const hasLittleHeadroom = (part: Headroom): boolean =>
   hasNoHeadroom(part) || part.full.value >= CROWDED;
 

@@ -140,9 +140,14 @@ function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whol
   const groups = budget.judge === "each" ? budgetedParts.map((part) => [part]) : [budgetedParts];
   const lostIn = (group: readonly string[], slice: Span) =>
     budget.figure === "queueAge" ? ageOfLost(budget, world, group, slice) : undefined;
+  // A file with a single set does not know that set's name.
+  const named = <Of>(seen: Of): Of =>
+    budget.figure === "queueAge" && scenario.sets.count === 1 ? { ...seen, part: "" } : seen;
   const parts = groups.map((group) => ({
     part: budget.judge === "each" ? (group[0] ?? "") : "",
-    slices: slices.map((slice) => lostIn(group, slice) ?? highestLevel(result, of, new Set(group), slice)),
+    slices: slices.map((slice) =>
+      named(lostIn(group, slice) ?? highestLevel(result, of, new Set(group), slice)),
+    ),
   }));
   const lostMs = lostIn(budgetedParts, span)?.value;
   return { text: lostMs ? `${text}, ${LOST_COUNTS} ${durationText(lostMs)}` : text, span, parts };

@@ -99,7 +99,8 @@ export class RecoveryWatch {
     }
     if (endMs - STRETCH_MS < trouble.overMs) return undefined;
     seen.push(now);
-    this.worse = hasBacklog(now, this.usual) || !isAnswered(now, this.usual, 1) ? this.worse + 1 : 0;
+    const isWaiting = hasBacklog(now, this.usual) || hasStuckClients(now, this.usual);
+    this.worse = isWaiting || !isAnswered(now, this.usual, 1) ? this.worse + 1 : 0;
     const isWorse = this.worse >= LASTING || !isAnswered(now, this.usual, MORE);
     this.isBadAt.push(isWorse);
     // Near its capacity, a system has a single bad stretch now and then. After a long calm, that is not due to the disturbance.
@@ -208,6 +209,10 @@ function hasBacklog(
   const isMore = (now: number, before: number) => now > MORE * before + slackOf(before, offered);
   return isMore(underWay, usual.requests.underWay) || isMore(waiting.messages, usual.waiting.messages);
 }
+
+/** Closed clients that wait for a lost answer send nothing, so nothing fails, and a few of them make no backlog. */
+const hasStuckClients = ({ requests }: StretchCounts, { requests: usual }: StretchCounts): boolean =>
+  CLEARLY * requests.offered < usual.offered && requests.underWay > MORE * usual.underWay;
 
 /** An upper limit for the random variation of a count. */
 const chanceOf = (count: number): number => SIGMAS * Math.sqrt(Math.max(0, count));

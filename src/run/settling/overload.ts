@@ -130,7 +130,8 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
     const [asked, can] = ratesApart(service.leastRps, service.capacityRps);
     return `${service.label} receives ${asked} and can serve ${can}, so the queue ${queue} grows without limit`;
   }
-  if (leastRps - heldBackRps(queue, scenario, flow) <= CERTAINLY_MORE * capacityRps) return undefined;
+  // With random arrivals, a backlog also grows if consumers can do exactly as much as comes.
+  if (CERTAINLY_MORE * (leastRps - heldBackRps(queue, scenario, flow)) <= capacityRps) return undefined;
   const partner = partners.get(calls);
   if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
     return overloadText({ id: queue, leastRps, capacityRps, isTemporary: false });

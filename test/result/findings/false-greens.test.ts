@@ -69,7 +69,7 @@ budgets: [{id: up, figure: availability, min: 90%}]`,
   };
   try {
     expect(await checked("100%")).toMatch(
-      /But all 20 runs have this warning: all answers to page requests were degraded\./,
+      /But all 20 runs have this warning: all answers to page\s+requests were degraded\./,
     );
     expect(await checked("10%")).not.toMatch(/degraded/);
   } finally {

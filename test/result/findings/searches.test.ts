@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { begunTogether } from "../../../src/scenario/flow/rates.ts";
+import { steady, system } from "../../ask/small-system.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { changesFor, searched } from "./searches-of.ts";
 import { variedSystem } from "./varied-system.ts";
@@ -54,17 +55,17 @@ test("A limit that is too high, and a size that is too small, are found.", async
 test("A change that answers faster by answering less is not called better, and a sentence that hides its harm is found.", async () => {
   const { compare } = await searched(SHOP.replace("50/s", "95/s"));
   const { lines, refuted } = await compare("requests.page.admit=50%");
-  expect(lines[0]).toBe("With 50% of page requests admitted, it is better in one way and worse in another.");
-  expect(lines).toContainEqual(
-    expect.stringMatching(/^Worse: the share of .* answered went from 100 % to \d\d/),
+  expect(lines[0]).toMatch(
+    /^With 50% of page requests admitted, the system is worse: the share of core requests answered went/,
   );
+  expect(lines).toContainEqual(expect.stringMatching(/^But another figure is better: the p\d+ /));
   expect(await refuted()).toEqual([]);
   expect(await refuted(["B is better."])).toEqual([expect.stringMatching(/\(B is worse: /)]);
 });
 
 test("Less traffic is not called worse because fewer requests are answered each second.", async () => {
   const { lines } = await (await searched(SHOP)).compare("traffic.load=0.5");
-  expect(lines.join(" ")).toMatch(/^With 0\.5 times the traffic, it is better: /);
+  expect(lines.join(" ")).toMatch(/^With 0\.5 times the traffic, the system is better: /);
   expect(lines.join(" ")).not.toMatch(/worse/i);
 });
 
@@ -134,7 +135,7 @@ test("A comparison begins with the goal that only one side misses.", async () =>
     .replace("budgets:", "budgets:\n  - {id: mean, figure: meanLatency, step: page, max: 9s}")
     .replace("500ms", "30ms");
   const { lines } = await (await searched(text)).compare("services.web.servers=9");
-  expect(lines[0]).toMatch(/it is better: the p90 /);
+  expect(lines[0]).toMatch(/the system is better: the p90 /);
   expect(lines).toContain("Only A misses the goal “fast”.");
 });
 
@@ -192,4 +193,24 @@ test("More servers are not ruled out while they are still full.", async () => {
   const { lines } = await (await searched(text)).capacity("--vary", "services.web.servers=2..3");
   expect(lines[0]).toMatch(/^Not even 3 servers of web are enough/);
   expect(lines).toContain("Full at every tested value: service web.");
+});
+
+const MAIL = system(`
+traffic: {buy: ${steady(10)}}
+requests: {buy: {does: [call: web]}}
+services: {web: {threads: 50, does: [call: db, publish: mail]}, db: {threads: 50, does: [wait: 50ms]}}
+queues: {mail: {consumers: 5, serviceTime: 200ms}}
+budgets: [{id: answered, figure: availability, min: 95%}]`);
+
+test("The fewest consumers keep up with their queue, even if no budget covers it.", async () => {
+  const { lines } = await (await searched(MAIL)).capacity("--vary", "queues.mail.consumers=1..8");
+  expect(lines[0]).toBe("3 consumers of mail are enough for 10 requests a second.");
+  expect(lines.join(" ")).toContain(
+    "mail receives 10/s and can serve 10/s, so its queue grows without limit",
+  );
+});
+
+test("The first setting of a call is one change, without the defaults that come with it.", async () => {
+  const { lines } = await (await searched(MAIL)).compare("services.web.calls.db.timeout=10ms");
+  expect(lines[0]).toMatch(/^With timeout 10ms for calls from web to db, the system is worse/);
 });

@@ -352,7 +352,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`At the end, (\S+) was saturated, so a longer run may miss goals`,
+    String.raw`At the end, (\S+) was (?:nearly )?saturated, so a longer run may miss goals`,
     (own, part) => {
       const shares = ["services", "items"].flatMap((family) => lastValues(own, family, part, /tilisation$/));
       return shares.some((share) => share > 0.95) || `${shares}`;

@@ -194,6 +194,31 @@ const FORMS: readonly Form<Asked>[] = [
     "No verdict changes with half or twice .+",
     (asked) => turnsNothing(asked, scaled(asked, guessesOf(asked), [1 / 2, 2])),
   ],
+  [
+    "Missing (.+) is only a warning\\. For the limit of the other goals, add --set (.+)",
+    (asked, goals, sets) => {
+      const budgets = valueAt(asked, "budgets") as Entry[];
+      const isWarning = (goal: string) =>
+        budgets.some(({ id, severity }) => id === goal && severity === "warn");
+      return (goalsIn(goals).every(isWarning) && asked.isValid(sets.split(" --set "))) || "it is required";
+    },
+  ],
+  [
+    "(.+) have no time-out, so they wait forever for a lost answer",
+    (asked, list) => {
+      const keys = [...list.matchAll(/from (\S+) to ([^\s,]+)|(\S+) requests/g)].map(([, from, to, step]) =>
+        step === undefined ? `services.${from}.calls.${to}` : `requests.${step.toLowerCase()}`,
+      );
+      return keys.find((key) => Number(valueAt(asked, `${key}.timeout`)) < asked.own.clock.toMs) ?? true;
+    },
+  ],
+  [
+    "This run misses no goal, but other runs do\\. To see which switch helps then, ask again with --seed=(\\S+)",
+    async ({ own, simulate }, seed) => {
+      const misses = (run: Json) => goalsOf(run).some((goal) => verdictOn(run, goal) === false);
+      return (!misses(own) && misses(await simulate([], { seed, k: own.scale.k }))) || "both runs fare alike";
+    },
+  ],
   ["Nothing gets much worse (.+)", isNoWorse],
   [
     "No switch is needed for (.+) alone",
@@ -216,7 +241,7 @@ const FORMS: readonly Form<Asked>[] = [
     isOverloaded,
   ],
   [
-    "The system does not recover in the scenario’s own run\\. In a run that is (.+) longer, requests still fail at the end\\. Ask .+",
+    "(?:The system does not recover in the scenario’s own run|Requests fail even without a fault)\\. In a run that is (.+) longer, requests still fail at the end\\. Ask .+",
     failsLater,
   ],
   [
@@ -264,7 +289,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+, the margin is so small .+|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No change that was tried lets the system recover|In the file, .+|With .+, there is no need for .+|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+ met only narrowly|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No change that was tried lets the system recover|In the file, .+|With .+, there is no need for .+|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];

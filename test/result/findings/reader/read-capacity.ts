@@ -160,11 +160,11 @@ const FORMS: readonly Form<Searched>[] = [
   [REACH, isMetUpTo],
   [`No limit found up to ${RATE}.*`, (searched, rate) => isMetUpTo(searched, "", rate)],
   [
-    "Not even ([\\d.]+) times its traffic meets all goals",
+    "Not even ([\\d.]+) times the scenario’s traffic meets all goals",
     (searched, load) => isTooMuch(searched, atLoad(searched, Number(load))),
   ],
   [
-    "(?:Note: without its faults, all|All|The) goals (?:are|may be) met up to (?:about )?([\\d.]+) times its traffic",
+    "(?:Note: without its faults, all|All|The) goals (?:are|may be) met up to (?:about )?([\\d.]+) times the scenario’s traffic",
     (searched, load) =>
       isCarried(searched, [
         ...withoutFaults(searched),
@@ -172,10 +172,10 @@ const FORMS: readonly Form<Searched>[] = [
       ]),
   ],
   ["Today’s traffic does not fit either", (searched) => isTooMuch(searched, searched.base)],
-  ["Its traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
+  ["The scenario’s traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
   [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
-    `The limit (?:lies between ${COUNT} and|is about) ${RATE}`,
+    `The limit (?:lies between ${COUNT} and|is about) ${RATE}(?:, but a check needs a margin)?`,
     (searched, low, high) =>
       allOf(
         () => isCarried(searched, atRate(searched, low || high, 1 / ABOUT)),
@@ -194,6 +194,10 @@ const FORMS: readonly Form<Searched>[] = [
   [
     `.+ full from ${RATE} on, which no goal notices`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
+  ],
+  [
+    String.raw`With (?:\S+=)?([^, ]+)[^“]*, (?:both )?“.+ (?:is|are) missed(?:, too)?`,
+    (searched, value) => isTooMuch(searched, [`${searched.search.axis}=${value}`]),
   ],
   ["The first goal to break: (.+)", breakFirst],
   [
@@ -219,7 +223,10 @@ const FORMS: readonly Form<Searched>[] = [
     `(?:All goals are met with|With) (\\d+)(?: .+, but not with .+|, the goals are met on average, .+)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
-  [`At ${RATE}, “.+ is missed, too`, (searched, rate) => isTooMuch(searched, atRate(searched, rate, ABOUT))],
+  [
+    `At ${RATE}, (?:“.+ is missed, too|both .+ are missed)`,
+    (searched, rate) => isTooMuch(searched, atRate(searched, rate, ABOUT)),
+  ],
   [
     `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ so a check passes there|, the goals are met, but the runs have a warning)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
@@ -227,10 +234,10 @@ const FORMS: readonly Form<Searched>[] = [
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
   [
     [
-      "Today’s busiest second has .+|With .+ is missed, too|Just beyond the limit, its figure .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|Full at every tested value: .+|Ask .+",
-      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part), at .+)",
+      "Today’s busiest second has .+|But a goal was missed with .+|Just beyond the limit, waits .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|Full at every tested value: .+|Ask .+",
+      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part)(?:, at .+)?)",
       "A warning from the runs .+|Also, .+|No value near it .+|Higher loads .+|To (?:test|search) .+|The goals may be met from .+|.+ meets all goals, but .+ full|Values above .+",
-      "This (?:answer )?assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|These runs include the scenario’s faults|But with .+, a simulation still missed .+|Note: .+",
+      "This (?:answer )?assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|These runs include the scenario’s faults|With .+, the limit was still below .+|Note: .+",
       "No tested value .+|To find the limits: .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),
     () => true,

@@ -146,7 +146,7 @@ const RECOVERIES: readonly Form<Recovered>[] = [
       ),
   ],
   [
-    `With ${COUNT} (%|times) (?:of )?the extra traffic, the system recovers (?:even )?${LASTING}`,
+    `With a rush that adds (?:only )?${COUNT} (%|times) as much traffic, the system recovers (?:even )?${LASTING}`,
     (asked, height, unit, words, time) =>
       recovers(asked, words, time, [], asked.afterMs, Number(height) / (unit === "%" ? 100 : 1)),
   ],
@@ -169,7 +169,7 @@ export function isRecovery(asked: Asked, text: string, set: Changes = []): Promi
     ).exec(text) ?? [];
   if (set.length > 0 && time !== undefined) return recovers(asked, words, time, set, afterMs);
   const sentences = text
-    .replace("With twice", "With 2 times")
+    .replace(/(With|adds) twice/, "$1 2 times")
     .replace(/\.$/, "")
     .split(/\. (?=[A-Z])/);
   const recovered = {
