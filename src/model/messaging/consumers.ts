@@ -125,6 +125,8 @@ export class ConsumerGroup {
   private readonly members: Consumers[] = [];
   /** Number of members that work now. */
   count = 0;
+  /** Corrects the mean busy time for work that another number of consumers has done [ms]. */
+  private offsetMs = -0;
 
   constructor(options: ConsumerOptions & Pick<MessageQueueOptions, "readBy">) {
     this.options = options;
@@ -134,10 +136,12 @@ export class ConsumerGroup {
 
   resize(consumers: number, nowMs: number): void {
     const { members, options } = this;
+    const busyBeforeMs = this.count === 0 ? 0 : this.busyMs(nowMs);
     this.count = this.hasOwners ? consumers : 1;
     while (members.length < this.count)
       members.push(new Consumers(this.hasOwners ? { ...options, consumers: 1 } : options));
     if (!this.hasOwners) members[0].resize(consumers, nowMs);
+    this.offsetMs += busyBeforeMs - this.busyMs(nowMs);
   }
 
   /** The number of the member that reads a partition. */
@@ -151,7 +155,7 @@ export class ConsumerGroup {
 
   /** Mean busy time of a consumer until nowMs [ms]; 0 without a limit on consumers. */
   busyMs(nowMs: number): number {
-    return sum(this.members, (member) => member.busyMs(nowMs)) / this.count;
+    return this.offsetMs + sum(this.members, (member) => member.busyMs(nowMs)) / this.count;
   }
 
   /** Total busy time of the simulated consumers until nowMs [ms]. */
