@@ -18,6 +18,7 @@ import { findSizes } from "./cures/find-sizes.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
+import { undecidedIn } from "./doubts.ts";
 import { resizeOverrides } from "./lacking.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
@@ -76,7 +77,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
-    { kind: "undecided", all: own.goalsThatAre("edge") },
+    ...undecidedIn(own),
     { kind: "unseen", all: own.goalsThatAre("unseen") },
     {
       kind: "tried",
@@ -89,7 +90,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     findings,
     tries: [
       { what: "as it was", outcome: own },
-      ...cures.filter(({ cure }) => cure.standby === undefined).map(tryOf),
+      ...cures
+        .filter((found) => found.cure.standby === undefined && remedyOf(result, found).length > 0)
+        .map(tryOf),
     ],
     more: {
       ...(untried.length === 0 ? {} : { untried: [...untried] }),
@@ -215,7 +218,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     const sizes = new Set(sizeParametersOf(scenario).map(({ key }) => key));
     const isSetting = ({ path }: NumberParameter) => !sizes.has(path);
     tuned = (await settings(trials, scenario, { isSetting, saving })).ranges;
-    list.tried.add("other values of time-outs, retries, pools and breakers");
+    list.tried.add("other values of the time-outs, retries, pools and breakers in the file");
     for (const range of tuned) {
       if (range.better === undefined) continue;
       if (await harmsQuietDay(search, range.better.sets, coarse))
@@ -318,6 +321,17 @@ async function addCheaper(search: CureSearch): Promise<void> {
       const more = [{ what: lever.what, isCounted: true, from: lever.count, to, tooFew: lever.count }];
       if (list.found.length > before || !trials.hasRunsToSpare) return;
       const cost = extraCost(scenario, lever, to);
+      const alone = await trials.runIfAffordable({
+        sets: set,
+        k: list.own.trial.k,
+        seeds: list.own.seedsAtLimit,
+      });
+      // A reader would take it that the fewer servers need the setting.
+      if (alone && areAll(alone.goalsThatAre("kept"))) {
+        if (list.add(alone, { more, ...(cost && { cost }) }, { place: only?.place ?? 0 }))
+          list.found.splice(list.found.indexOf(only as Found), 1);
+        return;
+      }
       await addTogether(search, { what, more: [], set: [...sets] }, { more, set, cost }, areAll);
     }
 }

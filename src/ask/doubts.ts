@@ -1,4 +1,7 @@
+import { groups } from "d3-array";
+import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Cure } from "../result/cures.ts";
+import { unsettledIn } from "../result/figures/unsettled.ts";
 import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
 import { warningText } from "../result/findings/caveat.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
@@ -31,6 +34,15 @@ export async function doubtsAboutOwnRun(
   ];
 }
 
+/** The goals on which the seeds of the unchanged scenario disagree. */
+export function undecidedIn(own: TrialOutcome): AnswerFinding[] {
+  const whyOpen = (goal: string) =>
+    budgetFigures(own.replications, goal).flatMap((figure) => unsettledIn([figure])?.why ?? [])[0];
+  return groups(own.goalsThatAre("edge"), whyOpen).map(([why, all]) =>
+    why === undefined ? { kind: "undecided", all } : { kind: "growingInSome", all, tried: why },
+  );
+}
+
 const runUnchanged = (trials: Trials, seeds: number) =>
   trials.runIfAffordable({ sets: [], k: trials.setup.window.k, seeds });
 
@@ -52,18 +64,25 @@ export async function withManySeeds(
   return (trials.hasRunsToSpare && (await trials.runIfAffordable({ ...outcome.trial, seeds }))) || outcome;
 }
 
-/** Tries a fix with many seeds. Returns its record without the goals that some seed misses, and all runs; undefined if no seed misses one. */
+/**
+ * Tries a fix with many seeds. Returns its record without the goals that some seed misses, and all runs; undefined if no seed misses one.
+ *
+ * @param kept goals that are met without the fix
+ */
 export async function withUnluckySeed(
   trials: Trials,
   cure: Cure,
+  kept: readonly string[],
   seeds = SEEDS_MAX,
 ): Promise<{ readonly cure: Cure; readonly outcome: TrialOutcome } | undefined> {
   const { k } = trials.setup.window;
   const outcome = await trials.runIfAffordable({ sets: cure.set, k, seeds });
-  const missedByChance = outcome && missedByChanceIn(outcome, cure.goals);
+  const { others = [], unconfirmedGoals = [] } = cure;
+  const wanted = [...cure.goals, ...unconfirmedGoals];
+  const stillKept = kept.filter((goal) => !cure.missed?.includes(goal));
+  const missedByChance = outcome && missedByChanceIn(outcome, [...new Set([...wanted, ...stillKept])]);
   if (outcome === undefined || missedByChance === undefined) return undefined;
   const { goals } = missedByChance;
-  const { others = [], unconfirmedGoals = [] } = cure;
   // Each goal needs a seed with which a reader can see it missed.
   const unlucky = [...new Set(goals.flatMap((goal) => missedByChanceIn(outcome, [goal])?.seed ?? []))].filter(
     (one) => !others.some((other) => other.seed === one),
@@ -75,7 +94,7 @@ export async function withUnluckySeed(
       ...cure,
       missedByChance,
       goals: cure.goals.filter((goal) => !goals.includes(goal)),
-      unconfirmedGoals: [...unconfirmedGoals, ...goals],
+      unconfirmedGoals: wanted.filter((goal) => unconfirmedGoals.includes(goal) || goals.includes(goal)),
       others: [...others, ...(unchanged ? outcome.beside(unchanged) : [])],
     },
   };

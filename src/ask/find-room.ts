@@ -35,6 +35,9 @@ const HALVINGS = 2;
 /** Factor between the loads at which harm without a goal is looked for. */
 const UNCOVERED_STEP = 1.25;
 
+/** At this share of the load, a system at its limit has less than this share of its losses. */
+const [LOWER, FEWER] = [0.8, 0.25];
+
 /** Up to this load, the limit itself may be why seeds disagree at the current one. */
 const AMPLE = 1.15;
 
@@ -102,9 +105,13 @@ export async function roomOf(
   const never = missed.filter((goal) => least?.stateOf(goal) === "missed");
   // Less load is no easier for a goal on the rate of answers.
   const ofRate = never.filter((goal) => figureOf(goal, scenario) === "goodput");
-  const byChance = [...own.readings.keys()].filter(
+  const ofFew = [...own.readings.keys()].filter(
     (goal) => !never.includes(goal) && isDecidedByFew(goal, scenario, own),
   );
+  // A few losses that end at a slightly lower load are no chance: the current load is at the limit.
+  const [lower] = ofFew.length === 0 ? [] : await trials.run([trialAt(LOWER, asked, own.seedsAtLimit)]);
+  const isAtLimit = lower !== undefined && lower.people("unanswered") < FEWER * own.people("unanswered");
+  const byChance = ofFew.filter((goal) => !isAtLimit || lower.stateOf(goal) !== "kept");
   const needingLoad = (least?.goalsThatAre("missed") ?? []).filter(
     (goal) => !missed.includes(goal) && figureOf(goal, scenario) === "goodput",
   );

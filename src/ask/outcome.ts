@@ -265,13 +265,15 @@ export function reducedHarms(
 
 /** Goals that a change misses, and that were met or undecided without it. */
 export const brokenGoals = (before: TrialOutcome, after: TrialOutcome): string[] =>
-  after
-    .goalsThatAre("missed")
-    .filter(
-      (goal) =>
-        before.goalsThatAre("kept").includes(goal) ||
-        (before.stateOf(goal) === "edge" && !after.isClose(goal)),
-    );
+  [
+    ...new Set([
+      ...after.goalsThatAre("missed"),
+      ...after.missedInRun.filter((goal) => before.isKeptInRun(goal)),
+    ]),
+  ].filter(
+    (goal) =>
+      before.goalsThatAre("kept").includes(goal) || (before.stateOf(goal) === "edge" && !after.isClose(goal)),
+  );
 
 /** The outcome of a finished run. */
 export function outcomeOfRun(own: Result, scenario: Scenario, trial: Trial): TrialOutcome {

@@ -2,12 +2,14 @@ import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import { warningText } from "../result/findings/caveat.ts";
 import { findingsOf as findingsOfRun } from "../result/findings/findings.ts";
 import type { Tested } from "../result/findings/limit-text.ts";
+import { LOSS_SHARES } from "../result/losses.ts";
 import { plainText } from "../result/message.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { OWN_RUN } from "./doubts.ts";
 import { MOST, type Room, roomOf } from "./find-room.ts";
 import type { Bracket } from "./limit/bracket.ts";
+import type { TrialOutcome } from "./outcome.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
 
 /** A limit this close to the current load counts as equal. */
@@ -69,12 +71,24 @@ const triesOf = (room: Room | undefined, loadText: LoadText, given: string): Ans
 const caveatOf = (room: Room): string | undefined =>
   hasUncoveredHarm(room)
     ? undefined
-    : warningText(
+    : (outageOf(room) ??
+      warningText(
         // The warnings of the current load have a finding of their own.
         room.shown?.[0]?.outcome.caveats.filter(
           ({ kind }) => room.beyond === "most" || !room.own.caveats.some((own) => own.kind === kind),
         ),
-      );
+      ));
+
+/** The search leaves some goals out. The other goals may then be met only because requests fail. */
+function outageOf({ shown: [highest] = [], own }: Room): string | undefined {
+  if (highest === undefined) return undefined;
+  const shareOf = (outcome: TrialOutcome) => outcome.people("unanswered") / outcome.people("asked");
+  const { outcome } = highest;
+  const isMissed = outcome.goalsThatAre("missed").some((goal) => outcome.isOf("availability", goal));
+  return isMissed && shareOf(outcome) > Math.max(LOSS_SHARES.some, 2 * shareOf(own))
+    ? `${percentText(shareOf(outcome), 2)} of all requests went unanswered`
+    : undefined;
+}
 
 const hasUncoveredHarm = ({ uncovered, uncoveredNow }: Room): boolean =>
   uncoveredNow.length + (uncovered?.harms.length ?? 0) > 0;

@@ -1,4 +1,4 @@
-import { group } from "d3-array";
+import { group, least } from "d3-array";
 import { hasLastingOutage } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
@@ -26,6 +26,8 @@ const FAR = [4, 32];
 const NEARER = 0.9;
 /** While a goal is missed, a value in a range loses at most this many times as many requests as the current one. */
 const WORSE = 1.5;
+/** A value in a range takes a goal that is close to its limit at most this many times as far. */
+const BEYOND = 1.25;
 /** Factor between the lower end of a range without an upper end and the advised value. */
 const ABOVE_END = 1.5;
 /** How often an end is moved inwards if it is not confirmed, each time twice as far. */
@@ -60,8 +62,8 @@ interface Settings {
   readonly screen: Screen;
   /** Settings that can break a goal, those with a bad current value first. */
   readonly ranges: readonly Range[];
-  /** Settings that meet a missed goal with a value that is never advised. */
-  readonly risky: readonly NumberParameter[];
+  /** Values that meet a missed goal, but are never advised: "client.retries=2". */
+  readonly risky: readonly string[];
   /** Settings that decide no goal at any value tried. */
   readonly free: readonly NumberParameter[];
 }
@@ -140,12 +142,15 @@ export async function settings(
   return {
     ...{ own, screen },
     ranges: ranges.sort((a, b) => Number(a.isGood) - Number(b.isGood)),
-    risky: dials.filter((dial) =>
-      [...(tried.get(dial) ?? [])].some(
-        ([factor, outcome]) =>
-          !isAdvisable(dial, factor) && goalsKeptIn(outcome).some((goal) => own.stateOf(goal) === "missed"),
-      ),
-    ),
+    risky: dials.flatMap((dial) => {
+      const factors = [...(tried.get(dial) ?? [])].flatMap(([factor, outcome]) =>
+        !isAdvisable(dial, factor) && goalsKeptIn(outcome).some((goal) => own.stateOf(goal) === "missed")
+          ? factor
+          : [],
+      );
+      const nearest = least(factors, (factor) => Math.abs(Math.log(factor)));
+      return nearest === undefined ? [] : `${dial.path}=${dial.times(nearest)?.text}`;
+    }),
     free: dials.filter((dial) => !ranges.some((range) => range.dial === dial) && !decidesGoal(dial)),
   };
 
@@ -196,7 +201,13 @@ export async function settings(
       !(/\.(pool|maxConnections)$/.test(dial.path) && lacksConnections(outcome) && !lacksConnections(own)) &&
       outcome.totalOf("twice") <= Math.max(WORSE * own.totalOf("twice"), REPORTED_MIN * screen.k) &&
       !outcome.losesMoreMessages(outcome.trial.k === screen.k ? screen.as : own) &&
-      !brokenGoals(own, outcome).some((goal) => !isDecided(goal) && !outcome.isClose(goal));
+      !brokenGoals(own, outcome).some(
+        (goal) => !isDecided(goal) && (outcome.replications.length > 1 || !outcome.isClose(goal)),
+      ) &&
+      // With few requests, a run is too close to call even far beyond the limit.
+      marginalGoals.every(
+        (goal) => outcome.distanceOf(goal) <= Math.max(0, own.distanceOf(goal)) + Math.log(BEYOND),
+      );
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));
     // A short time-out may meet a goal on latency at too high a price, and a long one a goal on availability.
     const gained = wanted.filter((goal) => screen.as.stateOf(goal) !== "kept");
@@ -246,9 +257,11 @@ export async function settings(
         // A goal that a fault misses anyway hides the harm of a value on all other days.
         const isHarmful = () =>
           Number.isFinite(lostMax) && harmsQuietDay({ trials, scenario }, value.sets, screen.k);
-        // With blocked threads or a saturated part, a few runs may collapse.
+        // With blocked threads, a saturated part or retries, a few runs may collapse.
         const isSure = async () =>
-          value.outcome.caveat === undefined || isGood(await withManySeeds(trials, own, value.outcome));
+          (value.outcome.caveat === undefined &&
+            !value.outcome.replications.some(({ isRetrying }) => isRetrying)) ||
+          isGood(await withManySeeds(trials, own, value.outcome));
         if (isGood(value.outcome) && !(await isHarmful()) && (await isSure())) return value;
       }
       return valueAt(dial, isIn ? 1 : middle);

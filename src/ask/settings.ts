@@ -43,29 +43,34 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     (a, b) => b.cure.goals.length - a.cure.goals.length,
   );
   const left = unmetBy(cures);
+  const isMetByLuck = (goal: string) => cures.some(({ cure }) => cure.unconfirmedGoals?.includes(goal));
   const close = own.marginalGoals;
   const advised = cures.flatMap(({ cure }) => cure.set.map(pathOf));
   const good = ranges.filter(({ isGood, dial }) => isGood && !advised.includes(dial.path));
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
-    { kind: "unmet", all: left, tried: "single setting" },
-    { kind: "risky", all: left.length > 0 ? risky.map(({ path }) => path) : [] },
+    { kind: "unmet", all: left.filter((goal) => !isMetByLuck(goal)), tried: "single setting" },
+    { kind: "risky", all: left.length > 0 ? risky : [] },
     { kind: "tried", all: rejected },
-    ...good.map((range): AnswerFinding => {
-      const { path, text } = range.dial;
-      const amount = amountText(range);
-      if (amount === text)
-        return {
-          kind: isRetry(range.dial) && text !== "0" ? "neededRetries" : "noLeeway",
-          all: [`${path} (now ${text})`],
-        };
-      const holds = `if ${path} is ${amount} (now ${text})`;
-      const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
-      // Goals that are left out end a range, too, so the others would seem to end there. So do repeated messages.
-      return missed.length + close.length === 0 && !ends.some((end) => end.totalOf("twice") > 0)
-        ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
-        : { kind: "noWorse", holds };
-    }),
+    ...good
+      .map((range): AnswerFinding => {
+        const { path, text } = range.dial;
+        const amount = amountText(range);
+        if (amount === text)
+          return {
+            kind: isRetry(range.dial) && text !== "0" ? "neededRetries" : "noLeeway",
+            all: [`${path} (now ${text})`],
+          };
+        const holds = `if ${path} is ${amount} (now ${text})`;
+        const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
+        // Goals that are left out end a range, too, so the others would seem to end there. So do repeated messages.
+        return missed.length + close.length === 0 && !ends.some((end) => end.totalOf("twice") > 0)
+          ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
+          : { kind: "noWorse", holds, isFirst: true };
+      })
+      .map((one, i, all) =>
+        one.kind === "noWorse" ? { ...one, isFirst: all[i - 1]?.kind !== "noWorse" } : one,
+      ),
     {
       kind: missed.length > 0 ? "noFix" : "idle",
       // Without a goal that could be judged, nothing is known of any effect.

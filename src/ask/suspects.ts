@@ -160,7 +160,7 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     },
   );
   const stopped = partsScaled(scenario, result, "stops").map((part) => {
-    const name = `the rule that stops servers of ${part}`;
+    const name = `the autoscaler’s scale-down of ${part}`;
     // A calm period longer than the run, so that no server is stopped.
     const calm = `services.${part}.scaling.calm=${Math.ceil(scenario.run.to / 3_600_000) + 1}h`;
     return { faults: [], incidents: [], name, sets: [calm], sinceMs: sinceMs(part) };

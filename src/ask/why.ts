@@ -14,6 +14,7 @@ import { type AnswerDetails, type Experiment, trialRecord } from "./answer-detai
 import { SEEDS } from "./base-run.ts";
 import { type Causes, causesOf, groupsOf, oneByOne, sameGroup } from "./causes.ts";
 import { coarseScale, provingScale } from "./coarse-scale.ts";
+import { undecidedIn } from "./doubts.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides } from "./overrides.ts";
@@ -65,14 +66,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const found = await why(trials, scenario);
   const { own, result, suspects, causes } = found;
   const tries = triesOf(found);
-  const edge = { kind: "undecided", all: own.goalsThatAre("edge") } as const;
+  const edge = undecidedIn(own);
   const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
-  if (causes.length === 0) return { tone: "good", findings: [edge, unseen], tries };
+  if (causes.length === 0) return { tone: "good", findings: [...edge, unseen], tries };
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
-  // A single run has no verdict on a figure that keeps growing, but every question counts it as missed.
+  // A single run has no verdict on a figure that keeps growing, or that few requests decide. Several runs have.
   const goals = result.goals?.map((goal) =>
-    goal.unsettled !== undefined && own.stateOf(goal.id) === "missed" ? { ...goal, isKept: false } : goal,
+    goal.isKept === null && own.stateOf(goal.id) === "missed" ? { ...goal, isKept: false } : goal,
   );
   // The goals without a cause have a sentence of their own.
   const ofRun = findingsOn("why", { ...result, reruns, ...(goals && { goals }) }).filter(
@@ -102,7 +103,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       { kind: "perhapsAnyway", all: close.filter((goal) => !isTold(goal)) },
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       growingIn(result, own.goalsThatAre("missed")),
-      edge,
+      ...edge,
       unseen,
     ],
     tries,

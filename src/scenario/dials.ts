@@ -23,8 +23,11 @@ export function numberParametersOf(scenario: Scenario): NumberParameter[] {
   const shares: { path: string; value: number }[] = [];
   const found: NumberParameter[] = [];
   const hasEffect = effectsIn(scenario);
-  eachValue(scenario, (path, value, { unit, mark, role, description: meaning }) => {
-    if (!hasEffect(path)) return;
+  eachValue(scenario, (key, written, { unit, mark, role, description: meaning }) => {
+    if (!hasEffect(key)) return;
+    // The consumers of a queue for all sets are written as {all: 4}.
+    const isOfAll = typeof written === "object" && written !== null && "all" in written;
+    const [path, value] = isOfAll ? [`${key}.all`, written.all] : [key, written];
     if (unit === share.name && typeof value === "number") shares.push({ path, value });
     const text = textOf(value, unit, 1);
     if (text === undefined) return;

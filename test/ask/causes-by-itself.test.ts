@@ -156,5 +156,5 @@ ${harmless.join("\n")}
     );
   const own = { ...(await run(read([]))), events: 2.5e6 };
   const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
-  expect(textsOn("why", { ...own, reruns })[0]).toMatch(/^Cause: web often failed/);
+  expect(textsOn("why", { ...own, reruns })[0]).toMatch(/^Cause: web often hung/);
 });

@@ -41,7 +41,7 @@ test("A rate limit that rejects requests is the cause, not its idle servers.", a
     `{web: {servers: 4, threads: 50, overload: {kind: tokenBucket, rate: 15/s, burst: 5}, does: [logic: 5ms]}}`,
   );
   expect(cause).toMatch(/^Cause: the rate limit of web\. /);
-  expect(chain).toContain("web is at its own limit");
+  expect(chain).toContain("web is at its admission limit");
 });
 
 test("If a rate limit is too low for all requests, it is the cause, not one of several kinds of requests.", async () => {

@@ -48,7 +48,7 @@ test("A scaling rule that stops waiting servers is a cause as well as the fault:
   const { headline, told } = await asked("why", { trials, scenario });
   expect([headline, ...told].filter((text) => text.startsWith("Cause: ")).toSorted()).toEqual([
     expect.stringMatching(/^Cause: store was slow \(“slow store”\)\. /),
-    expect.stringMatching(/^Cause: the rule that stops servers of web\. /),
+    expect.stringMatching(/^Cause: the autoscaler’s scale-down of web\. /),
   ]);
 });
 
@@ -61,6 +61,6 @@ test("If autoscaling stopped servers, a run is repeated without this, and lists 
   expect(reruns.map(({ what, missed }) => [what, missed])).toEqual([
     [undefined, ["answered"]],
     [undefined, []],
-    ["without the rule that stops servers of web", []],
+    ["without the autoscaler’s scale-down of web", []],
   ]);
 });

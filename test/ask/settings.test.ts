@@ -46,7 +46,7 @@ test("Goals that no value meets are named before those that a range meets.", asy
   const { headline, told } = await asked("settings", { trials, scenario });
   expect(headline).toBe("No single setting that was tried is a fix for the goal “never”.");
   expect(told[0]).toMatch(
-    /^Nothing gets much worse if partners\.acquirer\.timeout is [\d.]+s or more \(now 5s\)\.$/,
+    /^No further goal is clearly missed, and losses do not grow much, if partners\.acquirer\.timeout is [\d.]+s or more \(now 5s\)\.$/,
   );
 });
 

@@ -118,7 +118,9 @@ export class CureList {
     refuses?: readonly string[],
   ): boolean {
     const { own, missed, found } = this;
-    const isTold = found.some(({ cure }) => cure.set.join() === outcome.trial.sets.join());
+    const isTold = found.some(
+      ({ cure }) => cure.set.toSorted().join() === outcome.trial.sets.toSorted().join(),
+    );
     if (isTold || isRegression(own, outcome, refuses)) return false;
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (this.gainsByAnsweringLess(outcome, goals)) return false;
@@ -238,6 +240,7 @@ export function cureRecord(
     untested: isBad,
     missing: missing > 0 && compareCure({ ...result, cures: [cure] }, 0)?.stillLost !== undefined,
     harm: false,
+    unrecovered: false,
   };
   const caveat = warningText(outcome.caveats.filter(({ kind }) => !isTold[kind]));
   return caveat === undefined || how.goals.length + unsure.length === 0 ? cure : { ...cure, caveat };

@@ -31,10 +31,18 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     ({ cure }) =>
       cure.condition === undefined && cure.cost === undefined && cure.goals.length === missed.length,
   );
+  const hasCureWithoutServers = found.some(
+    ({ cure, way }) =>
+      cure.condition === undefined &&
+      cure.goals.length === missed.length &&
+      missed.length > 0 &&
+      way?.levers.every(({ size }) => size.price === undefined),
+  );
   // A change that endangers met goals is worth less. One without a condition that answers nearly all requests is as good as one that meets goals.
   const isNearlyEnough = ({ cure, outcome }: Found) =>
     cure.condition === undefined &&
     !(cure.cost !== undefined && hasFreeCure) &&
+    !hasCureWithoutServers &&
     search.list.isAboutLosses &&
     lost(own) > 0 &&
     lost(outcome) <= (cure.more.length === 0 ? NEARLY : NEARLY_PAID) * lost(own);
@@ -46,7 +54,16 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
       .filter((goal) => cure.outcome.missedInRun.includes(goal) && !own.missedInRun.includes(goal)).length;
   // Changes that meet no goal are sorted by their losses.
   const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.people("unanswered"));
-  const inOrder = (a: Found, b: Found) => worthOf(b) - worthOf(a) || lostBy(a) - lostBy(b);
+  // A change may meet the goal of one kind of requests at as high a cost to another kind.
+  const losesMore = ({ outcome, cure: { unansweredBy = {} } }: Found) =>
+    Number(
+      !isClearlyMore(own.lostCore, outcome.lostCore, own.trial.k) &&
+        Object.entries(unansweredBy).some(([step, lost]) =>
+          isClearlyMore(lost, own.people("unanswered", step), own.trial.k),
+        ),
+    );
+  const inOrder = (a: Found, b: Found) =>
+    worthOf(b) - worthOf(a) || losesMore(a) - losesMore(b) || lostBy(a) - lostBy(b);
   const placeOf = placesOf(found);
   const cures = found
     .filter((one) => !found.some((other) => replacesServers(other, one)))
@@ -120,10 +137,12 @@ export async function stressTested(
   const { cure, outcome } = await inHarderTrouble(search, own, found);
   // A single repeated message may miss a goal.
   const mayRepeat = own.totalOf("twice") > 0 && own.isQuick;
-  const isNarrow = (cure.closeGoals ?? []).length > 0 && own.isQuick;
+  const kept = own.goalsThatAre("kept");
+  const isEndangered = (goal: string) => outcome.marginalGoals.includes(goal);
+  const isNarrow = ((cure.closeGoals ?? []).length > 0 || kept.some(isEndangered)) && own.isQuick;
   const isDoubted =
     trials.hasRunsToSpare && cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat || isNarrow);
-  return { ...found, cure, ...(isDoubted && (await withUnluckySeed(trials, cure))) };
+  return { ...found, cure, ...(isDoubted && (await withUnluckySeed(trials, cure, kept))) };
 }
 
 /** Tries a cure in a trouble that lasts longer, and delays more. */

@@ -82,7 +82,12 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
   });
   const outcomes = () => [...tries.values()].map(({ outcome }) => outcome);
   const atLimit = holds !== null && fails !== null && tries.get(msOf(holds))?.outcome;
-  const seeds = () => (atLimit ? seedsToConfirm(atLimit, varied.hasRunsToSpare ? outcomes() : []) : SEEDS);
+  const seeds = () => {
+    if (!atLimit) return SEEDS;
+    if (!varied.hasRunsToSpare) return seedsToConfirm(atLimit, []);
+    // The quantiles of a small system scatter so widely that eight runs may all be lucky.
+    return atLimit.isQuick ? SEEDS_MAX : seedsToConfirm(atLimit, outcomes());
+  };
   const lowerUntilKept = async (first: number): Promise<number | null> => {
     let at = first;
     for (let step = 1; !(await isKept(at, seeds())); step++) {

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
 
@@ -39,6 +40,18 @@ export function effectOf(before: TrialOutcome, after: TrialOutcome): Effect {
   const helps = saved.length > cost || less.some(isWanted) || savesOneKind(before, after);
   const does = harms ? "harms" : helps ? "helps" : more.length > 0 ? "harms" : "nothing";
   return { does, saved, spoiled };
+}
+
+/** Whether the run with the seed at this index loses far more requests than another trial's run, or misses more goals without losing far fewer. */
+export function faresWorse(one: TrialOutcome, other: TrialOutcome, run: number): boolean {
+  const [lost, otherLost] = [one, other].map(({ replications }) => {
+    const { people, lost: stoppedBy } = replications[run] ?? {};
+    return people && stoppedBy === undefined ? sum(Object.values(people.unanswered)) : undefined;
+  });
+  if (lost === undefined || otherLost === undefined) return false;
+  const isFarMore = (a: number, b: number) => a > (1 + WORTH) * b + REPORTED_MIN * one.trial.k;
+  const missesMore = one.clearlyMissedIn(run).length > other.goalsMissedIn(run).length;
+  return isFarMore(lost, otherLost) || (missesMore && !isFarMore(otherLost, lost));
 }
 
 /** The fault that a switch is for may hit a rare kind of requests, whose losses hardly show among all. */

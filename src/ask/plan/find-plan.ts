@@ -9,7 +9,7 @@ import { faultsUnderSuspicion, type Suspect } from "../suspects.ts";
 import { beginOfFault, switchesOf, switchOverrides, type Thrown } from "../switches.ts";
 import type { Trials } from "../trials.ts";
 import { type Combination, combine } from "./combine.ts";
-import { type Effect, effectOf, isHelp, WORTH } from "./effect.ts";
+import { type Effect, effectOf, faresWorse, isHelp, WORTH } from "./effect.ts";
 import { bestTime, DRAIN_MS, momentsOf, type Rehearsal, type TimedSwitch } from "./timing.ts";
 
 /** Precision of times [ms]. */
@@ -20,6 +20,8 @@ export interface SwitchEffect extends TimedSwitch, Effect {
   /** The last times at which it still meets these goals, and still has half of its effect [ms]. */
   readonly keepsUntilMs: number | undefined;
   readonly helpsUntilMs: number | undefined;
+  /** Whether it helps in some runs, and does harm in others. */
+  readonly isByChance?: boolean;
   /** Faults against which it helps, each alone; undefined with fewer than two faults. */
   readonly against: readonly Suspect[] | undefined;
 }
@@ -92,11 +94,22 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     const effect = effectOf(own, few);
     const outcome = effect.saved.length > 0 ? await withManySeeds(trials, own, few) : few;
     const saved = effect.saved.filter((goal) => outcome.stateOf(goal) === "kept");
+    if (saved.length === 0 && (await isReversedInSomeRuns(effect.does, few)))
+      return { ...timed, ...unknown, does: "nothing", saved, spoiled: [], isByChance: true };
     const times =
       effect.does === "helps"
         ? { ...(await deadlines(timed, saved)), against: await faultsAgainst(timed) }
         : unknown;
     return { ...timed, ...effect, ...times, outcome, saved };
+  }
+
+  /** Where only some runs collapse, a switch may just change which of them do. */
+  async function isReversedInSomeRuns(does: Effect["does"], outcome: TrialOutcome): Promise<boolean> {
+    if (!own.isShort || does === "nothing" || outcome.losesMoreMessages(own)) return false;
+    const before = await withManySeeds(trials, own, await run([], SEEDS, asked));
+    const after = await withManySeeds(trials, own, outcome);
+    const [better, worse] = does === "helps" ? [after, before] : [before, after];
+    return worse.replications.some((_, run) => faresWorse(better, worse, run));
   }
 
   /** A switch that is thrown late may only have to stay on for longer. */

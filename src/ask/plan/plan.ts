@@ -78,7 +78,7 @@ async function rehearsed({
       lostMessages(own, effect, what) ??
       ofRun(findingOf(result, own, effect, { what, ...refusedBy(effect.switch) }, hint))[0];
     const does = finding === undefined ? "nothing" : effect.does;
-    const isUnsure = does !== effect.does;
+    const isUnsure = does !== effect.does || effect.isByChance === true;
     const inPlan = combined.find((one) => one.switch === effect.switch);
     const isTradeOff =
       does === "harms" &&

@@ -11,12 +11,14 @@ import type { Overrides } from "../overrides.ts";
 import {
   type BlockingCalls,
   blockingCalls,
+  callsTo,
   partsLosingCalls,
   shortTimeouts,
   timeoutFor,
   timeoutsBelowDelay,
 } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
+import { partsHit } from "./trouble.ts";
 
 /** Threads for each core of a service that only computes. */
 const THREADS_OF_CORE = 2;
@@ -94,6 +96,22 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
     })),
   ];
 }
+
+/** Callers that can do without a failing part still wait for its time-out in every call, unless a circuit breaker stops the calls. */
+export const missingBreakers = (scenario: Scenario): SettingChange[] =>
+  [...partsHit(scenario)].flatMap((part) =>
+    together(callsTo(scenario, part), ({ from, to, terms }) =>
+      terms?.breaker !== undefined || (terms?.whenFailed ?? "fail") === "fail"
+        ? undefined
+        : {
+            what: (from) =>
+              `a circuit breaker that stops ${callsText({ from, to })} while ${percentText(BREAKS.failures)} of them fail`,
+            sets: [
+              `services.${from}.calls.${to}.breaker={failures: ${share.print(BREAKS.failures)}, minCalls: ${BREAKS.minCalls}, open: ${duration.print(OPEN_MS)}}`,
+            ],
+          },
+    ),
+  );
 
 const callsText = ({ from, to }: Pick<BlockingCalls, "from" | "to">) => `calls from ${from} to ${to}`;
 

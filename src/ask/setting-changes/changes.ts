@@ -1,7 +1,7 @@
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { missingTimeouts } from "./blocking-calls.ts";
-import { callChanges } from "./calls.ts";
+import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, withoutRepeats } from "./consumers.ts";
@@ -42,6 +42,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...(outlastsItsCause(result) ? [...queues, ...calls] : [...calls, ...queues]),
     ...hedges(scenario, result),
     ...partnerTimeouts(scenario, result),
+    ...missingBreakers(scenario),
     ...fewerConsumers(scenario, result),
     ...longerHolds(scenario, result),
     ...lossyChanges(scenario, result),

@@ -25,6 +25,7 @@ function regressionOf(
   if (sells > 0 && before.totalOf("sold") - sells > Math.max(SOLD * sells, REPORTED_MIN * k))
     return "sells less";
   if (after.losesMoreMessages(before)) return "loses or repeats more messages";
+  if (isUnrecovered(after) && !isUnrecovered(before)) return "lets calls fail long after the fault";
   if (refuses.length > 0) return undefined;
   // The reader is told the counts of the first seed.
   const isWorseFirst = spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), k);
@@ -69,8 +70,9 @@ function isMetByOutage(before: TrialOutcome, after: TrialOutcome, goal: string):
   const spared = lost - after.people("unanswered");
   if (2 * spared <= lost) return false;
   const isOfMessages = before.isOf("queueAge", goal) || before.isOf("lateRecords", goal);
+  const [was = 0, is = 0] = [before, after].map(({ peopleBySeed }) => peopleBySeed[0]?.messages);
   return isOfMessages
-    ? after.people("late") - before.people("late") < spared
+    ? is - was >= REPORTED_MIN * before.trial.k && after.people("late") - before.people("late") < spared
     : before.isOf("latency", goal) && 2 * lost > before.people("asked");
 }
 
@@ -83,6 +85,9 @@ function isMetByLosses(before: TrialOutcome, after: TrialOutcome, goal: string):
     2 * after.totalOf("missing") < lost
   );
 }
+
+const isUnrecovered = ({ caveats }: TrialOutcome): boolean =>
+  caveats.some(({ kind }) => kind === "unrecovered");
 
 const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
   sum(Object.values(first?.unanswered ?? {}));

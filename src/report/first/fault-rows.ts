@@ -176,13 +176,13 @@ function harmMarkup(
   }
   // A run without the fault had about as much harm in all, so the harm at its time has another cause.
   if (finding?.kind === "harmless" && harm !== undefined)
-    return html`<span class="muted">${harm.harm.kind === "unanswered" ? "as many requests are lost without it" : "no verdict changes without it"}</span>`;
+    return html`<span class="muted">${harm.harm.kind === "unanswered" ? "about as many requests are lost without it" : "the same goals are met without it"}</span>`;
   if (harm === undefined && fault !== undefined && isHiddenByOutage(result, fault))
     return html`<span class="muted">not known: most requests were already being lost</span>`;
   if (harm === undefined)
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null
-      : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly anybody" : blockedThreadsText(result) ? "no request lost so far" : "nobody"}</span>`;
+      : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly any request lost" : blockedThreadsText(result) ? "no request lost so far" : "no request lost"}</span>`;
   const what = msg`${harmText(result, harm.harm, harm.count)} at this time${aftermathText(harm)}${othersText(harm)}`;
   return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}`;
 }

@@ -45,7 +45,14 @@ export function parts(view: View): Markup | null {
   if (first === undefined && open.length === 0) return null;
   const full = found.filter(hasNoHeadroom);
   const refusers = connectionRefusers(result);
-  const fullNames = [...new Set([...refusers, ...full.map((room) => nameOf(result, room).name)])];
+  const fullNames = [
+    ...new Set([
+      ...refusers,
+      ...full.map(
+        (room) => `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room).name}`,
+      ),
+    ]),
+  ];
   const heading =
     first === undefined
       ? ["What was used"]
@@ -115,9 +122,12 @@ function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
       : lateQueues(result).some(({ queue }) => queue === load.name)
         ? msg`${share} of its capacity used, yet messages were ${result.books?.[load.name]?.late === 0 ? "lost" : "late"}`
         : msg`at ${share} of the load that it can handle in time${ifCalled}${spilled}`;
+  // A single server may be full and reject requests.
+  const hasServers = Number(scenarioValue(result, "services", load.name, "servers")) > 1;
+  const ofAll = !isFull && lost > 0 && hasServers ? " and all servers" : "";
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
   const lasts = withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
-  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial ? " for at least" : " for") : ", averaged over"} ${lasts}`;
+  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
 }
 
 /** "13 % rejected"; calls to a partner may also wait until they time out. An overload control rejects requests before the part is busy all the time. */

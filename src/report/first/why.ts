@@ -16,6 +16,7 @@ import { findingText } from "../../result/findings/finding-text.ts";
 import { findingsOf } from "../../result/findings/findings.ts";
 import { goalsText as namedGoals, verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
+import { budgetOf } from "../../result/first/goal-words.ts";
 import { askCommand } from "../../result/first/next-question.ts";
 import { roundedCountText } from "../../result/first/people-text.ts";
 import { requestNoun } from "../../result/first/words.ts";
@@ -31,6 +32,8 @@ import {
   withText,
 } from "../../result/message.ts";
 import { countText } from "../../result/number-text.ts";
+import type { Rerun } from "../../result/reruns.ts";
+import type { Goal } from "../../result/result.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";
 import { type PageCell, tableMarkup } from "../table-markup.ts";
@@ -97,8 +100,7 @@ export function why(
   const missed = countAt(result, ["goals", "*", "isKept"], ["<", 0.5]);
   const missedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === false ? [id] : []));
   const undecidedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === null ? [id] : []));
-  const goalsText = (count: number) =>
-    count > 0 ? countText(count) : undecidedIds.length > 0 ? `0 of ${missed.value}` : "none";
+  const goalsText = (count: number) => (count > 0 || undecidedIds.length > 0 ? countText(count) : "none");
   const isCoarse = (result.reruns ?? []).some(({ k }) => k > result.scale.k);
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);
   const title = [
@@ -170,7 +172,10 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
           name: named(
             withoutText(finding),
             finding.without,
-            contextText(result, hasRow ? { ...finding, partner: undefined } : finding),
+            [
+              ...contextText(result, hasRow ? { ...finding, partner: undefined } : finding),
+              ...mootText(finding),
+            ],
             hit,
           ),
           ...{ comparison: finding.without, goals: finding.goals },
@@ -206,16 +211,33 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     }
   }
 
+  function rerunOf({ set }: Comparison): Rerun | undefined {
+    return result.reruns?.find((rerun) => rerun.set.join() === set.join());
+  }
+
+  function metIn({ missed, onEdge = [] }: Rerun): Goal[] {
+    return (result.goals ?? []).filter(
+      ({ id, isKept }) => isKept === false && ![...missed, ...onEdge].includes(id),
+    );
+  }
+
+  /** Without its fault, a goal on the recovery from it is met, although no cause is credited with that. */
+  function mootText({ without, goals }: FindingOf<"cause">): Sentence[] {
+    const rerun = rerunOf(without);
+    const ids = (rerun ? metIn(rerun) : []).flatMap((goal) =>
+      !goals.includes(goal.id) && budgetOf(result, goal)?.fault !== undefined ? [goal.id] : [],
+    );
+    return ids.length === 0
+      ? []
+      : [msg`Without the fault, there is nothing to judge for ${{ name: namedGoals(ids) }}.`];
+  }
+
   /** A goal that is not met may be undecided. */
   function stillMissed({ comparison, goals, missed: known, broken = [] }: Row): Sentence {
-    // Without its fault, a goal on the recovery from it is met, although no cause is credited with that.
-    const rerun = result.reruns?.find(
-      ({ set }) => known === undefined && set.join() === comparison.set.join(),
-    );
-    const met = (result.goals ?? []).filter(({ id, isKept }) =>
-      rerun === undefined
-        ? goals.includes(id)
-        : isKept === false && ![...rerun.missed, ...(rerun.onEdge ?? [])].includes(id),
+    const rerun = known === undefined ? rerunOf(comparison) : undefined;
+    const { unconfirmedGoals = [] } = comparison;
+    const met = (rerun ? metIn(rerun) : (result.goals ?? []).filter(({ id }) => goals.includes(id))).filter(
+      ({ id }) => !unconfirmedGoals.includes(id),
     );
     const spoiled = (result.goals ?? []).filter(
       ({ id, isKept }) => isKept === true && (rerun?.missed ?? broken).includes(id),
@@ -225,15 +247,14 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       (id) =>
         !met.some((goal) => goal.id === id) &&
         (known === undefined
-          ? rerun?.onEdge?.includes(id) || (rerun?.missed.includes(id) && rerun.closeGoals?.includes(id))
+          ? unconfirmedGoals.includes(id) ||
+            rerun?.onEdge?.includes(id) ||
+            (rerun?.missed.includes(id) && rerun.closeGoals?.includes(id))
           : !known.includes(id)),
     ).length;
     if (open === 0 || (goals.length === 0 && comparison.effect === "none"))
       return msg`${met.some(({ id }) => comparison.closeGoals.includes(id)) ? "probably " : ""}${withText(left, goalsText)}`;
-    const undecided = msg`${withText(constant(open), countText)} undecided`;
-    return left.value === open
-      ? undecided
-      : msg`${withText(minus(left, constant(open)), countText)}, and ${undecided}`;
+    return msg`${withText(minus(left, constant(open)), countText)}, perhaps ${withText(left, countText)}`;
   }
 
   function named(

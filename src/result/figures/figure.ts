@@ -121,7 +121,7 @@ export type Recovery = z.infer<typeof recoverySchema>;
 
 /** Why met goals say less than they seem to: "most answers to page requests were degraded". */
 const caveatSchema = z.strictObject({
-  kind: z.enum(["untested", "saturated", "unanswered", "degraded", "missing", "harm"]),
+  kind: z.enum(["untested", "saturated", "unanswered", "degraded", "missing", "harm", "unrecovered"]),
   text: z.string(),
 });
 

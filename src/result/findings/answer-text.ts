@@ -37,7 +37,7 @@ export type AnswerFinding =
   /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
   | { readonly kind: "tipping"; readonly runs: number }
   /** Values that miss no further goal, and lose not many more requests. */
-  | { readonly kind: "noWorse"; readonly holds: string }
+  | { readonly kind: "noWorse"; readonly holds: string; readonly isFirst: boolean }
   /** No change of this kind helps without other harm: "switch". */
   | { readonly kind: "helpless"; readonly tried: string; readonly aim?: string }
   /** The scenario has nothing that the question could vary. */
@@ -60,9 +60,11 @@ const LISTED = {
   /** Goals on which seeds disagree. */
   undecided: (all) =>
     `Too close to call with three seeds: ${goals(all)}. The command “check” tries more seeds.`,
+  /** Goals on which seeds disagree, because waits keep growing in some runs. */
+  growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
   growing: (all, why = "") =>
-    `Here, ${goals(all)} ${all.length === 1 ? "counts" : "count"} as missed: ${why}.`,
+    `The run has no verdict on ${goals(all)}: ${why}. This answer counts that as a miss.`,
   /** Goals so close to their limits that any change may decide them. */
   close: (all) => `Left out as too close to call: ${goals(all)}.`,
   /** Goals that are missed now, and that no lower load meets with all seeds. */
@@ -71,7 +73,8 @@ const LISTED = {
   /** Harm that no goal limits. */
   uncovered: (all, at = "") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
   /** Switches that get in each other's way. */
-  notTogether: (all, best) => `Do not combine ${names(all, "or")} with ${best}: that does harm.`,
+  notTogether: (all, best) =>
+    `Do not combine ${names(all, "or")} with ${best}: that is worse than ${best} alone.`,
   /** Helpful switches that add nothing to better switches. */
   needless: (all, best) => `With ${best}, there is no need for ${names(all, "or")}.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
@@ -111,7 +114,7 @@ const LISTED = {
   noFix: (all) => `None of these settings fixes a goal, from an eighth to 8 times its value: ${names(all)}.`,
   /** More or faster retries, and more room to wait in. */
   risky: (all) =>
-    `Another value of ${names(all, "or")} met a goal in one run. It is not advised, because retries and queues can prolong an overload.`,
+    `A missed goal was met in one run with ${names(all, "or")}. This is not advised, because it can prolong an overload.`,
   /** Settings whose range has only the current value. */
   noLeeway: (all) => `Keep ${names(all)}: other values may do harm.`,
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
@@ -136,7 +139,7 @@ const LISTED = {
   unprovable: (all) =>
     `The run has too few requests to show that any change meets ${goals(all)}. Make it longer.`,
   /** Settings with a range each. */
-  eachAlone: () => "Each setting was varied alone. Two changes together may miss a goal.",
+  eachAlone: () => "Each setting was varied alone. Two changes together may do harm.",
   /** What a question does not vary. */
   fixed: (all) => `Not varied: ${names(all)}.`,
   /** Values that decide a goal narrowly, or with some seeds only. */
@@ -228,7 +231,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "tipping":
       return `Near this limit, some runs fare far worse than others. Within the limit, all ${finding.runs} runs passed, but a rare run may not.`;
     case "noWorse":
-      return `Nothing gets much worse ${finding.holds}.`;
+      return `${finding.isFirst ? "No further goal is clearly missed, and losses do not grow much," : "That is also true"} ${finding.holds}.`;
     case "helpless":
       return `No ${finding.tried} that was tried ${finding.aim ?? "helps"}.`;
     case "lacking":

@@ -101,11 +101,11 @@ export function causes(result: Result): Finding[] {
     ...sizes,
   ];
   const unblamed = groups.filter((group) => !blamed.includes(group));
-  // If harm is left without each cause, other faults may have done it.
-  const shown = [
-    ...proven,
-    ...(proven.length === 0 || proven.some(explainsAll) ? harmless(result, tried, unblamed) : []),
-  ];
+  // If harm is left without each cause, other faults may have done it. A little is enough to miss a goal.
+  const isExplained = proven.some(
+    (cause) => explainsAll(cause) && (comparisonOf(cause)?.after.value === 0 || !goalsLeft(result, proven)),
+  );
+  const shown = [...proven, ...(proven.length === 0 || isExplained ? harmless(result, tried, unblamed) : [])];
   const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
@@ -255,13 +255,14 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         (without.only ?? []).join() === only.join() &&
         !set.some((change) => without.set.includes(change)),
     );
+    const isPartnerFirst = partner !== undefined && decisive.indexOf(partner) < decisive.indexOf(cause);
     // A limit that is part of the cause does its harm with or without a recovery.
     const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
     const end = measure === "unanswered" && isTemporary && whole.includes(cause) ? endOf(cause) : undefined;
     const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
     return {
       ...cause,
-      ...(partner && { partner: partner.what }),
+      ...(partner && { partner: partner.what, isPartnerFirst }),
       ...(overMs && { overMs }),
     };
   });

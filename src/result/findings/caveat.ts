@@ -35,7 +35,7 @@ const OF_RUN: readonly Source[] = [
   { kind: "harm", textOf: standstillText },
   { kind: "untested", textOf: cutOffText },
   { kind: "degraded", textOf: lenientCheckText },
-  { kind: "harm", textOf: stillDegradedText },
+  { kind: "unrecovered", textOf: stillDegradedText },
 ];
 
 const atEnd = (what: Sentence | undefined) => what && msg`at the end, ${what}`;

@@ -1,6 +1,7 @@
 import { least } from "d3-array";
 import { amountText } from "../bill.ts";
 import { NO_ANSWER_COUNTS } from "../figure-text.ts";
+import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import {
@@ -18,11 +19,12 @@ import {
 } from "../message.ts";
 import { durationText, wholeText } from "../number-text.ts";
 import { repeatedMessages } from "../people-of.ts";
-import { scenarioValue } from "../resolved.ts";
-import type { Result } from "../result.ts";
+import { scenarioValue, textMember } from "../resolved.ts";
+import type { Goal, Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { neverReturn } from "./blocked-threads.ts";
+import { caveatsOf } from "./caveat.ts";
 import { type Comparison, isMinor, isRefuted, recounted } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
@@ -100,7 +102,9 @@ function alsoText(result: Result, { fewerLost, stillLost, limit: _, ...compariso
   return [
     ...(stillLost === undefined
       ? []
-      : [msg`Of these messages, ${count(stillLost)} would still have been missing at the end.`]),
+      : count(stillLost).text === count(comparison.after).text
+        ? [["These messages would still have been missing at the end."]]
+        : [msg`Of these messages, ${count(stillLost)} would still have been missing at the end.`]),
     ...(fewerLost === undefined
       ? []
       : [msg`Also, ${outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" })}.`]),
@@ -112,7 +116,7 @@ export function sameText(result: Result, { without, missed }: FindingOf<"harmles
   if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed`;
   return without.after.value === without.before.value
     ? [`as many requests would have ${without.measure === "answered" ? "been answered" : "gone unanswered"}`]
-    : outcome(result, without);
+    : msg`${outcome(result, without)}, a difference that may be chance`;
 }
 
 /** "This meets the goal “up”." No sentence without a verdict. */
@@ -206,14 +210,15 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 }
 
 /** What else the runs show about a cause. */
-export function contextText({ goals = [] }: Result, { partner, missed }: FindingOf<"cause">): Sentence[] {
+export function contextText(
+  { goals = [] }: Result,
+  { partner, isPartnerFirst, missed }: FindingOf<"cause">,
+): Sentence[] {
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined
-      ? []
-      : [msg`Another cause is ${partner}. Leaving that out instead helps about as much.`]),
+    ...(partner === undefined || isPartnerFirst ? [] : [msg`This harm also needed ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -312,6 +317,10 @@ function degradedText(result: Result, now: SourcedNumber, word: string): Sentenc
     : msg`${word} ${count(now)} requests would have got a degraded answer.`;
 }
 
+/** A remedy is not charged with a warning that the unchanged run has, too. */
+const warningOfChange = (result: Result, caveat: string): Sentence =>
+  msg`A warning from the run${caveatsOf(result).some(({ text }) => text === caveat) ? "s with and without" : " with"} this change: ${{ name: caveat }}.`;
+
 /** What else a reader has to know of a remedy: its price and its limits. */
 export function conditionsText(
   result: Result,
@@ -352,7 +361,7 @@ export function conditionsText(
       : [
           msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "With this change," : "However,"} ${{ name: unsettled }}.`,
         ]),
-    ...(caveat === undefined ? [] : [msg`A warning from the run with this change: ${{ name: caveat }}.`]),
+    ...(caveat === undefined ? [] : [warningOfChange(result, caveat)]),
     ...(cost === undefined
       ? []
       : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
@@ -377,7 +386,7 @@ export function conditionsText(
       : []),
     // The change may be to shorten the trouble, or to leave it out.
     ...(isForThisOnly && !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
-      ? [["It helps less if the trouble is longer or worse."]]
+      ? [["This change helps less if the trouble is longer or worse."]]
       : []),
   ];
 }
@@ -417,8 +426,9 @@ const smallerStockText = (result: Result, all: readonly string[]): Sentence[] =>
 /** The calls whose time-outs these overrides set. */
 const timedCalls = (all: readonly string[]) =>
   all.flatMap((change) => {
-    const [, from, to] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout=/.exec(change) ?? [];
-    return from === undefined || to === undefined ? [] : { from, to };
+    const [, from, to, time = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout=(.+)/.exec(change) ?? [];
+    const ms = Number.parseFloat(time) * (time.endsWith("ms") ? 1 : time.includes("min") ? 60_000 : 1000);
+    return from === undefined || to === undefined ? [] : { from, to, ms };
   });
 
 /** Beside a change of another part, a time-out would seem to have nothing to do with the harm. */
@@ -431,11 +441,13 @@ function whyTimeoutText(result: Result, all: readonly string[]): Sentence[] {
 
 /** A partner goes on with a call that its caller has given up. With a retry or a fallback, a customer may then pay twice. */
 function doneTwiceText(result: Result, all: readonly string[]): Sentence[] {
-  const [partner] = timedCalls(all).flatMap(({ from, to }) => {
+  const [partner] = timedCalls(all).flatMap(({ from, to, ms }) => {
     const term = (...path: string[]) => scenarioValue(result, "services", from, "calls", to, ...path);
     const isRetried = Number(term("retries")) > 0 && !all.includes(`services.${from}.calls.${to}.retries=0`);
     const isRepeated = isRetried || term("whenFailed", "call") !== undefined;
-    return isRepeated && scenarioValue(result, "partners", to) !== undefined ? to : [];
+    // With a longer time-out, fewer calls are repeated than before.
+    const isLonger = ms > Number(term("timeout") ?? Number.POSITIVE_INFINITY);
+    return isRepeated && !isLonger && scenarioValue(result, "partners", to) !== undefined ? to : [];
   });
   return partner === undefined
     ? []
@@ -482,6 +494,21 @@ function byLossesText({ goals = [] }: Result, { changed, missed }: FindingOf<"re
     : [];
 }
 
+/** Why a goal on the age of messages is still missed, although no message is late. */
+function byRepeatsText(result: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {
+  const hasCopies = (goal: Goal) => {
+    const queue = textMember(budgetOf(result, goal) ?? {}, "queue") ?? "";
+    return (
+      figureOfGoal(result, goal) === "queueAge" &&
+      scenarioValue(result, "queues", queue, "visibilityTimeout") !== undefined
+    );
+  };
+  const isOfCopies = result.goals?.some((goal) => missed.includes(goal.id) && hasCopies(goal));
+  return changed.measure === "late" && changed.after.value === 0 && isOfCopies
+    ? [["That goal also counts copies that are delivered again after the visibility time-out."]]
+    : [];
+}
+
 /** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
 export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
   const { changed, goals } = finding;
@@ -508,6 +535,7 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
   const verdicts = [
     ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
     ...byLossesText(result, finding),
+    ...byRepeatsText(result, finding),
   ];
   // A change that sheds requests on purpose is told by their kind.
   const harms =

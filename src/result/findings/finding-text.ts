@@ -148,10 +148,11 @@ export function findingText(result: Result, finding: Finding): Sentence {
   }
 }
 
-function confirmedText({ isOfCause, isOfSeveral, isOfFirst }: FindingOf<"certainty">): string {
-  if (isOfFirst) return isOfCause ? "the first cause" : "the first fix";
-  if (isOfCause) return isOfSeveral ? "the causes" : "the cause";
-  return isOfSeveral ? "all of this" : "this";
+function confirmedText({ isOfCause, isOfSeveral, isOfFirst, hasOpenGoal }: FindingOf<"certainty">): string {
+  if (isOfCause) return isOfFirst ? "the first cause" : isOfSeveral ? "the causes" : "the cause";
+  const fixes = isOfSeveral ? "these fixes" : "the first fix";
+  if (isOfFirst || isOfSeveral) return hasOpenGoal ? `the gain from ${fixes}` : fixes;
+  return hasOpenGoal ? "the gain" : "this";
 }
 
 const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");
@@ -212,6 +213,8 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill) sentences.push(["Nearly all others had to wait until the outage was over."]);
+  if (finding.stalledUntilMs !== undefined)
+    sentences.push(msg`Hardly any answer came until ${withTimeText(result, finding.stalledUntilMs)}.`);
   if (earlier !== undefined)
     sentences.push(
       msg`Earlier, ${count(earlier.count)} ${kinds(result, steps)} had gone unanswered, the first at ${withTimeText(result, earlier.fromMs)}.`,

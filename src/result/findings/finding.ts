@@ -53,6 +53,8 @@ export type Finding = {
       readonly isOpenEnded: boolean;
       /** Whether hardly any request got an answer during a single spell, although many did not fail. */
       readonly isStandstill: boolean;
+      /** The time until which hardly any request got an answer, if a standstill took only the greater part of the spell. */
+      readonly stalledUntilMs?: SourcedNumber;
       /** Many requests that went unanswered well before the first spell, and the time of the first of them. */
       readonly earlier?: { readonly count: SourcedNumber; readonly fromMs: SourcedNumber };
       /** A short time within a single spell that has most of its losses. */
@@ -173,8 +175,10 @@ export type Finding = {
       readonly rest?: Sentence;
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
-      /** A cause before it in the list, if nearly no harm is left without either of them. */
+      /** Another cause in the list, if nearly no harm is left without either of them. */
       readonly partner?: Sentence | undefined;
+      /** Whether the partner comes earlier in the list, and has named this cause. */
+      readonly isPartnerFirst?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
       /** Ids of goals that are missed without it, too, if it is told by messages or slow answers and meets no goal. */
@@ -278,6 +282,8 @@ export type Finding = {
       readonly isOfCause: boolean;
       /** Whether it follows several fixes, or several causes without a fix. */
       readonly isOfSeveral: boolean;
+      /** Whether a fix leaves a goal undecided, so that only its count is confirmed. */
+      readonly hasOpenGoal: boolean;
       /** Whether it follows further findings, which it does not cover. */
       readonly isOfFirst?: boolean;
     }

@@ -34,6 +34,7 @@ import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 import { idleFaultText } from "./idle-fault.ts";
+import { saturatedPartsText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -101,7 +102,13 @@ function otherHarm(result: Result, findings: readonly Finding[]): Sentence[] {
     return [msg`${{ name: goalsText(missed) }} ${were} missed`, msg`not all goals were met`];
   }
   const alone = partlyMet(result);
-  return alone === undefined ? [] : [aloneText(result, alone)];
+  return alone === undefined ? saturation(result) : [aloneText(result, alone)];
+}
+
+/** An overload that the end of the run has cut off, in versions from exact to short. */
+function saturation(result: Result): Sentence[] {
+  const parts = saturatedPartsText(result);
+  return parts === undefined ? [] : [msg`${parts} at the end`, ["a part was saturated at the end"]];
 }
 
 const requestsAnswered = (of: SourcedNumber, isNearly: boolean): Sentence[] => [
@@ -189,7 +196,8 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
       !hasPackets(result) &&
       sumAt(result, "totals", "*", "answered", "degraded").value > LOSS_SHARES.most * all.value;
     const most = sumAt(result, "totals", "*", "answered", "full").value === 0 ? "all" : "most";
-    return isDegraded ? [msg`${met}, but ${most} answers were degraded`] : requestsAnswered(all, isNearly);
+    if (isDegraded) return [msg`${met}, but ${most} answers were degraded`];
+    return [...saturation(result).map((one) => msg`${met}, but ${one}`), ...requestsAnswered(all, isNearly)];
   }
   const untested = idleFaultText(result) ?? unfinishedUpdateText(result);
   if (untested !== undefined) return [msg`${met}, but ${untested}`, untested];

@@ -24,6 +24,8 @@ const NAMED_MIN = 0.02;
 const ALIKE = 0.5;
 /** If fewer than this share of the requests that began during an outage ended in it, the others waited. */
 const WAITED = 0.8;
+/** "Nearly all" needs this share of the requests that began during an outage. */
+const NEARLY_ALL_ENDED = 0.9;
 /** An outage of another kind of requests is told, too, if it has this share of the losses. */
 const OTHER_OUTAGE = 0.2;
 /** Core requests are told alone if they have at least this share of the losses. */
@@ -71,20 +73,26 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
     ...restOf(result, times),
     ...peakIn(result, times),
     ...earlierLosses(result, times),
-    isStandstill: isStandstill(result, times),
+    ...standstillIn(result, times),
   };
 }
 
 /** A total outage has a small share of unanswered requests if clients wait until it is over. */
-function isStandstill(
+function standstillIn(
   result: Result,
   { steps, spells: [spell, ...others], isOpenEnded }: Omit<Times, "hardHit">,
-): boolean {
-  if (spell === undefined || others.length > 0 || isOpenEnded || spell.share.value > WAITED) return false;
-  const span = spellOf(result, spell);
-  return (
-    sum(steps, (step) => answeredIn(result, step, span).value) < (TENTH / 2) * offeredIn(result, steps, span)
-  );
+): Pick<FindingOf<"unanswered">, "isStandstill" | "stalledUntilMs"> {
+  if (spell === undefined || others.length > 0 || isOpenEnded || spell.share.value > WAITED)
+    return { isStandstill: false };
+  const [from, to] = spellOf(result, spell);
+  const isStalledUntil = (end: number) =>
+    sum(steps, (step) => answeredIn(result, step, [from, end]).value) <
+    (TENTH / 2) * offeredIn(result, steps, [from, end]);
+  if (isStalledUntil(to)) return { isStandstill: true };
+  let until = from;
+  while (until < to && isStalledUntil(until + 1)) until++;
+  const isLong = 2 * until > from + to && (until - from) * result.series.stepWindowMs >= STALL_MS;
+  return { isStandstill: false, ...(isLong && { stalledUntilMs: startOf(result, "stepWindowMs", until) }) };
 }
 
 /** Beside a collapse, the outage that led to it is too small for a spell. But somebody on call needs its time. */
@@ -223,9 +231,9 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       .reduce(plus);
     const ended = lost.value + sum(all, ([step, spell]) => answeredIn(result, step, spell).value);
     const isOver = !isOpenEnded || some.every(([, end]) => end <= Math.min(lastBegins, last));
-    return isOver && ended < WAITED * offered.value
-      ? dividedBy(lost, offered)
-      : lostShare(result, some, kinds);
+    const ofEnded = lostShare(result, some, kinds);
+    const least = ofEnded.value > NEARLY_ALL_ENDED ? NEARLY_ALL_ENDED : WAITED;
+    return isOver && ended < least * offered.value ? dividedBy(lost, offered) : ofEnded;
   };
   const spells = (isOnAndOff ? [[from, to] as const] : all).map(
     ([first, end]): Spell => [

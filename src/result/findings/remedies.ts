@@ -89,8 +89,8 @@ function found(result: Result): Finding[] {
         ...(isDegrading(result, cure) && { degraded: sumAt(result, "cures", at, "degraded") }),
         ...(cure.caveat !== undefined && { caveat: cure.caveat }),
         missed: (cure.missed ?? []).filter(wasBeyond),
-        undecided: (result.goals ?? []).flatMap(({ id, isKept }) =>
-          (isKept === false || (isKept === null && isMissedByOthers(id))) &&
+        undecided: (result.goals ?? []).flatMap(({ id, isKept, unsettled }) =>
+          (isKept === false || (isKept === null && unsettled === undefined && isMissedByOthers(id))) &&
           cure.missed?.includes(id) === false &&
           !goals.includes(id)
             ? [id]

@@ -10,7 +10,7 @@ import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
 /** A service, item or queue that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
-export function saturatedAtEndText(result: Result): Sentence | undefined {
+export function saturatedPartsText(result: Result): Sentence | undefined {
   // Clients that wait for their answers keep a service busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return undefined;
   // Blocked threads have a sentence of their own.
@@ -32,7 +32,13 @@ export function saturatedAtEndText(result: Result): Sentence | undefined {
     (found && msg`${{ name: found.name }} was${isNearly ? " nearly" : ""}`) ??
     (queue && msg`the consumers of ${{ name: queue }} were`) ??
     (hot && msg`the hot partition of ${{ name: hot }} was nearly`);
-  return what ? msg`${what} saturated, so a longer run may miss goals` : undefined;
+  return what ? msg`${what} saturated` : undefined;
+}
+
+/** "web was saturated, so a longer run may miss goals" */
+export function saturatedAtEndText(result: Result): Sentence | undefined {
+  const what = saturatedPartsText(result);
+  return what && msg`${what}, so a longer run may ${result.goals?.length ? "miss goals" : "fare worse"}`;
 }
 
 /** Number of windows before the end in which a queue must not have caught up. */

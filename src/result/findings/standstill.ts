@@ -47,5 +47,5 @@ export function standstillText(result: Result): Sentence | undefined {
     startOf(result, "stepWindowMs", longest.from),
     startOf(result, "stepWindowMs", longest.to),
   ];
-  return msg`from ${withTimeText(result, from)} on, no ${requestNoun(result, longest.step)} were answered for ${withText(minus(to, from), (ms) => durationText(ms))}${hasClosedClients(result, longest.step) ? ". Their clients sent no others meanwhile, so the goals hardly count this time" : ""}`;
+  return msg`from ${withTimeText(result, from)} on, ${requestNoun(result, longest.step)} had to wait: no answer came for ${withText(minus(to, from), (ms) => durationText(ms))}${hasClosedClients(result, longest.step) ? ". Their clients sent no others meanwhile, so the goals hardly count this time" : ""}`;
 }

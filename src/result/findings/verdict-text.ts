@@ -54,7 +54,7 @@ export function verdictText(
       [verbs.close, close],
       [verbs.unconfirmed, unconfirmed],
       ["still misses *", missed],
-      ["probably still misses *", undecided.filter((id) => missedByOthers.includes(id))],
+      ["probably misses *", undecided.filter((id) => missedByOthers.includes(id))],
       ["may still miss *", undecided.filter((id) => !missedByOthers.includes(id))],
       ["newly misses *", broken],
     ] as const

@@ -181,7 +181,8 @@ function grayText(result: Result, incident: Incident): string {
   if (faults.some(({ frozen }) => frozen === true)) return "* stands still";
   const [isSlow, share] = [most("delay", "slower") > 0, most("failures", "silent")];
   if (share === 0) return isSlow ? "* is slow" : GRAY;
-  const fails = share === 1 ? "fails" : share >= OFTEN ? "often fails" : "fails now and then";
+  const verb = most("failures") > 0 ? "fails" : "hangs";
+  const fails = share === 1 ? verb : share >= OFTEN ? `often ${verb}` : `${verb} now and then`;
   return isSlow ? `* is slow, and ${fails}` : `* ${fails}`;
 }
 
@@ -202,19 +203,22 @@ function happensText(result: Result, incident: Incident): string {
 export function faultSentence(result: Result, incident: Incident): string {
   const isSeveral = (serversHit(result, incident)?.hit ?? 1) > 1;
   const happens = happensText(result, incident)
-    .replace(/\b(?:is|stands|fails|answers)\b/g, (verb) => (isSeveral ? PLURAL[verb] : undefined) ?? verb)
+    .replace(
+      /\b(?:is|stands|fails|hangs|answers)\b/g,
+      (verb) => (isSeveral ? PLURAL[verb] : undefined) ?? verb,
+    )
     .replace("*", () => oneOfMany(result, incident));
   const name = ownFaultName(result, incident);
   return capitalised(name === "" ? happens : `${name}: ${happens}`);
 }
 
 const PLURAL: Readonly<Record<string, string>> = {
-  ...{ is: "are", stands: "stand", fails: "fail", answers: "answer" },
+  ...{ is: "are", stands: "stand", fails: "fail", hangs: "hang", answers: "answer" },
 };
 
 /** Verbs of `FaultWords.happens`, and their past tense. */
 const PAST: Readonly<Record<string, string>> = {
-  ...{ is: "was", are: "were", fails: "failed", crashes: "crashed", stands: "stood" },
+  ...{ is: "was", are: "were", fails: "failed", hangs: "hung", crashes: "crashed", stands: "stood" },
   // "Never answered" would claim that the part was silent in the whole run.
   "never answers": "stopped answering",
   ...{ cannot: "could not", loses: "lost", lag: "lagged", get: "got", come: "came" },
@@ -223,7 +227,7 @@ const PAST: Readonly<Record<string, string>> = {
 /** What happened, as a clause in the past tense: "the line sz-sh-main was cut". */
 export function faultClause(result: Result, incident: Incident): string {
   const past = happensText(result, incident).replace(
-    /\b(?:is|are|fails|crashes|stands|cannot|loses|lag|get|come|never answers)\b/g,
+    /\b(?:is|are|fails|hangs|crashes|stands|cannot|loses|lag|get|come|never answers)\b/g,
     (verb) => PAST[verb] ?? verb,
   );
   const label = labelOf(result, incident);

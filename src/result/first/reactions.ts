@@ -143,7 +143,7 @@ function scaled(result: Result): Reaction[] {
   const first = stops.filter(({ part }, i) => stops.findIndex((other) => other.part === part) === i);
   return first.map(({ part, atMs, text }): Reaction => {
     const [what = ""] = text.split(":");
-    const rule = msg`By rule, ${{ name: partLabel(result, part) }} ${{ name: what }}${stops.filter((stop) => stop.part === part).length > 1 ? ", and stops servers again later" : ""}`;
+    const rule = msg`By autoscaling, ${{ name: partLabel(result, part) }} ${{ name: what }}${stops.filter((stop) => stop.part === part).length > 1 ? ", and stops servers again later" : ""}`;
     return { text: rule, spans: [{ fromMs: atMs, toMs: result.clock.endedMs }] };
   });
 }

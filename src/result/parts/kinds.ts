@@ -182,7 +182,7 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "busiest rows",
     larger: [
       counted(["items.*.hot.count", "items.*.count"], "rows that share the demand for *", BUSY_ROWS),
-      counted("items.*.count", "rows of *", BUSY_ROWS),
+      counted("items.*.count", "rows that share the stock of *", BUSY_ROWS),
     ],
   },
   {
@@ -210,10 +210,10 @@ export const PART_KINDS: readonly PartKind[] = [
   {
     ...SERVICE,
     metric: "limitUtilisation",
-    what: "allowed load",
-    how: "at its own limit",
+    what: "admission limit",
+    how: "at its admission limit",
     used: "used",
-    lost: { metric: "limitedShare", how: "rejecting requests above its own limit" },
+    lost: { metric: "limitedShare", how: "rejecting requests above its admission limit" },
     larger: [
       counted("services.*.overload.rate", "requests a second admitted by each server of *", {
         blamed: "the rate limit of *",
@@ -233,7 +233,7 @@ export const PART_KINDS: readonly PartKind[] = [
     ...PARTNER,
     metric: "limitUtilisation",
     what: "calls a second",
-    how: "at its own limit",
+    how: "at its rate limit",
     used: "used",
     blamed: "the rate limit of *",
     larger: [amount("partners.*.limit", "rate limit of *", { blamed: "the rate limit of *" })],

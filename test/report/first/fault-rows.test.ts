@@ -44,10 +44,10 @@ function rows(...incidents: Incident[]): string[] {
     );
 }
 
-test("each fault has a row that says how many people it hurt, or nobody", () => {
+test("each fault has a row that says how many people it hurt, or that no request was lost", () => {
   expect(rows(cut(5, 890_000), cut(9, 0))).toEqual([
     expect.stringMatching(/^1 .*line-5 is cut 890,000 packets not seen or not answered at this time$/),
-    expect.stringMatching(/^2 .*line-9 is cut nobody$/),
+    expect.stringMatching(/^2 .*line-9 is cut no request lost$/),
   ]);
 });
 
@@ -103,6 +103,6 @@ test("a fault that is hardly a cause is not charged with the losses at its time,
   const columns = columnsOf(result, "shake", result.clock.endedMs);
   const told = { faults: faultGroupsOf(result), findings: [harmless] };
   const text = faultRows(result, told, columns, []).text.replace(/<[^>]*>/g, " ");
-  expect(text).toMatch(/line-5 is cut\s+as many requests are lost without it/);
-  expect(text).toMatch(/line-9 is cut\s+nobody/);
+  expect(text).toMatch(/line-5 is cut\s+about as many requests are lost without it/);
+  expect(text).toMatch(/line-9 is cut\s+no request lost/);
 });

@@ -108,7 +108,7 @@ test("A standstill that all clients sit out misses a goal on recovery, and adds 
   const back = "budgets: [{id: back, figure: recovery, fault: grayService, max: 10s}]";
   expect(await sentencesOf(`${frozen("40s")}\n${back}`)).toContainEqual(matching(/^Goal missed: back/));
   expect(await sentencesOf(`${frozen("40s")}\n${UP}`)).toContainEqual(
-    matching(/no get requests were answered for 2\d s\.$/),
+    matching(/get requests had to wait: no answer came for 2\d s\.$/),
   );
 });
 

@@ -27,7 +27,7 @@ budgets: [{id: up, figure: availability, min: 99%}, {id: soon, figure: queueAge,
   expect(all).toContainEqual(matching(/^Cause: too few consumers of billing\./));
 });
 
-test("Two faults that harm one kind of requests only together name each other.", async () => {
+test("Two faults that harm one kind of requests only together are told as a pair, once.", async () => {
   const all = await sentencesOf(`
 client: {retries: 0}
 traffic: {pay: ${steady(10)}, look: ${steady(200)}}
@@ -40,10 +40,9 @@ faults:
   - {kind: grayPartner, partner: pages, failures: 100%, at: 5s, for: 45s}
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
-    matching(
-      /^Cause: second failed\. .* Another cause is the failing partner first\. Leaving that out instead helps about as much/,
-    ),
+    matching(/^Cause: first failed\. .* This harm also needed the failing partner second\.$/),
   );
+  expect(all).toContain("Cause: second failed. Without that, all pay requests would have been answered.");
 });
 
 test("A circuit breaker and a health check that enlarge a fault are causes, too.", async () => {
@@ -83,7 +82,7 @@ services: {db: {threads: 20, does: [wait: 5ms]}}
 faults: [{kind: grayService, service: db, frozen: true, at: 20s, for: 10s}]
 budgets: [{id: fast, figure: latency, step: get, max: 200ms}]`);
   expect(first).toMatch(
-    /^The goal was met.* But from 12:00:2\d on, no get requests were answered for \d+ s\./,
+    /^The goal was met.* But from 12:00:2\d on, get requests had to wait: no answer came for \d+ s\./,
   );
 });
 

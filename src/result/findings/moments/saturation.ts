@@ -264,7 +264,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       return msg`${{ name: `${shards.full} of ${shards.of} shards` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${ofOne}`;
     if (isAlone)
       return msg`${part === one || called === "database" ? "The " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `The ${one} `}${{ name: called }} is ${ofOne}`;
-    const how = ofOne.replace("its own limit", "their own limits");
+    const how = ofOne.replace(/its (\w+ limit)/, "their $1s");
     // Only the gala's readers know of clusters.
     if (together.value === all.value && family === "clusters" && !hasPackets(result))
       return msg`All access servers are ${how}`;
@@ -277,8 +277,10 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   };
   const text = describe(saturated.how);
   const start = sinceFault(result, startOf(result, "partWindowMs", window), series.partWindowMs);
-  const loss = metric === kind.lost?.metric ? firstLoss(result, load.name, window) : start;
-  const at = loss.value > start.value ? loss : start;
+  // A queue's places are counted at the end of a window. Only a rejection shows that it was full earlier.
+  const isLevel = kind.how === "full" && metric === load.metric && window <= lastPartWindow(result);
+  const loss = isLevel || metric === kind.lost?.metric ? firstLoss(result, load.name, window) : start;
+  const at = loss.value > start.value ? loss : isLevel ? startOf(result, "partWindowMs", window + 1) : start;
   // While a fault lasts, it is a moment of its own.
   const isStill =
     window === saturated.window && wasSaturated(load, window - 1) && isStruck(result, part, window - 1);
@@ -287,7 +289,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       result,
       at,
       "broke",
-      msg`${isStill ? describe(`still ${saturated.how} a minute after the fault`) : text}${waits}`,
+      msg`${isStill ? msg`A minute after the fault, ${lowerArticle(describe(`still ${saturated.how}`))}` : text}${waits}`,
       waits.length > 0 ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
       part,
     ),
@@ -296,6 +298,12 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     }),
   };
 }
+
+/** Names keep their case within a sentence, but other first words do not. */
+const lowerArticle = ([first = "", ...rest]: Sentence): Sentence => [
+  typeof first === "string" ? first.toLowerCase() : first,
+  ...rest,
+];
 
 /** Why the messages of a queue are late; empty if the series show no reason. */
 function whyLate(result: Result, load: PartLoad, window: number): Sentence {

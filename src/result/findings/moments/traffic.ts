@@ -51,8 +51,11 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
     const [before, now] = [windows[w - 1], windows[w]];
     if (before === undefined || now === undefined) return [];
     const many = requestNoun(result, step);
+    const hasBegun = windows.slice(0, w).some(({ offered }) => offered > 0);
     const text =
-      before.offered === 0 ? msg`${many} begin` : msg`far more ${many} arrive than ten seconds before`;
+      before.offered === 0
+        ? msg`${many} ${hasBegun ? "come back" : "begin"}`
+        : msg`far more ${many} arrive than ten seconds before`;
     const rush = scenarioList(result, "traffic", step, "rounds").find(
       ({ at }) => Number(at) >= before.atMs && Number(at) < now.toMs,
     );

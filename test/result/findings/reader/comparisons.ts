@@ -100,7 +100,7 @@ const VERDICTS: readonly Form<Compared>[] = [
   ["(?:meets|would have met) (.+)", (compared, list) => areGoals(compared, list, isMet)],
   ["(?:probably meets|would probably have met) (.+)", (compared, list) => areGoals(compared, list, isWithin)],
   [
-    "probably still misses (.+)",
+    "probably misses (.+)",
     async (compared, list) => {
       const missed = await missedWithOtherSeeds(compared);
       return areGoals(compared, list, ({ id }) => missed.includes(id));
@@ -156,7 +156,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     ({ own, changed }) => lostOf(own) === lostOf(changed) || `${lostOf(changed)} are lost`,
   ],
   [
-    `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS},? instead of ${COUNT}(?:, because clients would have sent more)?`,
+    `(?:no|(?:about )?${COUNT}) (.+) would have ${VERBS},? instead of ${COUNT}(?:, because clients would have sent more)?(?:, a difference that may be chance)?`,
     (compared, now, who, verb, was) => {
       const isBetter = (verb === "been answered") === numberIn(now) > numberIn(was);
       if (!isBetter && /^(Minor c|C)ause/.test(compared.text)) return "it is no better";
@@ -274,7 +274,7 @@ async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
 export async function isConfirmed(compared: Compared): Promise<Verdict> {
   const met = [...compared.text.matchAll(/(?:This|It) ((?:would|meets|probably) [^.]+)/g)]
     .flatMap(([, verdicts = ""]) => clausesOf(verdicts))
-    .filter((clause) => !/^((may |probably )?still|newly)/.test(clause))
+    .filter((clause) => !/^((may )?still|probably misses|newly)/.test(clause))
     .flatMap((clause) => idsIn(clause.replace(/^[^“]+/, "")).ids);
   const missed = (await missedWithOtherSeeds(compared)).filter((id) => met.includes(id));
   if (missed.length > 0) return `other seeds miss ${missed}`;
@@ -349,6 +349,10 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       isNear(count, ofBooks(changed, "missing")) || `${ofBooks(changed, "missing")} are missing`,
   ],
   [
+    "These messages would still have been missing at the end",
+    ({ changed }) => ofBooks(changed, "missing") >= 0.9 * lateOf(changed) || "most of them were only late",
+  ],
+  [
     "Leaving out only (.+) (?:is not|may not be) enough(?::|, although) (.+)",
     (compared, what, outcome) => {
       const isEnough = compared.changed.goals?.every(isMet) === true;
@@ -374,7 +378,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
   ],
   [
-    "(?:A warning from the run with this change:|Also,(?!.* would have )) (.+)",
+    "(?:A warning from the runs? with (?:and without )?this change:|Also,(?!.* would have )) (.+)",
     ({ changed }, warnings) => isWarningOf(changed, warnings),
   ],
   ["Their clients sent no others meanwhile, .+", () => true],
@@ -426,22 +430,6 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Unanswered requests count as too slow", ({ own }) => lostOf(own) > 0 || "all requests are answered"],
   [
-    "Leaving that out instead helps about as much",
-    async (compared) => {
-      const { own, changed, simulate } = compared;
-      const count = measureIn(compared);
-      const { set = [] } =
-        own.findings?.find(
-          ({ text, set }) => text.includes(" helps about as much") && set?.join() !== compared.set.join(),
-        ) ?? {};
-      const left = [count(changed), count(await simulate(set))];
-      return (
-        (set.join() !== compared.set.join() && left.every((harm) => harm <= 0.1 * count(own))) ||
-        `${left} are left`
-      );
-    },
-  ],
-  [
     `The (?:last )?fault ended at ${TIME}, but the system had not recovered when the run ended`,
     ({ own }, time) => {
       const isEnd = own.incidents?.some(
@@ -492,16 +480,23 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "Another cause is (.+)",
-    (compared, what) =>
-      compared.own.findings?.some(
-        ({ text, set = [] }) =>
-          text.startsWith("Cause: ") &&
-          set.join() !== compared.set.join() &&
-          (set.some((change) => change.startsWith("faults."))
-            ? namesFaults({ ...compared, set }, what) === true
-            : text.includes(what)),
-      ) || "no run has left that out",
+    "This harm also needed (.+)",
+    async (compared, what) => {
+      const { own, changed, simulate } = compared;
+      const { set } =
+        own.findings?.find(
+          ({ text, set = [] }) =>
+            text.startsWith("Cause: ") &&
+            set.join() !== compared.set.join() &&
+            (set.some((change) => change.startsWith("faults."))
+              ? namesFaults({ ...compared, set }, what) === true
+              : text.includes(what)),
+        ) ?? {};
+      if (set === undefined) return "no run has left that out";
+      const count = measureIn(compared);
+      const left = [count(changed), count(await simulate(set))];
+      return left.every((harm) => harm <= 0.1 * count(own)) || `${left} are left`;
+    },
   ],
   [
     "The time-out frees the threads of (\\S+) that wait for lost calls",
@@ -509,9 +504,14 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       set.some((change) => change.startsWith(`services.${from}.`) && change.includes(".timeout=")) ||
       "it sets no such time-out",
   ],
+  [
+    "That goal also counts copies that are delivered again after the visibility time-out",
+    ({ changed }) =>
+      JSON.stringify(changed.scenario.resolved).includes('"visibilityTimeout":') || "no queue has one",
+  ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Fewer than .+) may be enough|It helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

@@ -81,11 +81,11 @@ function inTimes(own: Json, when: string, kinds?: string[], endMs = Number.POSIT
   });
   // Requests may have waited until the outage was over.
   const offered = when.endsWith("the end") ? 0 : sum(counts.map((one) => one.offered));
-  const all = 0.8 * offered > lost + answered ? offered : lost + answered;
+  const haveWaited = (of: { lost: number; answered: number; offered: number }) =>
+    (of.lost > 9 * of.answered ? 0.9 : 0.8) * of.offered > of.lost + of.answered;
+  const all = haveWaited({ lost, answered, offered }) ? offered : lost + answered;
   const shares = counts.map((one, i) =>
-    spells[i]?.[1] !== endMs && 0.8 * one.offered > one.lost + one.answered
-      ? one.lost / one.offered
-      : one.share,
+    spells[i]?.[1] !== endMs && haveWaited(one) ? one.lost / one.offered : one.share,
   );
   return { lost, share: lost / all, shares, isLoose };
 }
@@ -178,6 +178,20 @@ export const COUNTS: readonly Form<Json>[] = [
       const [from = 0, to = 0] = when.split(" to ").map((time) => msAt(own, time));
       const { answered, offered, lost } = between(own, from, to, kindsIn(own, who));
       return answered < 0.25 * (offered - lost) || `${answered} were answered meanwhile`;
+    },
+  ],
+  [
+    `Hardly any answer came until ${TIME}`,
+    (own, until) => {
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" Hardly any answer ")) ?? {};
+      const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
+      const { answered, offered } = between(
+        own,
+        msAt(own, when.slice(0, 8)),
+        msAt(own, until),
+        kindsIn(own, who),
+      );
+      return answered < 0.1 * offered || `${answered} were answered`;
     },
   ],
   [
@@ -352,19 +366,19 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`At the end, (\S+) was (?:nearly )?saturated, so a longer run may miss goals`,
+    String.raw`At the end, (\S+) was (?:nearly )?saturated, so a longer run may (?:miss goals|fare worse)`,
     (own, part) => {
       const shares = ["services", "items"].flatMap((family) => lastValues(own, family, part, /tilisation$/));
       return shares.some((share) => share > 0.95) || `${shares}`;
     },
   ],
   [
-    String.raw`At the end, (?:\S+ and )?the consumers of (\S+) were saturated, so a longer run may miss goals`,
+    String.raw`At the end, (?:\S+ and )?the consumers of (\S+) were saturated, so a longer run may (?:miss goals|fare worse)`,
     (own, queue) =>
       lastValues(own, "queues", queue, /^utilisation$/).some((share) => share > 0.95) || "they had time",
   ],
   [
-    String.raw`At the end, the hot partition of (\S+) was nearly saturated, so a longer run may miss goals`,
+    String.raw`At the end, the hot partition of (\S+) was nearly saturated, so a longer run may (?:miss goals|fare worse)`,
     (own, queue) =>
       lastValues(own, "queues", queue, /^peakAgeMs$/).some((ms) => ms > 0) || "no message waits",
   ],
@@ -389,7 +403,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => between(own, own.clock.toMs, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
   ],
   [
-    `But from ${TIME} on, no (.+) were answered for (.+)`,
+    `But from ${TIME} on, (.+) had to wait: no answer came for (.+)`,
     (own, from, who, lasted) => {
       const { answered } = between(own, msAt(own, from), msAt(own, from) + msIn(lasted), kindsIn(own, who));
       return answered === 0 || `${answered} were answered`;
@@ -431,7 +445,7 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
   [
-    "Other random numbers (?:confirm (?:(?:all of )?this|the causes?) in (?:one|two|three) more runs?|were not tried)",
+    "Other random numbers (?:confirm (?:this|the gain|(?:the gain from )?these fixes|the causes?) in (?:one|two|three) more runs?|were not tried)",
     () => true,
   ],
 ];

@@ -159,7 +159,7 @@ export function isLimit(asked: Asked, text: string): Promise<Verdict> {
   );
 }
 
-/** "Nothing gets much worse": no met goal is missed, and fewer than twice as many requests are lost. */
+/** No met goal is missed, and fewer than twice as many requests are lost. */
 export async function isNoWorse(asked: Asked, range: string): Promise<Verdict> {
   const variants = (settingsIn(range) ?? []).filter(asked.isValid);
   for (const set of variants) {

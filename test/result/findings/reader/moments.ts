@@ -83,9 +83,12 @@ export const MOMENTS: readonly Form<Moment>[] = [
       return attempts >= 1.5 * offered || `${attempts} for ${offered}`;
     },
   ],
-  [String.raw`(\S+) is (?:still )?saturated.*`, (moment, name) => isAbove(moment, name, /tilisation$/, 0.98)],
   [
-    String.raw`(\S+) is (?:still )?rejecting requests.*`,
+    String.raw`(?:A minute after the fault, )?(\S+) is (?:still )?saturated.*`,
+    (moment, name) => isAbove(moment, name, /tilisation$/, 0.98),
+  ],
+  [
+    String.raw`(?:A minute after the fault, )?(\S+) is (?:still )?rejecting requests.*`,
     (moment, name) => isAbove(moment, name, /^(?:refused|reject|limited)Share$/, 0),
   ],
   [

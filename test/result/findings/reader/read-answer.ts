@@ -156,7 +156,7 @@ const FORMS: readonly Form<Asked>[] = [
       ) || "no such part",
   ],
   [
-    "Here, (.+) counts? as missed: (.+)",
+    "The run has no verdict on (the goals? .+?”): (.+)\\. This answer counts that as a miss",
     ({ own }, goals, why) =>
       goalsIn(goals).every((id) => own.goals?.some((goal) => goal.id === id && goal.unsettled === why)) ||
       "the run gives another reason",
@@ -219,7 +219,7 @@ const FORMS: readonly Form<Asked>[] = [
       return (!misses(own) && misses(await simulate([], { seed, k: own.scale.k }))) || "both runs fare alike";
     },
   ],
-  ["Nothing gets much worse (.+)", isNoWorse],
+  ["(?:No further goal is clearly missed, and losses do not grow much,|That is also true) (.+)", isNoWorse],
   [
     "No switch is needed for (.+) alone",
     (asked, names) => {
@@ -271,25 +271,19 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "Another value of (.+) met a goal in one run\\. It is not advised, .+",
-    async (asked, keys) => {
-      const aboveZero = anyOf(keys).flatMap((key) =>
-        valueAt(asked, key) === 0 ? [1, 2, 3].map((count) => [`${key}=${count}`]) : [],
-      );
-      const variants = [...aboveZero, ...scaled(asked, anyOf(keys), [1 / 8, 1 / 4, 1 / 2, 2, 4, 8])].filter(
-        asked.isValid,
-      );
+    "A missed goal was met in one run with (.+)\\. This is not advised, .+",
+    async (asked, changes) => {
       const missed = goalsOf(asked.own).filter((goal) => verdictOn(asked.own, goal) !== true);
-      for (const set of variants) {
-        const run = await asked.simulate(set);
-        if (missed.some((goal) => verdictOn(run, goal) !== false)) return true;
+      for (const change of anyOf(changes)) {
+        const run = await asked.simulate([change]);
+        if (missed.every((goal) => verdictOn(run, goal) === false)) return `${change} meets no goal`;
       }
-      return "no value meets a goal";
+      return true;
     },
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+ met only narrowly|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No change that was tried lets the system recover|In the file, .+|With .+, there is no need for .+|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+ met only narrowly|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|Too close to call .+|There is no verdict on .+: in some runs, .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No change that was tried lets the system recover|In the file, .+|With .+, there is no need for .+|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
     () => true,
   ],
 ];
