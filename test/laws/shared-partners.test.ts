@@ -60,3 +60,37 @@ test("Regions share a partner, too, while many other messages are on their way b
   expect(mean(series.steps.pay?.full, 35, 90)).toBeGreaterThan(0.98 * 160);
   expect(mean(series.parts.partners?.card?.limitUtilisation, 5, 9)).toBeCloseTo(0.8, 1);
 });
+
+/** Requests call a partner all the time. A queue's consumers call it, too, during a bulk job in the second minute. */
+const BULK = `
+version: 1
+name: requests and consumers
+defaults: neutral
+run: {from: 2026-01-01 09:00, to: 3min}
+client: {retries: 0}
+traffic:
+  check: {background: [{from: 0s, to: 3min, rate: 12/s}]}
+  bulk: {background: [{from: 1min, to: 2min, rate: 25/s}]}
+requests: {check: {does: [call: web]}, bulk: {does: [publish: jobs]}}
+services:
+  web: {threads: 60, does: [call: maps], calls: {maps: {timeout: 2s}}}
+  worker: {threads: 60, does: [call: maps]}
+queues: {jobs: {consumers: {all: 10}, calls: maps, retries: 5, retryPause: 1s}}
+partners: {maps: {serviceTime: 300ms}}
+`;
+
+test.each(["limit: 20/s, whenFull: refuse", "limit: 20/s", "connections: 8"])(
+  "Consumers take as much of a partner from requests as if they called it through a service, and nothing while they are idle (%s).",
+  async (takes) => {
+    const runWith = (calls: string) =>
+      run(scenarioOf(BULK, [`partners.maps={serviceTime: 300ms, ${takes}}`, `queues.jobs.calls=${calls}`]));
+    // All services of a region use one instance of the partner, which is exact.
+    const [direct, exact] = [await runWith("maps"), await runWith("worker")];
+    const { full = [], offered = [] } = direct.series.steps.check ?? {};
+    expect(mean(full, 0, 58) / mean(offered, 0, 58)).toBeGreaterThan(0.98);
+    const answered = ({ totals: { check } }: typeof direct) =>
+      (check?.answered.full ?? 0) / (check?.offered ?? 1);
+    // The shares follow the demand some seconds late, which loses a few more requests when the job begins.
+    expect(Math.abs(answered(direct) - answered(exact))).toBeLessThan(0.1);
+  },
+);

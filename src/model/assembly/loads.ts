@@ -1,4 +1,5 @@
 import { counterIncrease } from "../measure/part-series.ts";
+import type { Partner } from "../service/partner.ts";
 import { Pool } from "../storage/pool.ts";
 import type { RateLimit } from "../storage/rate-limit.ts";
 
@@ -7,6 +8,16 @@ export type Load = (windowMs: number) => number;
 
 export const loadOf = (part: Pool | RateLimit, now: () => number): Load =>
   part instanceof Pool ? poolLoad(part, now) : limitLoad(part, now);
+
+/** Utilisation of a partner's connections or rate limit, with the part that other callers use; undefined without this limit. */
+export function partnerLoad(partner: Partner, part: "pool" | "limit", now: () => number): Load | undefined {
+  const limited = partner[part];
+  if (limited === undefined) return undefined;
+  const load = loadOf(limited, now);
+  return part === "pool"
+    ? (windowMs) => load(windowMs) * partner.poolShare + partner.poolElsewhere
+    : (windowMs) => load(windowMs) * partner.limitShare + partner.limitElsewhere;
+}
 
 export function poolLoad(pool: Pool, now: () => number): Load {
   const busyMs = counterIncrease(() => pool.busyMs(now()));

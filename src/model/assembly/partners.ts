@@ -1,6 +1,5 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream, type RandomStream } from "../../kernel/random.ts";
-import { estimateLoad } from "../../scenario/flow/flow.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -16,9 +15,7 @@ export function makePartners(params: WorldParams, region: number): Map<string, P
   const { id } = regions[region];
   const made = Object.entries(partners).map(([name, spec]) => {
     const stream = openStream(params.seed, `partner/${name}/${id}`);
-    const limit = limitFor("", name, params.scenario);
-    const connections = connectionsFor("", name, params.scenario);
-    return [name, partnerOfRegion(params, { ...spec, limit, connections }, stream)] as const;
+    return [name, partnerOfRegion(params, spec, stream)] as const;
   });
   return new Map(made);
 }
@@ -65,11 +62,11 @@ export function partnerOfQueue(
   const queues = queueSpec.isShared ? 1 : plan.sets.length;
   const spec = isWallet ? creditor(scenario, serviceTime) : scenario.partners?.[calls];
   if (spec === undefined) return undefined;
-  const limit = isWallet ? spec.limit : limitFor(queue, calls, scenario);
+  const { limit, connections } = spec;
   const burst = spec.whenFull === "refuse" ? (spec.burst ?? limit ?? 1) : spec.burst;
   return new Partner({
     serviceMs: compileDistribution(spec.serviceTime),
-    connections: (isWallet ? undefined : connectionsFor(queue, calls, scenario, set, queues)) ?? UNLIMITED,
+    connections: connections === undefined ? UNLIMITED : connectionsOfSet(connections, set, queues),
     ratePerS: (limit ?? UNLIMITED) / queues,
     burst: burst === undefined ? undefined : burst / queues,
     refuses: spec.whenFull === "refuse",
@@ -81,49 +78,11 @@ export function partnerOfQueue(
   });
 }
 
-/**
- * Calls per second that a partner accepts from a caller, which is a queue or "". Callers share its limit in proportion
- * to their peak demand.
- */
-function limitFor(caller: string, partner: string, scenario: Scenario): number | undefined {
-  const limit = scenario.partners?.[partner]?.limit;
-  if (limit === undefined) return undefined;
-  const { own, all } = demandOf(caller, partner, scenario);
-  // A caller without calls does not reduce the limit of others.
-  return own === 0 ? limit : (limit * own) / all;
-}
-
-/**
- * Concurrent calls that a partner accepts from a caller, which is a queue of one of `sets` sets or "". Callers share its connections as
- * they share its limit. These are whole connections, at least one for each caller.
- */
-function connectionsFor(
-  caller: string,
-  partner: string,
-  scenario: Scenario,
-  set = 0,
-  sets = 1,
-): number | undefined {
-  const connections = scenario.partners?.[partner]?.connections;
-  if (connections === undefined) return undefined;
-  const { before, own, all } = demandOf(caller, partner, scenario);
-  if (own === 0) return connections;
-  // Rounded sums, so that the parts of all callers add up to the whole.
-  const until = (sharesOfSets: number) =>
-    Math.round((connections * (before + (own * sharesOfSets) / sets)) / all);
+/** A set's part of a partner's connections: whole ones, and at least one. */
+function connectionsOfSet(connections: number, set: number, sets: number): number {
+  // Rounded sums, so that the parts of all sets add up to the whole.
+  const until = (end: number) => Math.round((connections * end) / sets);
   return Math.max(1, until(set + 1) - until(set));
-}
-
-/** Peak demand of a caller of a partner, of the callers listed before it, and of all callers [calls/s]. */
-function demandOf(caller: string, partner: string, scenario: Scenario) {
-  const loads = estimateLoad(scenario).partners.get(partner)?.loads ?? [];
-  const place = loads.findIndex(({ kind }) => kind === caller);
-  const rate = (some: typeof loads) => some.reduce((sum, { rateRps }) => sum + rateRps, 0);
-  return {
-    before: rate(loads.slice(0, Math.max(0, place))),
-    own: loads[place]?.rateRps ?? 0,
-    all: rate(loads),
-  };
 }
 
 /** The bank that credits wallets; undefined if only its response time is modelled. */

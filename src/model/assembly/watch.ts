@@ -20,7 +20,7 @@ import type { BlockingWorkers } from "../site/blocking-workers.ts";
 import type { SetCell } from "../site/set-cell.ts";
 import { eveningsOf } from "./evenings.ts";
 import type { IdcDistrict } from "./idc-district.ts";
-import { type Load, limitLoad, loadOf, poolLoad } from "./loads.ts";
+import { type Load, loadOf, partnerLoad } from "./loads.ts";
 import { RegionEdge } from "./region-edge.ts";
 import { watchServices } from "./services.ts";
 import type { WorldParams } from "./world-params.ts";
@@ -65,10 +65,10 @@ function watchCalled(series: PartSeries, { cells, sim }: IdcDistrict, { scenario
   ] as const) {
     const called = new Map<string, Load[]>();
     for (const [queue, { calls = BANK }] of queuesByName(scenario.queues)) {
-      const limits = cells.flatMap(
-        ({ parts }) => parts.office.books.find(({ name }) => name === queue)?.queue.partner?.[part] ?? [],
-      );
-      const loads = limits.map((limit) => loadOf(limit, () => sim.now));
+      const loads = cells.flatMap(({ parts }) => {
+        const partner = parts.office.books.find(({ name }) => name === queue)?.queue.partner;
+        return (partner && partnerLoad(partner, part, () => sim.now)) ?? [];
+      });
       const mean: Load = (windowMs) => loads.reduce((sum, load) => sum + load(windowMs), 0) / loads.length;
       if (loads.length > 0) called.set(calls, [...(called.get(calls) ?? []), mean]);
     }
@@ -115,20 +115,14 @@ function watchPartner(
   { sim }: RegionEdge,
   { scenario, k }: WorldParams,
 ): void {
-  const { pool, limit } = partner;
   const isBank = isBuiltInBank(name, scenario);
   const record = new PartRecorder(series, isBank ? "bank" : "partners", name, k);
-  const now = () => sim.now;
-  if (pool !== undefined) {
-    const load = poolLoad(pool, now);
-    const used: Load = (windowMs) => load(windowMs) * partner.poolShare + partner.poolElsewhere;
-    record.level("connectionsUtilisation", used);
-  }
-  if (limit !== undefined) {
-    const load = limitLoad(limit, now);
-    const used: Load = (windowMs) => load(windowMs) * partner.limitShare + partner.limitElsewhere;
-    record.level(isBank ? "paymentsUtilisation" : "limitUtilisation", used);
-  }
+  const [pool, limit] = [
+    partnerLoad(partner, "pool", () => sim.now),
+    partnerLoad(partner, "limit", () => sim.now),
+  ];
+  if (pool !== undefined) record.level("connectionsUtilisation", pool);
+  if (limit !== undefined) record.level(isBank ? "paymentsUtilisation" : "limitUtilisation", limit);
   watchCrowdedOut(record, [partner]);
 }
 

@@ -157,9 +157,13 @@ export class MessageQueue extends QueueCounts {
     return Math.max(0, nowMs - this.oldestMs);
   }
 
-  /** The highest age of the oldest message since the last call [ms]. */
+  /** The highest age of the oldest message since the last `takePeakAgeMs` [ms]. */
+  recentPeakAgeMs(nowMs: number): number {
+    return Math.max(this.peakAgeMs, this.oldestAgeMs(nowMs));
+  }
+
   takePeakAgeMs(nowMs: number): number {
-    const peakMs = Math.max(this.peakAgeMs, this.oldestAgeMs(nowMs));
+    const peakMs = this.recentPeakAgeMs(nowMs);
     this.peakAgeMs = 0;
     return peakMs;
   }

@@ -5,39 +5,39 @@ const MEAN_CALLS = 100;
 const MEAN_MIN_MS = 1000;
 const MEAN_MAX_MS = 30_000;
 
-/** Minimum share for each region, so that its callers can begin to call. */
-const LEAST_SHARE = 0.01;
+/** Minimum share for each caller, so that it can begin to call. */
+export const LEAST_SHARE = 0.01;
 
 const NONE = Number.POSITIVE_INFINITY;
 
 /**
- * A region's share of a partner's limits. The limits are for all regions together, and districts exchange only messages, so each
- * region regularly announces its demand.
+ * A caller's share of a partner's limits. A caller is a region, or the consumers of a queue. The limits are for all callers together, and
+ * districts exchange only messages, so each caller regularly announces its demand.
  */
 export class PartnerShare {
   private readonly partner: Partner;
-  private readonly region: number;
-  /** Demand of each region for calls a second and for connections, as shares of the partner's limits. */
+  private readonly caller: number;
+  /** Demand of each caller for calls a second and for connections, as shares of the partner's limits. */
   private readonly calls: Float64Array;
   private readonly connections: Float64Array;
-  /** Demand of this region, to be announced next. */
+  /** Demand of this caller, to be announced next. */
   wantsCalls: number;
   wantsConnections: number;
   private callsBefore = 0;
   private wantedBeforeMs = 0;
 
-  /** @param users each region's share of the users, which divides the partner until demand is known */
-  constructor(partner: Partner, region: number, users: readonly number[]) {
+  /** @param demands the demand of each caller until it is known */
+  constructor(partner: Partner, caller: number, demands: readonly number[]) {
     this.partner = partner;
-    this.region = region;
-    this.calls = Float64Array.from(users);
-    this.connections = Float64Array.from(users);
-    this.wantsCalls = users[region];
-    this.wantsConnections = users[region];
+    this.caller = caller;
+    this.calls = Float64Array.from(demands);
+    this.connections = Float64Array.from(demands);
+    this.wantsCalls = demands[caller];
+    this.wantsConnections = demands[caller];
     this.share(0);
   }
 
-  /** Updates the region's demand: calls since the last update, `overMs` ago, and calls that still wait. */
+  /** Updates the caller's demand: calls since the last update, `overMs` ago, and calls that still wait. */
   look(nowMs: number, overMs: number): void {
     const { partner } = this;
     const { calls, wantedMs, pool, limit } = partner;
@@ -60,22 +60,22 @@ export class PartnerShare {
     this.wantsConnections = mean(this.wantsConnections, (newCallsMs + waitingMs) / overMs / connections);
   }
 
-  /** Records the demand that a region has announced. All regions receive it at the same moment. */
-  hear(region: number, calls: number, connections: number, nowMs: number): void {
-    this.calls[region] = calls;
-    this.connections[region] = connections;
+  /** Records the demand that a caller has announced. All callers receive it at the same moment. */
+  hear(caller: number, calls: number, connections: number, nowMs: number): void {
+    this.calls[caller] = calls;
+    this.connections[caller] = connections;
     this.share(nowMs);
   }
 
   private share(nowMs: number): void {
-    this.partner.share(partOf(this.calls, this.region), partOf(this.connections, this.region), nowMs);
+    this.partner.share(partOf(this.calls, this.caller), partOf(this.connections, this.caller), nowMs);
   }
 }
 
-/** Share of one region: the part that the others leave or, if demand exceeds the limit, a part in proportion to its demand. */
-function partOf(wanted: Float64Array, region: number): number {
+/** Share of one caller: the part that the others leave or, if demand exceeds the limit, a part in proportion to its demand. */
+function partOf(wanted: Float64Array, caller: number): number {
   let total = 0;
   for (let i = 0; i < wanted.length; i++) total += wanted[i];
-  const demand = wanted[region];
+  const demand = wanted[caller];
   return Math.max(LEAST_SHARE, total > 1 ? demand / total : 1 - (total - demand));
 }

@@ -1,7 +1,9 @@
+import { greatest } from "d3-array";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { BEYOND } from "./unanswered.ts";
 
 type AgeBudget = Extract<Budget, { figure: "queueAge" }>;
@@ -33,6 +35,24 @@ export function ageOfLost(
       ...first,
     }
   );
+}
+
+/** A run ends as soon as its queues are empty, so no series has its last seconds. Returns `seen`, or the age of that time if it is higher. */
+export function withLastAge(
+  seen: Observation,
+  { queue }: AgeBudget,
+  { idcs, nowMs }: WorldSnapshot,
+  sets: readonly string[],
+): Observation {
+  const ages = idcs
+    .flatMap(({ cells }) => cells.filter(({ parts }) => sets.includes(parts.name)))
+    .flatMap(({ parts: { name: part }, books }) =>
+      books.flatMap((book) => (book.name === queue ? { part, value: book.queue.recentPeakAgeMs } : [])),
+    );
+  const last = greatest(ages, ({ value }) => value);
+  return seen.kind === "level" && seen.value !== null && last !== undefined && last.value > seen.value
+    ? { ...seen, ...last, atMs: nowMs - (nowMs % PART_WINDOW_MS) }
+    : seen;
 }
 
 /** Whether a budget limits the missing messages of a queue. */

@@ -22,7 +22,7 @@ import { faultInWords, faultSpan, isLeftOut, namesOfParts } from "../../scenario
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { share } from "../../scenario/units/unit.ts";
 import { Histogram } from "../../stats/histogram.ts";
-import { ageOfLost } from "./lost-messages.ts";
+import { ageOfLost, withLastAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
 
@@ -140,14 +140,18 @@ function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whol
   const groups = budget.judge === "each" ? budgetedParts.map((part) => [part]) : [budgetedParts];
   const lostIn = (group: readonly string[], slice: Span) =>
     budget.figure === "queueAge" ? ageOfLost(budget, world, group, slice) : undefined;
+  const highestIn = (group: readonly string[], slice: Span) => {
+    const seen = highestLevel(result, of, new Set(group), slice);
+    const isOpen = budget.when === undefined && slice.toMs === span.toMs;
+    const hasEnd = slice.fromMs < world.nowMs && (world.nowMs <= slice.toMs || isOpen);
+    return budget.figure === "queueAge" && hasEnd ? withLastAge(seen, budget, world, group) : seen;
+  };
   // A file with a single set does not know that set's name.
   const named = <Of>(seen: Of): Of =>
     budget.figure === "queueAge" && scenario.sets.count === 1 ? { ...seen, part: "" } : seen;
   const parts = groups.map((group) => ({
     part: budget.judge === "each" ? (group[0] ?? "") : "",
-    slices: slices.map((slice) =>
-      named(lostIn(group, slice) ?? highestLevel(result, of, new Set(group), slice)),
-    ),
+    slices: slices.map((slice) => named(lostIn(group, slice) ?? highestIn(group, slice))),
   }));
   const lostMs = lostIn(budgetedParts, span)?.value;
   return { text: lostMs ? `${text}, ${LOST_COUNTS} ${durationText(lostMs)}` : text, span, parts };
