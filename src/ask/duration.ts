@@ -1,4 +1,5 @@
 import { type AnswerFinding, blockedIn } from "../result/findings/answer-text.ts";
+import { blockedThreadsText } from "../result/findings/blocked-threads.ts";
 import { durationText } from "../result/number-text.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
@@ -45,7 +46,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     `${keyOf(place)}.for=${durationUnit.print(ms)}`,
   ];
   const limit = await lastingLimit({
-    ...{ ownMs: fault.for ?? USUAL_MS, shortestMs: SHORTEST_MS, longestMs: window.toMs - fault.at },
+    ...{
+      ownMs: fault.for ?? USUAL_MS,
+      shortestMs: SHORTEST_MS,
+      longestMs: Math.max(window.toMs - fault.at, fault.for ?? 0),
+    },
     hasRunsToSpare: trials.hasRunsToSpare,
     close: quiet.goalsThatAre("edge"),
     // A goal for the time during or after the fault needs whole windows within the run.
@@ -54,8 +59,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   });
   const [longestMs, missedMs] = [limit.kept?.ms ?? null, limit.missed?.ms ?? null];
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
+  // Threads that are blocked without this fault, too, are the harm of another fault.
+  const isBlockedAnyway =
+    others.length > 0 && !isAlone && blockedThreadsText(await trials.result([off])) !== undefined;
   const blocked =
-    longestMs === null ? [] : blockedIn(await trials.result(setsAt(longestMs)), longestMs, trouble.lasts);
+    longestMs === null || isBlockedAnyway
+      ? []
+      : blockedIn(await trials.result(setsAt(longestMs)), longestMs, trouble.lasts);
   // All tried durations end, and so does a leak that they cause.
   const endless = fault.for === undefined && missedMs === null ? (await run([])).unsettled : undefined;
   const isAllMet =

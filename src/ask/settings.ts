@@ -49,28 +49,28 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const good = ranges.filter(({ isGood, dial }) => isGood && !advised.includes(dial.path));
   const findings: AnswerFinding[] = [
     ...cures.flatMap((found) => remedyOf(result, found)),
-    { kind: "unmet", all: left.filter((goal) => !isMetByLuck(goal)), tried: "single setting" },
+    {
+      kind: "unmet",
+      all: left.filter((goal) => !isMetByLuck(goal)),
+      tried: risky.length > 0 ? "advisable setting" : "single setting",
+    },
     { kind: "risky", all: left.length > 0 ? risky : [] },
     { kind: "tried", all: rejected },
-    ...good
-      .map((range): AnswerFinding => {
-        const { path, text } = range.dial;
-        const amount = amountText(range);
-        if (amount === text)
-          return {
-            kind: isRetry(range.dial) && text !== "0" ? "neededRetries" : "noLeeway",
-            all: [`${path} (now ${text})`],
-          };
-        const holds = `if ${path} is ${amount} (now ${text})`;
-        const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
-        // Goals that are left out end a range, too, so the others would seem to end there. So do repeated messages.
-        return missed.length + close.length === 0 && !ends.some((end) => end.totalOf("twice") > 0)
-          ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
-          : { kind: "noWorse", holds, isFirst: true };
-      })
-      .map((one, i, all) =>
-        one.kind === "noWorse" ? { ...one, isFirst: all[i - 1]?.kind !== "noWorse" } : one,
-      ),
+    ...good.map((range): AnswerFinding => {
+      const { path, text } = range.dial;
+      const amount = amountText(range);
+      if (amount === text)
+        return {
+          kind: isRetry(range.dial) && text !== "0" ? "neededRetries" : "noLeeway",
+          all: [`${path} (now ${text})`],
+        };
+      const holds = `if ${path} is ${amount} (now ${text})`;
+      const ends = [range.from, range.to].flatMap((end) => end?.outcome ?? []);
+      // Goals that are left out end a range, too, so the others would seem to end there. So do repeated messages.
+      return missed.length + close.length === 0 && !ends.some((end) => end.totalOf("twice") > 0)
+        ? { kind: "limit", holds: heldAt(holds, [own, ...ends], screen.unjudged) }
+        : { kind: "noWorse", setting: path, range: amount, now: text };
+    }),
     {
       kind: missed.length > 0 ? "noFix" : "idle",
       // Without a goal that could be judged, nothing is known of any effect.

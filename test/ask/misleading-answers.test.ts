@@ -77,9 +77,7 @@ faults: [{kind: grayPartner, partner: bank, failures: 5%, at: 0s}]
 budgets: [{id: close, figure: availability, min: 94.5%}, {id: half, figure: availability, min: 50%}]`),
     "settings",
   );
-  expect(all).toContainEqual(
-    matching(/^No further goal is clearly missed, and losses do not grow much, if /),
-  );
+  expect(all).toContainEqual(matching(/^Keep \S+ at .+ \(now /));
   expect(all).toContainEqual(matching(/^Left out .*: the goal “close”\.$/));
   expect(all.join()).not.toMatch(/All goals|any goal/);
 });

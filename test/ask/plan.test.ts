@@ -62,7 +62,9 @@ test("A plan says which switch helps against which fault and until when, which h
   expect(told.join(" ")).toMatch(
     /Do not use the switch "access servers: 70% of the shakes admitted".* would have gone unanswered instead of/,
   );
-  expect(told.join(" ")).toContain('No verdict changes with the switch "wallet: 256 consumers per set".');
+  expect(told.join(" ")).toContain(
+    'No verdict changes if you throw only the switch "wallet: 256 consumers per set".',
+  );
 });
 
 /** A burst after which everybody tries again until nobody is answered in time. */

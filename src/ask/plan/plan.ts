@@ -152,7 +152,7 @@ async function rehearsed({
       ...findingsThat("harms"),
       {
         kind: "idle",
-        tried: "with the switch",
+        tried: advised.length > 0 ? "if you throw only the switch" : "with the switch",
         all: rowsThat("nothing").flatMap(({ text, isUnsure }) => (isUnsure ? [] : `"${text}"`)),
       },
       { kind: "unsureSwitch", all: rows.flatMap(({ text, isUnsure }) => (isUnsure ? `"${text}"` : [])) },

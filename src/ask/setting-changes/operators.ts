@@ -78,7 +78,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
         what: `the “${name}” requests spread over another time of day`,
         sets: [`traffic.${name}.${part.path}`],
         jobAlone: withOnlyTraffic(scenario, name),
-        condition: "there is a time of day with hardly any other traffic",
+        condition: "there is a time of day with hardly any other traffic (this run only leaves them out)",
       },
     ];
   });

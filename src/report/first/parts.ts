@@ -71,7 +71,7 @@ export function parts(view: View): Markup | null {
     ];
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
-<p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of requests that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
+<p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of attempts that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
 ${tableMarkup({ caption: "", columns: [], rows: [...refusers.map(refuserRow), ...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
 
@@ -114,13 +114,13 @@ function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
   const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
   // Consumers get slower when the part that they call gets busier.
   const called = scenarioValue(result, "queues", load.name, "calls");
-  const ifCalled = typeof called === "string" ? msg` if ${{ name: called }} keeps up` : [];
+  const ifCalled = typeof called === "string" ? msg`, as long as ${{ name: called }} keeps up` : [];
   const spilled = result.books?.[load.name]?.spilled ? "; the queue spilled messages to disks" : "";
   if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
     return isFull || isGrowing(result, { load })
       ? [withText(full, () => "fell behind")]
       : lateQueues(result).some(({ queue }) => queue === load.name)
-        ? msg`${share} of its capacity used, yet messages were ${result.books?.[load.name]?.late === 0 ? "lost" : "late"}`
+        ? msg`${share} of its capacity used for new messages, not counting a backlog; some were ${result.books?.[load.name]?.late === 0 ? "lost" : "late"}`
         : msg`at ${share} of the load that it can handle in time${ifCalled}${spilled}`;
   // A single server may be full and reject requests.
   const hasServers = Number(scenarioValue(result, "services", load.name, "servers")) > 1;

@@ -28,6 +28,7 @@ import {
   minus,
   msg,
   plainText,
+  plus,
   type Sentence,
   withText,
 } from "../../result/message.ts";
@@ -67,6 +68,8 @@ interface Row {
   readonly missed?: readonly string[];
   /** Goals that are missed only with it. */
   readonly broken?: readonly string[];
+  /** Goals that some other seeds miss with it. */
+  readonly byChance?: readonly string[] | undefined;
 }
 
 /** Whether only goals show the effect of a row's change, such as one on latency. */
@@ -204,6 +207,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             goals: finding.goals,
             missed: finding.missed,
             broken: finding.broken,
+            byChance: finding.chance?.goals,
           },
         };
       default:
@@ -233,7 +237,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   /** A goal that is not met may be undecided. */
-  function stillMissed({ comparison, goals, missed: known, broken = [] }: Row): Sentence {
+  function stillMissed({ comparison, goals, missed: known, broken = [], byChance = [] }: Row): Sentence {
     const rerun = known === undefined ? rerunOf(comparison) : undefined;
     const { unconfirmedGoals = [] } = comparison;
     const met = (rerun ? metIn(rerun) : (result.goals ?? []).filter(({ id }) => goals.includes(id))).filter(
@@ -251,10 +255,15 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             rerun?.onEdge?.includes(id) ||
             (rerun?.missed.includes(id) && rerun.closeGoals?.includes(id))
           : !known.includes(id)),
-    ).length;
-    if (open === 0 || (goals.length === 0 && comparison.effect === "none"))
+    );
+    const endangered = byChance.filter((id) => !missedIds.includes(id) && !broken.includes(id)).length;
+    if (endangered > 0)
+      return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(plus(left, constant(endangered)), countText)}`;
+    if (open.length === 0 || (goals.length === 0 && comparison.effect === "none"))
       return msg`${met.some(({ id }) => comparison.closeGoals.includes(id)) ? "probably " : ""}${withText(left, goalsText)}`;
-    return msg`${withText(minus(left, constant(open)), countText)}, perhaps ${withText(left, countText)}`;
+    const likely = [...(rerun?.missed ?? []), ...(comparison.missedByOthers ?? [])];
+    if (open.every((id) => likely.includes(id))) return msg`probably ${withText(left, countText)}`;
+    return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(left, countText)}`;
   }
 
   function named(

@@ -37,7 +37,7 @@ export type AnswerFinding =
   /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
   | { readonly kind: "tipping"; readonly runs: number }
   /** Values that miss no further goal, and lose not many more requests. */
-  | { readonly kind: "noWorse"; readonly holds: string; readonly isFirst: boolean }
+  | { readonly kind: "noWorse"; readonly setting: string; readonly range: string; readonly now: string }
   /** No change of this kind helps without other harm: "switch". */
   | { readonly kind: "helpless"; readonly tried: string; readonly aim?: string }
   /** The scenario has nothing that the question could vary. */
@@ -100,7 +100,7 @@ const LISTED = {
   /** Values or changes that decide no goal. */
   idle: (all, tried) =>
     tried === undefined
-      ? `These settings decide no goal, from an eighth to 8 times their value: ${names(all)}.`
+      ? `In one run each, these settings decided no goal, from an eighth to 8 times their value: ${names(all)}.`
       : `No verdict changes ${tried} ${names(all, "or")}.`,
   /** Switches that help or harm with some seeds only. */
   unsureSwitch: (all) => `The runs disagree on the effect of the switch ${names(all, "or")}.`,
@@ -111,7 +111,7 @@ const LISTED = {
   /** Faults that miss no goal without the others. */
   harmless: (all) => `No switch is needed for ${names(all, "or")} alone.`,
   /** Values that meet no missed goal. They may still do harm. */
-  noFix: (all) => `None of these settings fixes a goal, from an eighth to 8 times its value: ${names(all)}.`,
+  noFix: (all) => `The following settings fix no goal, from an eighth to 8 times their value: ${names(all)}.`,
   /** More or faster retries, and more room to wait in. */
   risky: (all) =>
     `A missed goal was met in one run with ${names(all, "or")}. This is not advised, because it can prolong an overload.`,
@@ -231,7 +231,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "tipping":
       return `Near this limit, some runs fare far worse than others. Within the limit, all ${finding.runs} runs passed, but a rare run may not.`;
     case "noWorse":
-      return `${finding.isFirst ? "No further goal is clearly missed, and losses do not grow much," : "That is also true"} ${finding.holds}.`;
+      return `Keep ${finding.setting} ${finding.range.startsWith("at ") ? "" : "at "}${finding.range} (now ${finding.now}): other values may do harm.`;
     case "helpless":
       return `No ${finding.tried} that was tried ${finding.aim ?? "helps"}.`;
     case "lacking":

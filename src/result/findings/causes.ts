@@ -249,8 +249,10 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     if (isPart && cause.goals.length === 0) return { ...cause, isPart };
     if (!decisive.includes(cause)) return cause;
     const { measure, set, only = [] } = cause.without;
-    const partner = decisive.find(
-      ({ without }) =>
+    // Of several changes, a reader could not tell which one needs the partner.
+    const partner = (cause.isList ? [] : decisive).find(
+      ({ without, isList }) =>
+        !isList &&
         without.measure === measure &&
         (without.only ?? []).join() === only.join() &&
         !set.some((change) => without.set.includes(change)),
@@ -380,11 +382,18 @@ function causeOf(
   };
 }
 
-/** Of two faults that were left out together, one may be a cause of its own. The other one then weighs only the harm that is left. */
+/** Of two changes that were left out together, one may be a cause of its own. The other one, a fault, then weighs only the harm that is left. */
 function asRest(result: Result, both: Tried, changes: readonly Tried[]) {
   const [main, ...others] = changes.filter(({ rerun }) => isWithin(rerun, both.rerun));
-  const second = both.groups.find((group) => !main?.groups.includes(group));
-  const isPair = both.groups.length === 2 && both.rerun.what === undefined && others.length === 0;
+  const [second, ...more] = both.groups.filter((group) => !main?.groups.includes(group));
+  const isOnlyFault = both.rerun.set.every(
+    (set) => main?.rerun.set.includes(set) || set.startsWith("faults."),
+  );
+  const isPair =
+    isOnlyFault &&
+    !main?.rerun.what?.includes(" and ") &&
+    both.groups.length <= 2 &&
+    more.length + others.length === 0;
   if (!isPair || !main?.goals.length || second === undefined) return {};
   const weight = weightOf(both.comparison) - weightOf(main.comparison);
   return weight > 0 && weight < weightOf(main.comparison)

@@ -18,11 +18,13 @@ export function chanceText(result: Result): Sentence {
 
 /** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */
 export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["chance"] {
-  const { goals } = result.cures?.[at]?.missedByChance ?? {};
+  const { missedByChance: { goals } = {}, unconfirmedGoals = [] } = result.cures?.[at] ?? {};
   if (goals === undefined) return undefined;
   const which = { name: goalsText(goals, undefined, "or") };
+  // The sentence before it would seem to be about the same goal.
+  const isSecond = unconfirmedGoals.some((goal) => !goals.includes(goal));
   return {
     goals,
-    text: msg`Chance decides: with this change, ${unluckyRunsText(result, "cures", at)} missed ${which}.`,
+    text: msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${which}.`,
   };
 }

@@ -190,9 +190,10 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
   const then = outcomeAndGoals(result, without, goals, finding.isPart ? "And" : "But");
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
-  if (finding.rest !== undefined) return msg`Second cause: ${finding.rest}. Without both faults, ${then}`;
+  if (finding.rest !== undefined)
+    return msg`Second cause: ${finding.rest}. Without both ${faults.length > 1 ? "faults" : "causes"}, ${then}`;
   if (finding.isPart === true)
-    return msg`Leaving out only ${what} ${without.closeGoals.length > 0 ? "may not be" : "is not"} enough${without.after.value === 0 ? ", although" : ":"} ${then}`;
+    return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.length > 0 ? "may not be" : "is not"} enough${without.after.value === 0 ? ", although" : ":"} ${then}`;
   const them =
     (faults.length > 1 && happened === what) ||
     finding.isList ||
@@ -212,13 +213,17 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 /** What else the runs show about a cause. */
 export function contextText(
   { goals = [] }: Result,
-  { partner, isPartnerFirst, missed }: FindingOf<"cause">,
+  { partner, isPartnerFirst, missed, without }: FindingOf<"cause">,
 ): Sentence[] {
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
-    ...(partner === undefined || isPartnerFirst ? [] : [msg`This harm also needed ${partner}.`]),
+    ...(partner === undefined || isPartnerFirst
+      ? []
+      : [
+          msg`${without.fewerLost ? `The ${COUNTED[without.measure]}` : "This harm"} also needed ${partner}.`,
+        ]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -260,8 +265,10 @@ export function doubtText(comparison: Comparison): Sentence[] {
       msg`The harm depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${inNumber(before, [COUNTED[comparison.measure]])}.`,
     ];
   const [is, was] = pairOf(after, before);
-  const counts = msg`${is} ${inNumber(after, [COUNTED[comparison.measure]])} ${after.value === before.value ? "as before" : msg`instead of ${was}`}`;
-  return [msg`With other random numbers, this change gives ${counts}.`];
+  const without = msg`${was} ${inNumber(before, [COUNTED[comparison.measure]])} without this change`;
+  return [
+    msg`Other random numbers give ${without}, and ${after.value === before.value ? "as many" : is} with it.`,
+  ];
 }
 
 /** A harm that grows, or that is new. */

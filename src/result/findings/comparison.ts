@@ -56,7 +56,7 @@ export interface Comparison extends Change {
   readonly unconfirmedGoals?: readonly string[];
   /** Ids of goals that it misses with all other seeds. */
   readonly missedByOthers?: readonly string[];
-  /** Late and missing messages, if the change leaves more of them, and is told by something else. */
+  /** Late and missing messages, if the change leaves more of them or only makes missing ones late, and is told by something else. */
   readonly moreLate?: Change;
   /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
   readonly fewerLost?: Change;
@@ -310,7 +310,7 @@ function compare(
       : [];
   const measures = [
     ...first,
-    ...(isShedding && requests.effect !== "better" && ofKept.effect === "better" ? [ofKept] : []),
+    ...(isShedding && ofKept.effect === "better" ? [ofKept] : []),
     requests,
     ...byUnanswered,
     ...late,
@@ -331,10 +331,16 @@ function compare(
     .filter(({ effect }) => effect === "better")
     .toSorted((a, b) => b.before.value - b.after.value - (a.before.value - a.after.value));
   const told = [...measures, ...ofOneKind, ...slow].find(({ effect }) => effect !== "none") ?? requests;
+  // Messages that would have been missing may still come too late.
+  const stillLate =
+    told.measure === "missing" && told.after.value === 0
+      ? late.find((one) => one.after.value >= REPORTED_MIN * result.scale.k)
+      : undefined;
   const gain = Math.abs(told.after.value - told.before.value);
   return {
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },
+    ...(stillLate && { moreLate: stillLate }),
     ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     ...(moreLost && { moreLost }),
     ...(told.measure === "late" && told.effect === "better" && stillLost && { stillLost }),

@@ -171,7 +171,7 @@ export type Finding = {
       readonly isList: boolean;
       /** Whether it is one of several changes of another cause in the list, and meets no goal alone. */
       readonly isPart?: boolean;
-      /** The second of its two faults, if the first one is a cause of its own with most of the harm. */
+      /** The fault among its two changes, if the other change is a cause of its own with most of the harm. */
       readonly rest?: Sentence;
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };

@@ -132,7 +132,7 @@ function certainty(result: Result): Finding[] {
   if (isOfCause && first.some(({ kind }) => kind === "lossesUnexplained")) return [];
   const states = first.flatMap((finding) => {
     const comparison = comparisonOf(finding);
-    if (comparison?.unconfirmedGoals?.length) return [false];
+    if (comparison?.unconfirmedGoals?.length || (finding.kind === "remedy" && finding.chance)) return [false];
     return comparison === undefined || comparison.effect === "none" ? [] : [comparison.isConfirmed];
   });
   const [isConfirmed = false] = states;

@@ -1,3 +1,4 @@
+import { min } from "d3-array";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { numberWord } from "../first/people-text.ts";
@@ -34,6 +35,7 @@ import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, metText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 import { idleFaultText } from "./idle-fault.ts";
+import { endOfRushes } from "./outlasted.ts";
 import { saturatedPartsText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
 import { goalsText } from "./verdict-text.ts";
@@ -184,7 +186,7 @@ function goalsMet(result: Result, { of, peak, busiest }: FindingOf<"goals">): Se
   const groups = faultGroupsOf(result);
   const met = withText(of, () => lowerFirst(metText(of, "goal").text));
   if (result.missedByChance !== undefined)
-    return [msg`${met} this time, but not in ${unluckyRunsText(result)}`];
+    return [msg`${met} this time, but ${unluckyRunsText(result)} missed ${of.value === 1 ? "it" : "one"}`];
   const [first] = groups;
   if (first === undefined) {
     const isMostlyLate = 2 * lateMessageCount(result).value > sumAt(result, "books", "*", "owed").value;
@@ -266,14 +268,23 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
     main.flatMap(({ faults }) => faults),
   );
   const areFaults = main.every(({ faults }) => faults.length > 0);
+  const areTwo = areFaults && !main.some(({ isList }) => isList);
+  const beganMs =
+    min(
+      main.flatMap(({ faults }) => faults),
+      (place) => result.incidents?.[place]?.atMs,
+    ) ?? 0;
   const hasRush = main.some(
-    ({ what, partner }) => partner !== undefined && plainText(what).startsWith("the burst "),
+    ({ what, partner, without }) =>
+      partner !== undefined &&
+      plainText(what).startsWith("the burst ") &&
+      beganMs < (endOfRushes(result, without.set)?.value ?? Number.POSITIVE_INFINITY),
   );
   return [
     ...(hasRush ? clauses.map((clause) => msg`${clause} in a rush: `) : []),
     ...(clauses.length === main.length ? [msg`${joined(clauses, " and ")}: `] : []),
     ...(areFaults && parts.length === 2 ? [troubleWith(parts)] : []),
-    ...(areFaults ? [msg`${faultGroupsOf(result).length > 2 ? "mainly " : ""}two faults: `] : []),
+    ...(areTwo ? [msg`${faultGroupsOf(result).length > 2 ? "mainly " : ""}two faults: `] : []),
   ];
 }
 
@@ -307,7 +318,8 @@ const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text
 function spokenDuration(durationMs: number): string {
   const [size, one, many] = UNITS.find(([unit]) => durationMs >= NEARLY_ONE * unit) ?? UNITS[2];
   const number = Math.max(1, Math.round(durationMs / size));
-  if (Math.round((2 * durationMs) / size) === 3 && size > 1000) return `${one} and a half`;
+  if (Math.abs(durationMs / size - 1.5) <= 0.1 && size > 1000) return `${one} and a half`;
+  if (number === 2 && durationMs < NEARLY_TWO * size && size > 1000) return `nearly 2 ${many}`;
   return number === 1 && durationMs <= size / NEARLY_ONE
     ? one
     : number === 1
@@ -317,6 +329,8 @@ function spokenDuration(durationMs: number): string {
 
 /** A minute is said from this share of it on. */
 const NEARLY_ONE = 0.8;
+/** Two minutes are said from this number of minutes on. */
+const NEARLY_TWO = 1.8;
 const UNITS = [
   [3_600_000, "an hour", "hours"],
   [60_000, "a minute", "minutes"],

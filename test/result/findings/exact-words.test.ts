@@ -58,3 +58,13 @@ queues: {billing: {consumers: {all: 2}, serviceTime: 100ms, depthMax: 270, whenF
 budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(all).toContainEqual(matching(/^12:00:(2[3-9]|30) The queue billing is full/));
 });
+
+test("A goal on the age of messages sees the last seconds of a run, in which the backlog is worked off.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {vote: {background: [{from: 0s, to: 50s, rate: 5/s}, {from: 50s, to: 60s, rate: 90/s}]}}
+requests: {vote: {does: [publish: tally]}}
+queues: {tally: {consumers: {all: 2}, serviceTime: 40ms, failure: 0%}}
+budgets: [{id: fresh, figure: queueAge, queue: tally, max: 6s}]`);
+  expect(all).toContainEqual(matching(/ in the queue tally were not handled within 6 s\.$/));
+  expect(all).toContain("Goal missed: fresh.");
+});

@@ -227,7 +227,7 @@ budgets: [{id: up, figure: availability, min: 99.5%}]
     "settings",
   );
   expect(all.join()).not.toMatch(/What would help: \d+ retries/);
-  expect(all).toContain("No single setting that was tried is a fix for the goal “up”.");
+  expect(all).toContain("No advisable setting that was tried is a fix for the goal “up”.");
 });
 
 test("A service that is saturated when the traffic ends is told, although the goal is met.", async () => {

@@ -20,7 +20,7 @@ budgets: [{id: up, figure: availability, min: 90%}]`;
 test("A run that meets its goal by luck says how many other seeds miss it.", async () => {
   const result = await resultOf(leaking(24));
   expect(result.goals).toMatchObject([{ isKept: true }]);
-  expect(plainText(headline(result))).toMatch(/^The goal was met this time, but not in \d+ of 20 runs$/);
+  expect(plainText(headline(result))).toMatch(/^The goal was met this time, but \d+ of 20 runs missed it$/);
   expect(judgementOf(result).tone).toBe("warn");
   expect(await sentencesOf(leaking(60))).not.toContainEqual(matching(/^Chance decides/));
 });

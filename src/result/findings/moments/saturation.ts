@@ -3,7 +3,7 @@ import { databaseWords, partLabel } from "../../first/words.ts";
 import { lastPartWindow } from "../../last-window.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../loss-windows.ts";
-import { lossShareText } from "../../losses.ts";
+import { LOSS_SHARES, lossShareText } from "../../losses.ts";
 import {
   countAt,
   dividedBy,
@@ -276,7 +276,17 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       : msg`${withText(together, countText)} of ${withText(all, countText)} ${many} are ${how}`;
   };
   const text = describe(saturated.how);
-  const start = sinceFault(result, startOf(result, "partWindowMs", window), series.partWindowMs);
+  // A partner's first rejections show when it reached its limit. Retries may hide them from users.
+  const isEarlier =
+    family === "partners" &&
+    metric === load.metric &&
+    (load.lost[window - 1] ?? 0) > LOSS_SHARES.many &&
+    !isStruck(result, part, window - 1);
+  const start = sinceFault(
+    result,
+    startOf(result, "partWindowMs", isEarlier ? window - 1 : window),
+    series.partWindowMs,
+  );
   // A queue's places are counted at the end of a window. Only a rejection shows that it was full earlier.
   const isLevel = kind.how === "full" && metric === load.metric && window <= lastPartWindow(result);
   const loss = isLevel || metric === kind.lost?.metric ? firstLoss(result, load.name, window) : start;

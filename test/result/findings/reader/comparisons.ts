@@ -309,7 +309,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "Chance decides: with this change, (\\d+) of (\\d+) runs missed the goals? (.+)",
+    "Chance decides(?: another goal, too)?: with this change, (\\d+) of (\\d+) runs missed the goals? (.+)",
     async ({ own, set, simulate }, runs, of, list) => {
       const missed: boolean[] = [];
       for (let n = 2; n <= Number(of); n++) {
@@ -419,11 +419,11 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `With other random numbers, this change gives ${COUNT} .+ (?:as before|instead of ${COUNT})`,
-    async (compared, now, was) => {
+    `Other random numbers give ${COUNT} .+ without this change, and (?:as many|${COUNT}) with it`,
+    async (compared, was, now) => {
       const all = await withOtherSeeds(compared);
       return (
-        all.some(({ before, after }) => isNear(now, after) && isNear(was || now, before)) ||
+        all.some(({ before, after }) => isNear(now || was, after) && isNear(was, before)) ||
         JSON.stringify(all)
       );
     },
@@ -480,7 +480,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "This harm also needed (.+)",
+    "(?:This harm|The \\w+ (?:messages|answers)) also needed (.+)",
     async (compared, what) => {
       const { own, changed, simulate } = compared;
       const { set } =

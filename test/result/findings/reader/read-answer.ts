@@ -179,15 +179,15 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "No verdict changes with the switch (.+)",
+    "No verdict changes (?:with|if you throw only) the switch (.+)",
     (asked, names) => turnsNothing(asked, thrown(asked, anyOf(names))),
   ],
   [
-    "These settings decide no goal, from an eighth to 8 times their value: (.+)",
+    "In one run each, these settings decided no goal, from an eighth to 8 times their value: (.+)",
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR)),
   ],
   [
-    "None of these settings fixes a goal, from an eighth to 8 times its value: (.+)",
+    "The following settings fix no goal, from an eighth to 8 times their value: (.+)",
     (asked, keys) => turnsNothing(asked, scaled(asked, anyOf(keys), FAR), [false]),
   ],
   [
@@ -219,7 +219,10 @@ const FORMS: readonly Form<Asked>[] = [
       return (!misses(own) && misses(await simulate([], { seed, k: own.scale.k }))) || "both runs fare alike";
     },
   ],
-  ["(?:No further goal is clearly missed, and losses do not grow much,|That is also true) (.+)", isNoWorse],
+  [
+    String.raw`Keep (\S+) (?:at (?!most))?([^(]+ \(now \S+\)): other values may do harm`,
+    (asked, key, range) => isNoWorse(asked, `if ${key} is ${range}`),
+  ],
   [
     "No switch is needed for (.+) alone",
     (asked, names) => {
