@@ -10,7 +10,8 @@ export function actionsUnderSuspicion(scenario: Scenario, { clock }: Pick<Result
   const { actions, switches = [], run } = scenario;
   return actions.flatMap((action, place) => {
     if (action.off === true || action.at >= clock.toMs) return [];
-    const { part, text } = actionText(action, hasOnlyCustomRequests(scenario) ? "requests" : "shakes");
+    const { name: called, ...change } = action;
+    const { part, text } = actionText(change, hasOnlyCustomRequests(scenario) ? "requests" : "shakes");
     // A thrown switch is among the actions, but not in the file's list of them.
     const thrown = switches.findIndex(
       ({ set, to, name }) => set === action.set && to === action.to && name === action.name,
@@ -18,9 +19,9 @@ export function actionsUnderSuspicion(scenario: Scenario, { clock }: Pick<Result
     const sets = [thrown < 0 ? `actions.${place}.off=true` : `switches.${thrown}.at=null`];
     const at = timeOfDay(run.from, action.at);
     const name =
-      thrown < 0 || action.name === undefined
-        ? `the change at ${at} (${part}: ${text})`
-        : `the switch “${action.name}” at ${at}`;
+      thrown < 0 || called === undefined
+        ? `the change ${called === undefined ? "" : `“${called}” `}at ${at} (${part}: ${text})`
+        : `the switch “${called}” at ${at}`;
     return [{ faults: [], incidents: [], name, sets, isAction: true, sinceMs: action.at }];
   });
 }

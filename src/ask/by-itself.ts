@@ -2,7 +2,7 @@ import type { Executor } from "../execute/executor.ts";
 import type { Window } from "../execute/task.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
-import { caveatsOf, hasRetries } from "../result/findings/caveat.ts";
+import { mayBeLuckyRun } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { firstFindings } from "../result/findings/findings.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
@@ -23,6 +23,7 @@ import { SEEDS_MAX, windowOf } from "./base-run.ts";
 import { type Cures, cure } from "./cure.ts";
 import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
 import { missedByChanceIn, withUnluckySeed } from "./doubts.ts";
+import { why } from "./find-causes.ts";
 import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
@@ -31,7 +32,7 @@ import { onsetOfLosses } from "./setting-changes/trouble.ts";
 import { Sizing, sizeOf } from "./sizing.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
 import { RunFailed, RunLimitError, Stopped, type Store, Trials } from "./trials.ts";
-import { triesOf, why } from "./why.ts";
+import { triesOf } from "./why.ts";
 
 /** Budget of events to search for causes: a run without each of at most three faults, and one more, or about two seconds of work. */
 const WHY = { faultsMax: 3, events: 3e6 };
@@ -127,8 +128,7 @@ export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick
   const { goals = [], scale } = own;
   const seeds = seedsForChance(own);
   const isMet = goals.length > 0 && goals.every(({ isKept }) => isKept !== false);
-  const mayTip = () => hasRetries(own) || caveatsOf(own).length > 0;
-  if (seeds < 2 || !isMet || judgementOf(own).doubt !== undefined || !mayTip()) return {};
+  if (seeds < 2 || !isMet || judgementOf(own).doubt !== undefined || !mayBeLuckyRun(own)) return {};
   const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + seeds).slice(1));
   const others = await trials.runIfAffordable({ sets: [], k: scale.k, seeds });
   const ids = goals.map(({ id }) => id);

@@ -30,7 +30,7 @@ import { betterValueText, rangesData, tunedChange } from "./setting-words.ts";
 import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
 import { MOST_ANSWERED_GOAL } from "./spared.ts";
 import { switchesThrown } from "./switches.ts";
-import { RunLimitError, Stopped, type Trials } from "./trials.ts";
+import { RunLimitError, Stopped, type Trials, unlessRunLimit } from "./trials.ts";
 
 /** A quick search uses a scale at which it can afford this many runs. */
 const RUNS = 12;
@@ -255,14 +255,8 @@ const partialFixes = ({ found, partial }: CureList): Change[] =>
   });
 
 /** The cures of a quick search; none if it runs out of runs. */
-const quickCures = (trials: Trials): Promise<readonly Found[]> =>
-  cure(trials, trials.scenarioAt([]) as Scenario, true).then(
-    ({ cures }) => cures,
-    (error: unknown) => {
-      if (error instanceof RunLimitError) return [];
-      throw error;
-    },
-  );
+const quickCures = async (trials: Trials): Promise<readonly Found[]> =>
+  (await cure(trials, trials.scenarioAt([]) as Scenario, true).catch(unlessRunLimit))?.cures ?? [];
 
 /** If goals are left, adds the fixes that `hongbao run` finds for them with its one seed. A longer search must not know less. */
 async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {

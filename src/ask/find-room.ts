@@ -150,8 +150,8 @@ export async function roomOf(
     const harms = uncoveredHarm(scenario, await outcomeAt(load, 1)).filter(
       (harm) => !uncoveredNow.some((now) => now.endsWith(harm.replace(/^(most|over a tenth)/, ""))),
     );
-    const next = twoDigits(load / UNCOVERED_STEP);
-    const lower = harms.length > 0 && next > 1 ? await uncoveredBelow(next) : undefined;
+    const next = Math.max(1, twoDigits(load / UNCOVERED_STEP));
+    const lower = harms.length > 0 && load > 1 ? await uncoveredBelow(next) : undefined;
     return lower !== undefined && lower.harms.length >= harms.length ? lower : { load, harms };
   };
   const confirming: TrialOutcome[] = [];

@@ -88,7 +88,7 @@ interface Candidate {
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { own, screen, all, untried, idle, turning, unsure, quiet } = await guesses(trials, scenario);
   const listed = turning.slice(0, LISTED_MAX);
-  const others = turning.slice(LISTED_MAX).map(({ dial }) => dial.path);
+  const others = turning.slice(LISTED_MAX).map(({ dial }) => keyText(scenario, dial.path));
   const close = own.goalsThatAre("edge");
   return {
     tone: turning.length + unsure.length + close.length + untried === 0 ? "good" : "plain",
@@ -98,14 +98,17 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         const value = text.includes(",")
           ? `${percentText(isMore ? by - 1 : 1 - 1 / by, 2)} ${isMore ? "higher" : "lower"}`
           : `${text} instead of ${dial.text}`;
-        const at = i === 0 ? `check ${dial.path} first: if it` : `if ${dial.path}`;
+        const key = keyText(scenario, dial.path);
+        const at = i === 0 ? `check ${key} first: if it` : `if ${key}`;
         return {
           kind: "limit",
           fails: testedAt(`${at} is ${value}`, outcome, goals),
         } as const;
       }),
       { kind: "decisive", all: others },
-      { kind: "unsure", all: unsure },
+      { kind: "unsure", all: unsure.map((path) => keyText(scenario, path)) },
+      // "No verdict changes" alone would read as an all-clear.
+      { kind: "missedNow", all: own.goalsThatAre("missed") },
       {
         kind: "idle",
         tried: "with half or twice",
@@ -140,6 +143,22 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       },
     },
   };
+}
+
+/** Keys by which an entry of a list is known. */
+const NAMING_KEYS = ["call", "part", "publish", "request"];
+
+/** "services.web.does.1.times (call: users)". Nobody knows a step by its number. */
+function keyText(scenario: Scenario, path: string): string {
+  let [value, name]: [unknown, string] = [scenario, ""];
+  for (const step of path.split(".")) {
+    const isEntry = Array.isArray(value);
+    value = Reflect.get(Object(value), step);
+    const entry = Object(value);
+    const key = isEntry && NAMING_KEYS.find((one) => typeof entry[one] === "string");
+    if (key) name = ` (${key}: ${entry[key]})`;
+  }
+  return `${path}${name}`;
 }
 
 /** Finds which assumed values could decide a goal, each alone, and the smallest change that does. Searches with one seed and confirms with several. */

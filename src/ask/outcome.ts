@@ -127,6 +127,11 @@ export class TrialOutcome {
     return ofOneKind === undefined ? caveats : [{ kind: "harm", text: ofOneKind }, ...caveats];
   }
 
+  /** Whether a part is saturated at the end of a run with any seed. */
+  get isEverSaturatedAtEnd(): boolean {
+    return this.replications.some(({ caveats = [] }) => caveats.some(({ kind }) => kind === "saturated"));
+  }
+
   /** The caveats in words. */
   get caveat(): string | undefined {
     return warningText(this.caveats);

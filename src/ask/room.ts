@@ -138,7 +138,7 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
     {
       kind: "uncovered",
       all: room.uncovered?.harms ?? [],
-      tried: `even ${loadText(room.uncovered?.load ?? 1)}`,
+      tried: `${(room.uncovered?.load ?? 1) > 1 ? "already" : "even"} ${loadText(room.uncovered?.load ?? 1)}`,
     },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
     { kind: "needingLoad", all: room.needingLoad },

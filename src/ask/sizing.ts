@@ -97,6 +97,9 @@ interface Closeness {
 /** Precision of the estimate at a coarse scale, and the number of runs that confirm it at the scenario's own scale. */
 const [GUESSED, CONFIRMED] = [1.1, 2];
 
+/** Factor on a size that meets the goals, but is saturated at the end of a run. */
+const ROOMY = 1.25;
+
 interface Least {
   readonly levers: readonly Lever[];
   readonly factor: number;
@@ -256,6 +259,10 @@ export class Sizing {
     const safe = Math.min(MOST, safeFactor(this.scenario, way.levers, spare * enough));
     await untilTooMany(async () => {
       if (safe > enough && (await isEnough(safe))) enough = safe;
+      // The calculation knows no faults. A size that stays saturated meets its goals only in a short run.
+      const roomy = Math.min(MOST, ROOMY * enough);
+      const isSaturatedAt = (x: number) => outcomes.get(x)?.isEverSaturatedAtEnd;
+      if (isSaturatedAt(enough) && (await isEnough(roomy)) && !isSaturatedAt(roomy)) enough = roomy;
     });
     return { levers: way.levers, factor: enough, tooFew, outcome: outcomes.get(enough) as TrialOutcome };
   }

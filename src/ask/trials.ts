@@ -258,3 +258,8 @@ export class Trials<Of extends Window = Required<Window>> {
     throw new RunFailed(`${[...sets, `seed ${task.seed}`].join(", ")}: ${why}`, outcome?.blame);
   }
 }
+
+/** For `catch`: a search that runs out of runs has found nothing. */
+export function unlessRunLimit(error: unknown): undefined {
+  if (!(error instanceof RunLimitError)) throw error;
+}

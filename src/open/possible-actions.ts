@@ -54,9 +54,9 @@ export function possibleActions(scenario: Scenario): PossibleAction[] {
     const { part, text } =
       set === "sets.masked"
         ? { part: "mask a set", text: String(to) }
-        : actionText({ set, to, ...(name === undefined ? {} : { name }) } as Action, requests);
+        : actionText({ set, to } as Action, requests);
     return {
-      ...{ part, text },
+      ...{ part, text: set === "sets.masked" ? text : (name ?? text) },
       adds: { list: "actions", set, to: written[i] ?? "" },
       isUsual: to === usualValue(scenario, set),
     };

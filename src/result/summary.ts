@@ -66,7 +66,11 @@ export function details(
   const textsOf = (isWanted: (kind: Finding["kind"]) => boolean) =>
     explained.filter(({ kind }) => isWanted(kind)).map((finding) => plainText(findingText(result, finding)));
   const isOfSearch = (kind: Finding["kind"]) => kind === "notFound" || kind === "tried";
-  const texts = textsOf((kind) => !isOfSearch(kind) && kind !== "certainty" && kind !== "standby");
+  // Seeds that miss goals come right after the verdict.
+  const texts = [
+    ...textsOf((kind) => kind === "otherSeeds"),
+    ...textsOf((kind) => !isOfSearch(kind) && !["certainty", "standby", "otherSeeds"].includes(kind)),
+  ];
   // How sure it is mostly fits into the last line.
   const last = [...texts.slice(-1), ...textsOf((kind) => kind === "certainty")].join(" ");
   // No run confirms a standby.

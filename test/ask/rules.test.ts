@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { causesOfRun } from "../../src/ask/by-itself.ts";
+import { why } from "../../src/ask/find-causes.ts";
 import { withGoals } from "../../src/ask/goals.ts";
-import { why } from "../../src/ask/why.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
 import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";

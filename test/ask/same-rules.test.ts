@@ -107,7 +107,7 @@ budgets: [{id: up, figure: availability, min: 99%}]`),
     "room",
   );
   expect(lines).toContainEqual(
-    matching(/^But even at 2\.\d times the current load, messages in the queue mails are late/),
+    matching(/^But already at 2\.\d times the current load, messages in the queue mails are late/),
   );
 });
 

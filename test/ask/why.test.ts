@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { why } from "../../src/ask/why.ts";
+import { why } from "../../src/ask/find-causes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { asked } from "./asked.ts";
 import { plantedNight, trialsOf } from "./planted.ts";

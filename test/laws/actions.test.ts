@@ -95,7 +95,7 @@ test("an action is listed in the timeline and the summary, with its duration", (
   const events = busy.timeline.filter(({ kind }) => kind === "action");
   expect(events.map(({ atMs, untilMs, part, text }) => [atMs, untilMs, part, text])).toEqual([
     [10_000, 20_000, "access servers", "60% of the shakes admitted"],
-    [20_000, 50_000, "routes", "away from the main line"],
+    [20_000, 50_000, "routes", "sz-sh-backup preferred (away from the main line)"],
     [20_000, 40_000, "wallet", "2 consumers per set"],
     [26_000, 46_000, "handsets", "pause of 16s between shakes"],
     [30_000, 40_000, "ladder", "avatars given up"],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { why } from "../../src/ask/why.ts";
+import { why } from "../../src/ask/find-causes.ts";
 import { RandomStream } from "../../src/kernel/random.ts";
 import { type NumberParameter, numberParametersOf } from "../../src/scenario/dials.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";

@@ -31,11 +31,13 @@ export async function combine(
     const isHelpful = helpful.includes(next);
     // A setting can have only one value at a time.
     const isTaken = thrown.some((one) => one.switch.set === next.switch.set);
-    if (isTaken || (!isHelpful && before.goalsThatAre("missed").length === 0)) continue;
+    const open = [...before.goalsThatAre("missed"), ...before.goalsThatAre("edge")];
+    if (isTaken || (!isHelpful && open.length === 0)) continue;
     const after = await rehearsal.run(...thrown, next);
     if (after === undefined) continue;
-    const { does, saved, spoiled } = effectOf(before, after);
-    if (does === "helps" && spoiled.length === 0 && (isHelpful || saved.length > 0)) {
+    const { does, spoiled } = effectOf(before, after);
+    const meetsGoal = open.some((goal) => after.stateOf(goal) === "kept");
+    if (does === "helps" && spoiled.length === 0 && (isHelpful || meetsGoal)) {
       thrown.push(next);
       before = after;
     } else if (isHelpful && !isAsGood(before, after)) clashing.push(next);

@@ -135,13 +135,12 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     // Just before a deadline, a few runs may collapse.
     const seeds = own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : own.seedsAtLimit;
     const safeMs = saved.length > 0 && keepsGoals(early) ? await lastUseful(keepsMargin, seeds) : undefined;
-    const [harm] = reducedHarms(unchanged, early, WORTH);
-    const halfMs =
-      harm &&
-      (await lastUseful(
-        (late) => 2 * late.people(harm) <= unchanged.people(harm) + early.people(harm),
-        SEEDS,
-      ));
+    // The sentence before the deadline may count any of these harms.
+    const harms = reducedHarms(unchanged, early);
+    const keepsHalf = (late: TrialOutcome) =>
+      harms.every((harm) => 2 * late.people(harm) <= unchanged.people(harm) + early.people(harm));
+    const isWorthIt = reducedHarms(unchanged, early, WORTH).length > 0;
+    const halfMs = isWorthIt ? await lastUseful(keepsHalf, SEEDS) : undefined;
     return {
       // "No time to react" needs a run that misses a goal.
       keepsUntilMs: safeMs === timed.atMs ? await lastUseful(keepsGoals, seeds) : safeMs,

@@ -54,7 +54,10 @@ async function rehearsed({
               [
                 effectText(result, finding.finding),
                 ...(finding.finding.kind === "remedy"
-                  ? [...conditionsText(result, finding.finding), ...doubtText(finding.finding.changed)]
+                  ? [
+                      ...conditionsText(result, finding.finding),
+                      ...doubtText(finding.finding.changed, "remedy"),
+                    ]
                   : finding.finding.hint
                     ? [[`${capitalised(finding.finding.hint)}.`]]
                     : []),
@@ -104,7 +107,15 @@ async function rehearsed({
     rows.filter((row) => does.includes(row.does) && (row.does === "helps" || !row.inPlan));
   const findingsThat = (does: SwitchEffect["does"]) =>
     rowsThat(does).flatMap(
-      ({ finding, saved, keepsUntil, helpsUntil, isOnlyLater, atMs }): AnswerFinding[] => [
+      ({
+        finding,
+        saved,
+        keepsUntilMs = Number.POSITIVE_INFINITY,
+        helpsUntilMs,
+        isOnlyLater,
+        atMs,
+        ...row
+      }): AnswerFinding[] => [
         ...(finding === undefined ? [] : [finding]),
         ...(does === "helps"
           ? [
@@ -112,9 +123,10 @@ async function rehearsed({
                 kind: "inTime",
                 goals: saved,
                 thrownAt: clock(atMs),
-                keepsUntil,
-                helpsUntil,
-                isOnlyLater,
+                keepsUntil: row.keepsUntil,
+                // A goal may still be met when most of the gain is gone.
+                helpsUntil: (helpsUntilMs ?? keepsUntilMs) < keepsUntilMs ? row.helpsUntil : null,
+                tooEarlyAt: isOnlyLater ? clock(beginsMs) : null,
               } as const,
             ]
           : []),

@@ -19,13 +19,14 @@ export function connectionChanges(scenario: Scenario, result: Result): SettingCh
   return connectionDemands(scenario, estimateLoad(scenario)).flatMap((demand): SettingChange[] => {
     const sets = fittingPools(demand, scenario);
     if (!refusers.includes(demand.to)) return [];
-    const sizes = demand.pools.map(({ from }, i) => {
+    const sizes = demand.pools.flatMap(({ from }, i) => {
       const before = scenario.services?.[from]?.calls[demand.to]?.pool;
       const size = sets[i]?.split("=")[1];
+      if (Number(size) === before) return [];
       return `a pool of ${size} connection${size === "1" ? "" : "s"} from each server of ${from} to ${demand.to} instead of ${before}`;
     });
     return [
-      ...(sets.length === 0 ? [] : [{ what: listText(sizes), sets }]),
+      ...(sets.length === 0 || sizes.length === 0 ? [] : [{ what: listText(sizes), sets }]),
       ...higherLimit(scenario, demand),
     ];
   });

@@ -26,11 +26,16 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
     );
   return [...queuesByName(queues)].flatMap(([name, spec]): SettingChange[] => {
     const { calls, consumers, isShared = false } = spec;
+    // The file may have more consumers, which have no partition to read.
+    const now =
+      consumers === spec.consumersMax
+        ? `one for each of its ${wholeText(consumers)} partitions`
+        : wholeText(consumers);
     const fewer = (counts: readonly number[]) =>
       [...new Set(counts)]
         .filter((count) => count >= 1 && count < consumers)
         .map((count) => ({
-          what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${wholeText(consumers)}`,
+          what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${now}`,
           sets: [`queues.${name}.consumers=${isShared ? `{all: ${count}}` : count}`],
         }));
     const { limit } = scenario.partners?.[calls ?? ""] ?? {};

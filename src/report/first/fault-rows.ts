@@ -1,4 +1,5 @@
 import { least } from "d3-array";
+import { accountsOf, ownAccount, sumOf } from "../../result/findings/accounts.ts";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
 import { isWithin } from "../../result/findings/causes.ts";
 import { kinds, lateWords } from "../../result/findings/count-text.ts";
@@ -25,7 +26,7 @@ import {
 import { repeatedMessages } from "../../result/people-of.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { hasPackets } from "../../result/steps.ts";
+import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
@@ -184,7 +185,29 @@ function harmMarkup(
       ? null
       : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly any request lost" : blockedThreadsText(result) ? "no request lost so far" : "no request lost"}</span>`;
   const what = msg`${harmText(result, harm.harm, harm.count)} at this time${aftermathText(harm)}${othersText(harm)}`;
-  return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}`;
+  const note =
+    fault && isAlikeWithout(result, fault, harm)
+      ? html`<small>about as many in a run without it</small>`
+      : null;
+  return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}${note}`;
+}
+
+/** Whether a run without only this fault saves hardly any of the harm of its time. Another fault may be enough for it, so the fault is not called harmless. */
+function isAlikeWithout(result: Result, { places }: FaultGroup, { harm, count }: HarmAtTime): boolean {
+  const at = (result.reruns ?? []).findIndex(
+    ({ without, what }) => what === undefined && without.join() === places.join(),
+  );
+  const without = at < 0 ? undefined : accountsOf(result, at)?.after;
+  const [before, after] = [ownAccount(result), without].map((account) =>
+    harm.kind === "late"
+      ? account?.late
+      : account && harm.kind === "unanswered"
+        ? sumOf(account.unanswered, stepsOf(result))
+        : undefined,
+  );
+  return (
+    before !== undefined && after !== undefined && Math.abs(before.value - after.value) < SMALL * count.value
+  );
 }
 
 /** Follows "because of it", unless runs have shown that the fault alone is the cause. */

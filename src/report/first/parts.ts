@@ -1,3 +1,4 @@
+import { max, maxIndex } from "d3-array";
 import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
 import { lateQueues } from "../../result/late-messages.ts";
@@ -7,7 +8,7 @@ import { durationText, percentText } from "../../result/number-text.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
-import { FULL } from "../../result/parts/part-loads.ts";
+import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { html, type Markup } from "../markup.ts";
@@ -23,6 +24,8 @@ const NAMED_MAX = 2;
 
 /** Parts that are less busy at their peak have no row. */
 const IDLE = 0.01;
+/** A server that is less busy is not full. */
+const IDLE_SERVER = 0.25;
 
 /** The utilisation of the busiest part of each kind. One run does not show which part is overloaded first if the load grows. */
 export function parts(view: View): Markup | null {
@@ -48,9 +51,12 @@ export function parts(view: View): Markup | null {
   const fullNames = [
     ...new Set([
       ...refusers,
-      ...full.map(
-        (room) => `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room).name}`,
-      ),
+      ...full
+        .filter((room) => !isOnlyRejecting(result, room))
+        .map(
+          (room) =>
+            `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room).name}`,
+        ),
     ]),
   ];
   const heading =
@@ -66,7 +72,11 @@ export function parts(view: View): Markup | null {
     const { name, more } = nameOf(result, room);
     return [
       html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${more}</bdi></small>`,
-      barOf(room.full.value, hasNoHeadroom(room) ? "full" : "did", true),
+      barOf(
+        isLateByOtherCause(result, room) ? peakOf(room) : room.full.value,
+        hasNoHeadroom(room) ? "full" : "did",
+        true,
+      ),
       html`${sentence(busy(result, room))}${rejected(result, room)}`,
     ];
   };
@@ -74,6 +84,11 @@ export function parts(view: View): Markup | null {
 <p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of attempts that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
 ${tableMarkup({ caption: "", columns: [], rows: [...refusers.map(refuserRow), ...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
+
+/** A server that stands still rejects calls, although not even that one server is busy. */
+const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
+  load.kind.family === "services" &&
+  full.value * Number(scenarioValue(result, "services", load.name, "servers")) < IDLE_SERVER;
 
 const refuserRow = (name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
@@ -108,8 +123,34 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
       };
 }
 
+/** Whether messages of a queue were late, although its consumers could have handled all new ones in time. Headroom would then mislead. */
+const isLateByOtherCause = (result: Result, { full, load }: Headroom): boolean =>
+  load.kind.mayLag !== undefined &&
+  full.value < FULL &&
+  !isGrowing(result, { load }) &&
+  lateQueues(result).some(({ queue }) => queue === load.name);
+
+const peakOf = ({ load }: Headroom): number => Math.min(1, max(load.full, (share) => share) ?? 0);
+
 /** "100 % busy for 40 s", "62 % busy, averaged over 40 s" */
-function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
+function busy(result: Result, room: Headroom): Sentence {
+  const { full, lost, load, span } = room;
+  const timeOf = (windows: number) =>
+    withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
+  if (isLateByOtherCause(result, room)) {
+    const { kind, part, metric } = load;
+    const peak = sumAt(
+      result,
+      "series",
+      "parts",
+      kind.family,
+      part,
+      metric,
+      maxIndex(load.full, (one) => one),
+    );
+    const how = result.books?.[load.name]?.late === 0 ? "lost" : "late";
+    return msg`up to ${withText(peak, (value) => percentText(Math.min(1, value), 2))} busy; some messages were ${how}`;
+  }
   const isFull = full.value >= FULL;
   const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
   // Consumers get slower when the part that they call gets busier.
@@ -119,14 +160,16 @@ function busy(result: Result, { full, lost, load, span }: Headroom): Sentence {
   if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
     return isFull || isGrowing(result, { load })
       ? [withText(full, () => "fell behind")]
-      : lateQueues(result).some(({ queue }) => queue === load.name)
-        ? msg`${share} of its capacity used for new messages, not counting a backlog; some were ${result.books?.[load.name]?.late === 0 ? "lost" : "late"}`
-        : msg`at ${share} of the load that it can handle in time${ifCalled}${spilled}`;
+      : msg`at ${share} of the load at which messages become late${ifCalled}${spilled}`;
   // A single server may be full and reject requests.
   const hasServers = Number(scenarioValue(result, "services", load.name, "servers")) > 1;
   const ofAll = !isFull && lost > 0 && hasServers ? " and all servers" : "";
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
-  const lasts = withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
+  // A part that is full for half of a window rejects requests in it.
+  const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));
+  if (isFull && saturated > windows && load.late === undefined)
+    return msg`saturated for about ${timeOf(saturated)}`;
+  const lasts = timeOf(windows);
   return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
 }
 

@@ -276,7 +276,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     const notes = [
       ...more,
       ...worseText(result, comparison),
-      ...doubtText(comparison),
+      ...doubtText(comparison, "remedy"),
       ...(unconfirmed.length === 0 || comparison.effect === "none"
         ? []
         : [msg`This ${{ name: verdictText("remedy", comparison, unconfirmed) }}.`]),

@@ -65,6 +65,8 @@ const LISTED = {
   /** Goals without a verdict in a single run, which questions count as missed. */
   growing: (all, why = "") =>
     `The run has no verdict on ${goals(all)}: ${why}. This answer counts that as a miss.`,
+  /** Goals that the unchanged scenario misses, in an answer about other values. */
+  missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
   /** Goals so close to their limits that any change may decide them. */
   close: (all) => `Left out as too close to call: ${goals(all)}.`,
   /** Goals that are missed now, and that no lower load meets with all seeds. */

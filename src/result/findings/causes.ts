@@ -75,9 +75,7 @@ export function causes(result: Result): Finding[] {
   // A change that turns late messages into missing ones shows no cause of their lateness.
   const helping = tried.filter(
     (one) =>
-      isHelping(one) &&
-      !isRefuted(one.comparison) &&
-      !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
+      isHelping(one) && !isByLuck(one.comparison) && !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
   );
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
   const blamed = changes.flatMap((change) => change.groups);
@@ -90,16 +88,7 @@ export function causes(result: Result): Finding[] {
     ),
   );
   const hasOthers = changes.length + sizes.length > 1;
-  const proven = [
-    ...withContext(
-      result,
-      changes.map((change) => ({
-        ...causeOf(result, change, tried, hasOthers),
-        ...asRest(result, change, changes),
-      })),
-    ),
-    ...sizes,
-  ];
+  const proven = [...withContext(result, causesOf(result, changes, tried, hasOthers)), ...sizes];
   const unblamed = groups.filter((group) => !blamed.includes(group));
   // If harm is left without each cause, other faults may have done it. A little is enough to miss a goal.
   const isExplained = proven.some(
@@ -177,6 +166,12 @@ function latenessUnexplained(result: Result, proven: readonly Finding[], tried: 
 /** Whether a change leaves hardly any of the harm that it is told by. */
 const leavesLittle = ({ measure, before, after }: Comparison): boolean =>
   measure !== "answered" && after.value <= LEFT * before.value;
+
+/** Another seed may have the opposite effect. If it has about the same harm either way, a change that ends this run's harm still shows a cause. */
+function isByLuck(comparison: Comparison): boolean {
+  const { before, after } = comparison.doubt ?? comparison;
+  return isRefuted(comparison) && !(leavesLittle(comparison) && ALIKE * after.value <= before.value);
+}
 
 /** Whether hardly any harm is left without a cause, in all kinds of requests. */
 function explainsAll(cause: Finding): boolean {
@@ -382,23 +377,43 @@ function causeOf(
   };
 }
 
-/** Of two changes that were left out together, one may be a cause of its own. The other one, a fault, then weighs only the harm that is left. */
-function asRest(result: Result, both: Tried, changes: readonly Tried[]) {
-  const [main, ...others] = changes.filter(({ rerun }) => isWithin(rerun, both.rerun));
-  const [second, ...more] = both.groups.filter((group) => !main?.groups.includes(group));
-  const isOnlyFault = both.rerun.set.every(
-    (set) => main?.rerun.set.includes(set) || set.startsWith("faults."),
+/** Of changes that were left out together, one may do most of the harm. The others, if they are faults, then weigh only the harm that is left. */
+function splitOf(result: Result, whole: Tried, changes: readonly Tried[]) {
+  const parts = changes.filter(({ rerun }) => isWithin(rerun, whole.rerun));
+  const main = greatest(parts, ({ at }) => savedLike(result, at, whole.comparison));
+  if (main === undefined || main.rerun.what?.includes(" and ") || main.groups.length > 1) return undefined;
+  const rest = whole.groups.filter((group) => !main.groups.includes(group));
+  const areFaults = whole.rerun.set.every((set) => main.rerun.set.includes(set) || set.startsWith("faults."));
+  const others = parts.filter((part) => part !== main);
+  const weight = weightOf(whole.comparison) - weightOf(main.comparison);
+  const isLess = weight > 0 && weight < weightOf(main.comparison);
+  return rest.length > 0 && areFaults && isLess && others.every(({ goals }) => goals.length === 0)
+    ? { weight, rest, main, others }
+    : undefined;
+}
+
+/** A cause for each change. Faults that are told as the rest of a group are not told again by their own runs. */
+function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tried[], hasOthers: boolean) {
+  const causeBy = (change: Tried) => causeOf(result, change, tried, hasOthers);
+  const splits = new Map(
+    changes.map((change) => {
+      const split = splitOf(result, change, changes);
+      // Of several faults, some may be needless.
+      return [change, split && (split.rest.length === 1 || !causeBy(change).isAmbiguous) ? split : undefined];
+    }),
   );
-  const isPair =
-    isOnlyFault &&
-    !main?.rerun.what?.includes(" and ") &&
-    both.groups.length <= 2 &&
-    more.length + others.length === 0;
-  if (!isPair || !main?.goals.length || second === undefined) return {};
-  const weight = weightOf(both.comparison) - weightOf(main.comparison);
-  return weight > 0 && weight < weightOf(main.comparison)
-    ? { weight, rest: clauseOf(result, second) ?? faultName(result, second) }
-    : {};
+  const told = changes.filter((change) => ![...splits.values()].some((one) => one?.others.includes(change)));
+  return told.map((change): FindingOf<"cause"> => {
+    const [cause, split] = [causeBy(change), splits.get(change)];
+    const [first, ...more] = split?.rest ?? [];
+    if (split === undefined || first === undefined) return cause;
+    const areSeveral = more.length > 0;
+    const what = areSeveral
+      ? [{ name: listText(faultNames(result, split.rest), NAMED_MAX) }]
+      : (clauseOf(result, first) ?? faultName(result, first));
+    const beside = told.length > 2 || areSeveral ? causeBy(split.main).what : undefined;
+    return { ...cause, weight: split.weight, rest: { what, areSeveral, beside } };
+  });
 }
 
 /** Missed goals that a rerun meets. The unchanged run at its scale must miss them, too. */

@@ -16,7 +16,7 @@ import { coreStepsOf, hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
-import { partOf } from "./count-text.ts";
+import { count, partOf } from "./count-text.ts";
 import { cutOffText } from "./cut-off.ts";
 import { endOfFault } from "./harm-at-time.ts";
 import { idleFaultText } from "./idle-fault.ts";
@@ -35,6 +35,7 @@ const OF_RUN: readonly Source[] = [
   { kind: "harm", textOf: standstillText },
   { kind: "untested", textOf: cutOffText },
   { kind: "degraded", textOf: lenientCheckText },
+  { kind: "harm", textOf: recognisedText },
   { kind: "unrecovered", textOf: stillDegradedText },
 ];
 
@@ -107,14 +108,27 @@ function lenientCheckText(result: Result): Sentence | undefined {
   );
 }
 
+/** The first of the scenario's own queues for which a count covers many of its messages. */
+const queueWithMany = (result: Result, countOf: (queue: string) => number): string | undefined =>
+  Object.entries(hasPackets(result) ? {} : (result.books ?? {})).find(
+    ([name, { owed }]) => countOf(name) >= Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * owed),
+  )?.[0];
+
+/** A copy of a message does no harm in the simulation by default, but a partner gets a call for it. */
+function recognisedText(result: Result): Sentence | undefined {
+  const calledBy = (queue: string) => String(scenarioValue(result, "queues", queue, "calls"));
+  const copiesIn = (queue: string) => sumAt(result, "books", queue, "duplicatesStopped");
+  const queue = queueWithMany(result, (name) =>
+    scenarioValue(result, "partners", calledBy(name)) === undefined ? 0 : copiesIn(name).value,
+  );
+  return queue === undefined
+    ? undefined
+    : msg`this assumes that ${{ name: calledBy(queue) }} recognises ${count(copiesIn(queue))} repeated messages from the queue ${{ name: queue }}`;
+}
+
 /** Many messages of one of the scenario's own queues that were handled twice. */
 function repeatsText(result: Result): Sentence | undefined {
-  const [queue] =
-    Object.entries(hasPackets(result) ? {} : (result.books ?? {})).find(
-      ([name, { owed }]) =>
-        repeatedMessages(result, name).value >=
-        Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * owed),
-    ) ?? [];
+  const queue = queueWithMany(result, (name) => repeatedMessages(result, name).value);
   if (queue === undefined) return undefined;
   const part = { count: repeatedMessages(result, queue), of: sumAt(result, "books", queue, "owed") };
   return msg`${partOf(result, part)} messages in the queue ${{ name: queue }} were handled twice`;
@@ -153,6 +167,9 @@ export function mostlyDegradedText(result: Result): Sentence | undefined {
 /** Whether services repeat calls. Retries may bring down a few runs, of which the other runs show nothing. */
 export const hasRetries = ({ services = {}, scale }: Result): boolean =>
   Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
+
+/** Whether retries or a warning suggest that a run with other random numbers may fare far worse. */
+export const mayBeLuckyRun = (result: Result): boolean => hasRetries(result) || caveatsOf(result).length > 0;
 
 /** Whether a fault or a saturated service may make services or users repeat calls that have timed out. */
 export function mayRetryUnderStress(result: Result): boolean {

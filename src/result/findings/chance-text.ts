@@ -13,7 +13,7 @@ export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
 export function chanceText(result: Result): Sentence {
   const { goals = [], seed = "" } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
-  return msg`Chance decides: the scenario misses ${which} in ${unluckyRunsText(result)}. To see such a run, use ${{ name: `--seed=${seed}` }}.`;
+  return msg`Chance decides: the scenario misses ${which} in ${unluckyRunsText(result)}. To see such a run and its causes, use ${{ name: `--seed=${seed}` }}.`;
 }
 
 /** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */

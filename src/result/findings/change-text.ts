@@ -100,15 +100,22 @@ export function outcome(result: Result, comparison: Comparison): Sentence {
 /** What the count of a change hides: requests that it saves, which a goal may be about, and messages that it does not save. */
 function alsoText(result: Result, { fewerLost, stillLost, limit: _, ...comparison }: Comparison): Sentence[] {
   return [
-    ...(stillLost === undefined
-      ? []
-      : count(stillLost).text === count(comparison.after).text
-        ? [["These messages would still have been missing at the end."]]
-        : [msg`Of these messages, ${count(stillLost)} would still have been missing at the end.`]),
+    ...(stillLost === undefined ? [] : [stillMissingText(stillLost, comparison.after)]),
     ...(fewerLost === undefined
       ? []
       : [msg`Also, ${outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" })}.`]),
   ];
+}
+
+/** "Still" must not hide that more messages are missing than before. */
+function stillMissingText({ before, after }: Change, late: SourcedNumber): Sentence {
+  if (after.value > (1 + TENTH) * before.value) {
+    const [is, was] = pairOf(after, before);
+    return msg`But ${is} messages would have been missing at the end instead of ${was}.`;
+  }
+  return count(after).text === count(late).text
+    ? ["These messages would still have been missing at the end."]
+    : msg`Of these messages, ${count(after)} would still have been missing at the end.`;
 }
 
 /** The counts of two runs whose difference may be chance, or else the goals that both miss. */
@@ -164,7 +171,7 @@ export function outcomeAndGoals(
       ...alsoText(result, comparison),
       ...meets,
       ...worseText(result, comparison, beforeHarm),
-      ...doubtText(comparison),
+      ...doubtText(comparison, "cause"),
     ],
     " ",
   );
@@ -191,7 +198,9 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
   if (finding.rest !== undefined)
-    return msg`Second cause: ${finding.rest}. Without both ${faults.length > 1 ? "faults" : "causes"}, ${then}`;
+    return finding.rest.beside === undefined
+      ? msg`Second cause: ${finding.rest.what}. Without both ${faults.length > 1 ? "faults" : "causes"}, ${then}`
+      : msg`${finding.rest.areSeveral ? "Other causes" : "Another cause"}: ${finding.rest.what}. Without ${finding.rest.areSeveral ? "them" : "that"} and without ${finding.rest.beside}, ${then}`;
   if (finding.isPart === true)
     return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.length > 0 ? "may not be" : "is not"} enough${without.after.value === 0 ? ", although" : ":"} ${then}`;
   const them =
@@ -255,8 +264,12 @@ const hasSeedWithoutHarm = (comparison: Comparison): boolean =>
   comparison.measure !== "answered" &&
   comparison.doubt.before.value <= TENTH * comparison.before.value;
 
+/** Whether another seed keeps most of the harm, which "missed a goal" would understate. */
+const hasSeedWithOutage = ({ doubt, before, measure }: Comparison): boolean =>
+  doubt !== undefined && measure !== "answered" && 2 * doubt.after.value > before.value;
+
 /** The effect with another seed that did not confirm it; no sentence if there is none. */
-export function doubtText(comparison: Comparison): Sentence[] {
+export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sentence[] {
   const { doubt } = comparison;
   if (doubt === undefined) return [];
   const { before, after } = doubt;
@@ -265,9 +278,11 @@ export function doubtText(comparison: Comparison): Sentence[] {
       msg`The harm depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${inNumber(before, [COUNTED[comparison.measure]])}.`,
     ];
   const [is, was] = pairOf(after, before);
-  const without = msg`${was} ${inNumber(before, [COUNTED[comparison.measure]])} without this change`;
+  const [unchanged, changed] =
+    of === "cause" ? ["with this cause", "without it"] : ["without this change", "with it"];
+  const harm = msg`${was} ${inNumber(before, [COUNTED[comparison.measure]])}`;
   return [
-    msg`Other random numbers give ${without}, and ${after.value === before.value ? "as many" : is} with it.`,
+    msg`A run with other random numbers had ${harm} ${unchanged}, and ${after.value === before.value ? "as many" : is} ${changed}.`,
   ];
 }
 
@@ -406,13 +421,13 @@ function smallerPoolsText(result: Result, all: readonly string[]): Sentence[] {
       all.some((other) => other.startsWith(`services.${from}.servers=`)) &&
       scenarioValue(result, "services", to, "maxConnections") !== undefined &&
       Number(size) < Number(scenarioValue(result, "services", from, "calls", to, "pool"));
-    return isSmaller ? [{ to, size: Number(size) }] : [];
+    return isSmaller ? [{ from, to, size: Number(size) }] : [];
   });
   const pool = least(sizes, ({ size }) => size);
   return pool === undefined
     ? []
     : [
-        msg`Each server gets a pool of only ${withText(constant(pool.size), String)}, to stay within the connection limit of ${{ name: pool.to }}.`,
+        msg`Each server gets a pool of only ${withText(constant(pool.size), String)}, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined ? "" : " when the autoscaler adds servers"}.`,
       ];
 }
 
@@ -478,9 +493,10 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
       effectText(result, finding),
       ...conditionsText(result, finding),
       // The number of unlucky runs, or the cause, has said that the harm depends on chance.
-      ...(finding.chance || (result.reruns?.length && hasSeedWithoutHarm(finding.changed))
+      ...((finding.chance && !hasSeedWithOutage(finding.changed)) ||
+      (result.reruns?.length && hasSeedWithoutHarm(finding.changed))
         ? []
-        : doubtText(finding.changed)),
+        : doubtText(finding.changed, "remedy")),
     ],
     " ",
   );

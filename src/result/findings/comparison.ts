@@ -63,7 +63,7 @@ export interface Comparison extends Change {
   /** Messages that never arrive, if the change leaves clearly more of them. */
   readonly moreLost?: Change;
   /** Messages that still never arrive, if the change is told by late and missing ones, and hardly saves any of these. */
-  readonly stillLost?: SourcedNumber;
+  readonly stillLost?: Change;
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
   /** Whether it saves most of the unanswered requests of some kind. */
@@ -266,7 +266,7 @@ function compare(
       one.before.value < (1 - WORTH_SAYING) * (before.late?.value ?? 0) &&
       one.after.value >= REPORTED_MIN * result.scale.k &&
       savedBy(one) < MINOR * one.before.value,
-  )?.after;
+  );
   const isMainlyOfMissing = (one: (typeof missing)[number]) =>
     savedBy(one) > LOST_FIRST * sum(late, savedBy) ||
     (one.after.value < MINOR * one.before.value && sum(late, savedBy) < MINOR * (before.late?.value ?? 0));

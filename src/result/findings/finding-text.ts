@@ -26,6 +26,7 @@ import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
+import { mayBeLuckyRun } from "./caveat.ts";
 import { chanceText } from "./chance-text.ts";
 import { cause, effectText, moreText, outcomeAndGoals, overText, remedy, sameText } from "./change-text.ts";
 import { hasClosedClients } from "./closed-clients.ts";
@@ -116,10 +117,10 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "notFound": {
       if (finding.runs === undefined) return ["No fix was found."];
       const runs = withText(finding.runs, (all) => (all === 1 ? "1 run" : `${all} runs`));
-      // A change that was tried may well have helped late messages.
+      // A change that was tried may well have helped late messages, or a goal that only other seeds miss.
       const isOfRequests =
         finding.question === "help" &&
-        lateQueues(result).length > 0 &&
+        (lateQueues(result).length > 0 || result.missedByChance !== undefined) &&
         unansweredRequests(result).value >= REPORTED_MIN * result.scale.k;
       return msg`No ${finding.question === "why" ? "cause" : "fix"}${isOfRequests ? " for the unanswered requests" : ""} was found in ${runs} with changes.`;
     }
@@ -258,7 +259,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const noun = areClaims ? "expectation" : "goal";
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
-    return msg`${metText(of, noun)}${atScaleText(result)}, at up to ${perSecond(peak)} ${kinds(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
+    return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, at up to ${perSecond(peak)} ${kinds(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
   const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
@@ -278,13 +279,17 @@ function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sente
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   if (measured.good !== undefined)
-    return msg` It took ${text(measured.value)} until ${withText(measured.good, (share) => figureText(share, "share"))} of the requests were answered${measured.isOfFull ? " in full" : ""} in every second, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.`;
+    return msg` It took ${text(measured.value)} until ${withText(measured.good, (share) => figureText(share, "share"))} of the requests were answered${measured.isOfFull ? " in full" : ""} in every second, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.${measured.isBelowBefore ? " Some seconds before the fault were below that share, too." : ""}`;
   return msg` The ${measured.what} was ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} ${measured.value.value < measured.limit.value ? "needs" : "allows"} ${text(measured.limit)}.${measured.lossTime === undefined ? [] : msg` In this mean, an unanswered request counts as ${{ name: measured.lossTime }}.`}`;
 }
 
 /** Follows "missed" if a finer scale may decide differently. */
 export const atScaleText = ({ scale: { k, decisive = k } }: Result): string =>
   k > decisive ? " at this scale" : "";
+
+/** The terminal prints the verdict before it tries other seeds, which may then miss goals. */
+const inThisRunText = (result: Result): string =>
+  !hasPackets(result) && mayBeLuckyRun(result) ? " in this run" : "";
 
 /** "All 15 goals were met" */
 export const metText = (of: SourcedNumber, noun: "goal" | "expectation") =>

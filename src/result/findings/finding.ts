@@ -126,6 +126,8 @@ export type Finding = {
         /** Of a goal on recovery: the share of requests that a good second answers. */
         readonly good?: SourcedNumber;
         readonly isOfFull?: boolean;
+        /** Whether seconds before the first fault were below that share, too. */
+        readonly isBelowBefore?: boolean;
       };
       /** The kinds of requests that make up the load, and their highest rate together. */
       readonly busiest: readonly Step[];
@@ -171,8 +173,12 @@ export type Finding = {
       readonly isList: boolean;
       /** Whether it is one of several changes of another cause in the list, and meets no goal alone. */
       readonly isPart?: boolean;
-      /** The fault among its two changes, if the other change is a cause of its own with most of the harm. */
-      readonly rest?: Sentence;
+      /** Its other faults, if one change is a cause of its own with most of the harm. `beside` names that change, unless there are just two causes. */
+      readonly rest?: {
+        readonly what: Sentence;
+        readonly areSeveral: boolean;
+        readonly beside: Sentence | undefined;
+      };
       /** Sizes that its run enlarges, too, as in `tooSmall`. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
       /** Another cause in the list, if nearly no harm is left without either of them. */

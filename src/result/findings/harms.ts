@@ -1,3 +1,4 @@
+import { min, range, sum } from "d3-array";
 import { LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
@@ -196,11 +197,9 @@ function goals(result: Result): Finding[] {
       msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`,
   );
   const slow = slowAnswers(result);
-  const byLosses = goals.flatMap((goal) =>
-    goal.isKept === false && goal.inTime !== undefined && !slow.some(({ id }) => id === budgetIdOf(goal))
-      ? [goal.id]
-      : [],
-  );
+  const isByLosses = (goal: Goal) =>
+    slow.find(({ id }) => id === budgetIdOf(goal))?.isTippedByLosses ?? goal.inTime !== undefined;
+  const byLosses = goals.flatMap((goal) => (goal.isKept === false && isByLosses(goal) ? [goal.id] : []));
   const whyOpen = judgementOf(result).doubt === undefined ? whyUndecided(goals) : undefined;
   return [
     {
@@ -249,10 +248,32 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
       value,
       limit,
       lossTime,
-      ...(good && { good, isOfFull: budget.answers === "full" }),
+      ...(good && {
+        good,
+        isOfFull: budget.answers === "full",
+        isBelowBefore: isBelowBeforeFaults(result, budget, good.value),
+      }),
     },
   };
 }
+
+/** Losses that a system has anyway may keep it from ever counting as recovered. */
+function isBelowBeforeFaults(result: Result, { steps }: { steps?: unknown }, good: number): boolean {
+  const firstMs = min(result.incidents ?? [], ({ atMs }) => atMs) ?? result.series.fromMs;
+  const series = stepsOf(result)
+    .filter((step) => !Array.isArray(steps) || steps.includes(step))
+    .flatMap((step) => result.series.steps[step] ?? []);
+  const windows = Math.floor((firstMs - result.series.fromMs) / result.series.stepWindowMs);
+  return range(windows).some((at) => {
+    const lost = sum(series, ({ refused, failed }) => (refused[at] ?? 0) + (failed[at] ?? 0));
+    return (
+      lost > (1 - good) * (lost + sum(series, ({ full, degraded }) => (full[at] ?? 0) + (degraded[at] ?? 0)))
+    );
+  });
+}
+
+/** A run misses a goal by far if it loses this many times the requests that the goal allows. */
+const FAR = 3;
 
 /** The reason that all undecided goals share. */
 function whyUndecided(goals: readonly Goal[]): string | undefined {
@@ -264,10 +285,12 @@ function whyUndecided(goals: readonly Goal[]): string | undefined {
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
+    const isFar = figure === "availability" && min !== null && 1 - value >= FAR * (1 - min) && !isWithin;
+    if (isFar) return `this run misses ${them} by far, but has too few requests to be sure`;
     return `this run ${isWithin ? "meets" : "misses"} ${them}${!isWithin && text.includes(NO_ANSWER_COUNTS) ? " (unanswered requests count as too slow)" : ""}, but one with other random numbers may not`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
-  return reasons.length > 0 && reasons.every((why) => why?.endsWith("random numbers may not"))
+  return reasons.length > 0 && reasons.every((why) => /(random numbers may not|to be sure)$/.test(why ?? ""))
     ? "chance may decide them"
     : undefined;
 }

@@ -68,12 +68,21 @@ export function headline(result: Result): Sentence {
         ? goalsMet(result, goals)
         : (nearlyAll(result, findings) ?? happenedIn(result, first));
   const explained = isMet ? [] : causesOf(result, findings, first);
+  const ofCauses = isOnlyPartOfHarm(result, findings, first) ? happened.slice(-1) : happened.slice(0, 2);
   const versions = [
-    ...explained.flatMap((cause) => happened.slice(0, 2).map((what) => msg`${cause}${what}`)),
+    ...explained.flatMap((cause) => ofCauses.map((what) => msg`${cause}${what}`)),
     ...happened,
   ];
   const fitting = versions.find((version) => wordsIn(version) <= WORDS_MAX);
   return capitaliseSentence(fitting ?? versions.at(-1) ?? []);
+}
+
+/** A fault that began after an outage is no cause of that outage, but only of the total. */
+function isOnlyPartOfHarm({ incidents = [] }: Result, findings: readonly Finding[], first: Finding): boolean {
+  const endMs =
+    first.kind === "unanswered" && !first.isOpenEnded ? first.spells.at(-1)?.toMs.value : undefined;
+  const isLater = (place: number) => endMs !== undefined && (incidents[place]?.atMs ?? 0) >= endMs;
+  return findings.some((one) => one.kind === "cause" && one.rest === undefined && one.faults.some(isLater));
 }
 
 const wordsIn = (text: Sentence): number => plainText(text).split(/\s+/).length;
@@ -296,7 +305,8 @@ function causeText(
 ): Sentence[] {
   const parts = hitParts(result, faults);
   if (parts.length === 2) return [troubleWith(parts)];
-  return happened === undefined ? becauseOf(what, share) : [msg`${happened}: `];
+  if (happened === undefined) return becauseOf(what, share);
+  return [share < ALL ? msg`mostly because ${happened}, ` : msg`${happened}: `];
 }
 
 /** @param share the share of the harm that it did */

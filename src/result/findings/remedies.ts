@@ -31,7 +31,7 @@ function smallerText({ more, isUntuned }: Cure): Sentence | undefined {
   const size = more.find(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted)));
   if (size?.isCounted)
     return msg`Fewer than ${withText(constant(size.to), wholeText)} ${{ name: size.what }}`;
-  return size !== undefined || isUntuned ? ["A smaller increase"] : undefined;
+  return size !== undefined ? ["A smaller increase"] : isUntuned ? ["A smaller change"] : undefined;
 }
 
 function found(result: Result): Finding[] {

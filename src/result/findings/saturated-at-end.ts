@@ -1,4 +1,5 @@
 import { mean } from "d3-array";
+import { partLabel } from "../first/words.ts";
 import { lastPartWindow } from "../last-window.ts";
 import { msg, type Sentence } from "../message.ts";
 import { CROWDED, consumerSkew } from "../parts/headroom.ts";
@@ -9,16 +10,16 @@ import { hasPackets, stepsOf } from "../steps.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
-/** A service, item or queue that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
+/** A service, pool, item or queue that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
 export function saturatedPartsText(result: Result): Sentence | undefined {
   // Clients that wait for their answers keep a service busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return undefined;
   // Blocked threads have a sentence of their own.
   if (blockedThreadsText(result)) return undefined;
   const last = lastPartWindow(result);
-  const busy = partLoads(result).find(
-    ({ kind, full }) => ["services", "items"].includes(kind.family) && (full[last] ?? 0) > FULL,
-  );
+  const saturated = partLoads(result).filter(({ full }) => (full[last] ?? 0) > FULL);
+  const busy = saturated.find(({ kind }) => ["services", "items"].includes(kind.family));
+  const pool = saturated.find(({ kind }) => kind.family === "calls");
   const queue = stuckQueue(result, last);
   const hot = hotQueue(result, last);
   // A part that is nearly full all the time is full in single windows by chance.
@@ -31,6 +32,7 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
       : undefined) ??
     (found && msg`${{ name: found.name }} was${isNearly ? " nearly" : ""}`) ??
     (queue && msg`the consumers of ${{ name: queue }} were`) ??
+    (pool && msg`the pool from ${{ name: partLabel(result, pool.name) }} was`) ??
     (hot && msg`the hot partition of ${{ name: hot }} was nearly`);
   return what ? msg`${what} saturated` : undefined;
 }

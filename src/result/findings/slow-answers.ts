@@ -1,3 +1,4 @@
+import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetIdOf, budgetOf } from "../first/goal-words.ts";
 import { type SourcedNumber, sumAt } from "../message.ts";
 import { type LatencyLimit, latencyLimits } from "../people-of.ts";
@@ -9,6 +10,8 @@ import { areManyRequests } from "./count-text.ts";
 export interface SlowAnswers extends LatencyLimit {
   readonly of: SourcedNumber;
   readonly weight: number;
+  /** Whether the goal allows that many, but not the unanswered requests on top of them. */
+  readonly isTippedByLosses: boolean;
 }
 
 /** A slow answer weighs this part of a missing one. */
@@ -36,10 +39,13 @@ export function slowAnswers(result: Result): SlowAnswers[] {
     if (goal === undefined || count.value === 0) return [];
     const of = sumAt(result, "totals", step, "answered", "*");
     // A few slow answers do not explain a goal that unanswered requests have missed.
-    const areFew =
-      count.value < (1 - Number(budgetOf(result, goal)?.quantile)) * of.value &&
-      unansweredRequests(result, step).value > count.value;
-    return areFew ? [] : [{ ...limit, of, weight: SLOW_WEIGHT * count.value }];
+    const allowed = 1 - Number(budgetOf(result, goal)?.quantile);
+    const lost = unansweredRequests(result, step).value;
+    const isAllowed = count.value < allowed * of.value;
+    if (isAllowed && lost > count.value) return [];
+    const isTippedByLosses =
+      isAllowed && goal.text.includes(NO_ANSWER_COUNTS) && count.value + lost > allowed * (of.value + lost);
+    return [{ ...limit, of, isTippedByLosses, weight: SLOW_WEIGHT * count.value }];
   });
   // Several goals may have the same limit.
   const distinct = new Map(all.map((one) => [`${one.step} ${one.limitMs.value} ${one.count.value}`, one]));

@@ -19,7 +19,8 @@ export type SwitchFinding =
       readonly thrownAt: string | null;
       readonly keepsUntil: string | null;
       readonly helpsUntil: string | null;
-      readonly isOnlyLater: boolean;
+      /** An earlier time at which it helps less. */
+      readonly tooEarlyAt: string | null;
     };
 
 export const switchTexts = (finding: SwitchFinding): string[] =>
@@ -35,16 +36,15 @@ function inTimeText({
   thrownAt,
   keepsUntil,
   helpsUntil,
-  isOnlyLater,
+  tooEarlyAt,
 }: Extract<SwitchFinding, { kind: "inTime" }>): string[] {
   const sentences = [
-    ...(isOnlyLater ? ["If the switch is thrown too early, it does not help."] : []),
-    ...(keepsUntil !== null
-      ? [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]
-      : helpsUntil !== null
-        ? [`To get at least half of this effect, throw the switch by ${helpsUntil}.`]
-        : []),
+    ...(helpsUntil === null
+      ? []
+      : [`To get at least half of this effect, throw the switch by ${helpsUntil}.`]),
+    ...(keepsUntil === null ? [] : [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]),
     ...(keepsUntil === thrownAt ? ["A few seconds later may be too late."] : []),
+    ...(tooEarlyAt === null ? [] : [`The switch helps less if it is thrown at ${tooEarlyAt}.`]),
   ];
   return sentences.length === 0 ? [] : [sentences.join(" ")];
 }

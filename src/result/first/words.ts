@@ -31,7 +31,7 @@ export function requestNoun(result: Result, step: Step): Sentence {
 
 /** Names of part families: in the gala, and in other systems. */
 const FAMILIES: Readonly<Record<string, readonly [string, string]>> = {
-  clusters: ["access servers", "gateways"],
+  clusters: ["access servers", "access servers"],
   carriers: ["networks", "users' network"],
   sets: ["sets", "database"],
   lines: ["lines between regions", "lines between regions"],

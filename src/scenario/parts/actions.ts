@@ -196,7 +196,8 @@ function changeOf<More extends z.ZodRawShape>(custom: CustomNames | undefined, m
 export function actionText(action: Change, requests: "shakes" | "requests"): { part: string; text: string } {
   const [part, text] = partAndText(action, requests);
   // Somebody's own system has no sets.
-  return { part, text: action.name ?? (requests === "requests" ? text.replace(/ per set$/, "") : text) };
+  const change = requests === "requests" ? text.replace(/ per set$/, "") : text;
+  return { part, text: action.name === undefined ? change : `${change} (${action.name})` };
 }
 
 function partAndText({ set, to }: Change, requests: string): [part: string, text: string] {

@@ -1,8 +1,8 @@
 import { windowOf } from "../../../src/ask/base-run.ts";
+import { why } from "../../../src/ask/find-causes.ts";
 import { memoryStore } from "../../../src/ask/memory-store.ts";
 import { settings } from "../../../src/ask/setting-ranges.ts";
 import { Trials } from "../../../src/ask/trials.ts";
-import { why } from "../../../src/ask/why.ts";
 import { findLoad } from "../../../src/capacity/find-load.ts";
 import { Decision } from "../../../src/check/decide.ts";
 import { LOOKS } from "../../../src/check/limit.ts";

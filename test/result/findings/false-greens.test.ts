@@ -98,7 +98,9 @@ requests: {page: {does: [call: web]}}
 services: {web: {servers: 4, threads: 10, start: {takes: ${takes}}, does: [wait: 5ms]}}
 faults: [{kind: restartServers, service: web, maxSurge: 1, maxUnavailable: 0, at: 10s}]
 budgets: [{id: up, figure: availability, min: 90%}]`;
-  const warned = matching(/^The goal was met, .* But the update of web had not finished when the run ended/);
+  const warned = matching(
+    /^The goal was met in this run, .* But the update of web had not finished when the run ended/,
+  );
   expect(await sentencesOf(system("30s"))).toContainEqual(warned);
   expect(await sentencesOf(system("5s"))).not.toContainEqual(warned);
 });

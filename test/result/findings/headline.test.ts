@@ -46,7 +46,10 @@ const whys = (result: Result): string[] =>
 
 test("A headline names a cause only if a run without it lost less than half as many requests.", async () => {
   expect(head(await own)).toMatch(/^For (?:a minute|\d+ seconds), .* buy requests went unanswered$/);
-  expect(head(await withReruns(without([0], 0.3), without([1], 1)))).toMatch(/^Provider was slow: for /);
+  expect(head(await withReruns(without([0], 0.05), without([1], 1)))).toMatch(/^Provider was slow: for /);
+  expect(head(await withReruns(without([0], 0.3), without([1], 1)))).toMatch(
+    /^Mostly because provider was slow, for /,
+  );
   expect(head(await withReruns(without([0], 0.7), without([1], 1)))).toMatch(/^For /);
 });
 

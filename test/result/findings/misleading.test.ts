@@ -31,8 +31,10 @@ test("Of three faults, only the two that are each enough are the cause, and need
 
 test("Two faults that each miss a latency goal are found, although no request is lost.", async () => {
   const faults = [gray("bank", "delay: 2s", 10, 10), gray("card", "delay: 2s", 40, 10)].join();
-  expect(await sentencesOf(PAYMENTS(faults, "figure: latency, step: pay, quantile: 95%, max: 1s"))).toContain(
-    "Cause: the slow partner bank and the slow partner card. Without them, no pay requests would have taken over 1 s. This would have met the goal “up”.",
+  const all = await sentencesOf(PAYMENTS(faults, "figure: latency, step: pay, quantile: 95%, max: 1s"));
+  expect(all).toContainEqual(matching(/^Cause: bank was slow\. /));
+  expect(all).toContain(
+    "Second cause: card was slow. Without both faults, no pay requests would have taken over 1 s. This would have met the goal “up”.",
   );
 });
 

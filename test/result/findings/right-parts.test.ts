@@ -123,7 +123,9 @@ requests: {get: {does: [call: db]}}
 services: {db: {threads: 20, does: [logic: 5ms]}}
 faults: [{kind: setDatabaseDown, set: set-00, at: 20s, for: 20s}]
 budgets: [{id: up, figure: availability, min: 99%}]`);
-  expect(first).toMatch(/^The goal was met, .* But no request needed the database during its fault\.$/);
+  expect(first).toMatch(
+    /^The goal was met in this run, .* But no request needed the database during its fault\.$/,
+  );
 });
 
 test("A kind of requests that always fails is not merged with the short outage of another kind.", async () => {

@@ -194,7 +194,8 @@ faults:
   - {kind: grayPartner, partner: fraud, failures: 100%, at: 45s, for: 3s}
 budgets: [{id: up, figure: availability, min: 99%}]
 `);
-  expect(all).toContainEqual(matching(/^Cause: .*cards.* and .*fraud.*\. Without them, all requests/));
+  expect(all).toContainEqual(matching(/^Cause: cards failed\. /));
+  expect(all).toContainEqual(matching(/^Second cause: fraud failed\. Without both faults, all requests/));
 });
 
 test("A time-out that a slow partner just exceeds is raised, provided that the fault gets no worse.", async () => {

@@ -7,6 +7,7 @@ import { pairText } from "../../parts/kinds.ts";
 import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import type { Moment } from "../finding.ts";
+import { failedChecksText } from "./left-out.ts";
 import { endsOf, eventAt, moment } from "./moment.ts";
 
 type Event = Result["timeline"][number];
@@ -56,11 +57,9 @@ export function failedChecks(result: Result): Moment[] {
   const isUnhit = ({ part }: Event) =>
     scenarioValue(result, "services", part) !== undefined &&
     !incidents.some((fault) => fault.kind === "loseIdc" || endsOf(fault.part).at(-1) === part);
-  return firstEvents(result, ["mask"], ({ part }) => part, isUnhit).map(({ at, part }) => {
-    const isRestarted = scenarioValue(result, "services", part, "health", "restart") === true;
-    const text = msg`Servers of ${{ name: part }} fail their health checks, and are ${isRestarted ? "restarted" : "taken out of use"}`;
-    return moment(result, at, "broke", text, [], part);
-  });
+  return firstEvents(result, ["mask"], ({ part }) => part, isUnhit).map(({ at, part }) =>
+    moment(result, at, "broke", failedChecksText(result, part), [], part),
+  );
 }
 
 /** Nobody notices a shorter lack of connections [ms]. */

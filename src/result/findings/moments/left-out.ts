@@ -1,6 +1,6 @@
 import { partLabel } from "../../first/words.ts";
 import { REPORTED_SHARE_MIN } from "../../loss-windows.ts";
-import { msg } from "../../message.ts";
+import { msg, type Sentence } from "../../message.ts";
 import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import { mergedSpans, type Span } from "../../span.ts";
@@ -20,8 +20,6 @@ export function leftOut(result: Result): Moment[] {
     const start = startOf(result, "partWindowMs", since);
     const event = result.timeline.findIndex(({ kind, part }) => kind === "mask" && part === name);
     const first = eventAt(result, event);
-    const isRestarted = scenarioValue(result, "services", name, "health", "restart") === true;
-    const then = isRestarted ? "are restarted" : "are taken out of use";
     const called = { name: partLabel(result, name) };
     return [
       {
@@ -29,23 +27,42 @@ export function leftOut(result: Result): Moment[] {
           result,
           first.value > start.value ? first : start,
           "broke",
-          msg`Servers of ${called} fail their health checks, and ${then}`,
+          failedChecksText(result, name),
           since < crowded ? [] : msg`${called} rejects requests`,
           name,
         ),
         full: {
-          text: msg`Servers of ${called} are out of service`,
-          spans: whileOut(result, name, isRestarted),
+          text: isOneOut(result, name)
+            ? msg`A server of ${called} is out of service`
+            : msg`Servers of ${called} are out of service`,
+          spans: whileOut(result, name),
         },
       },
     ];
   });
 }
 
+const areRestarted = (result: Result, name: string): boolean =>
+  scenarioValue(result, "services", name, "health", "restart") === true;
+
+/** A plural would read as a cascade. The series has means of windows, so the timeline has to agree. */
+const isOneOut = ({ series, timeline }: Result, name: string): boolean =>
+  series.parts.services?.[name]?.serversLeftOut?.every((servers) => (servers ?? 0) <= 1 + 1e-6) === true &&
+  timeline.filter(({ kind, part }) => kind === "mask" && part === name).length === 1;
+
+/** "Servers of web fail their health checks, and are restarted" */
+export function failedChecksText(result: Result, name: string): Sentence {
+  const called = { name: partLabel(result, name) };
+  const then = areRestarted(result, name) ? "restarted" : "taken out of use";
+  return isOneOut(result, name)
+    ? msg`A server of ${called} fails its health checks, and is ${then}`
+    : msg`Servers of ${called} fail their health checks, and are ${then}`;
+}
+
 /** When servers of a service got no requests. A restarted server also needs its start time. */
-function whileOut(result: Result, name: string, isRestarted: boolean): Span[] {
+function whileOut(result: Result, name: string): Span[] {
   const { fromMs, partWindowMs, parts } = result.series;
-  const takes = isRestarted ? scenarioValue(result, "services", name, "start", "takes") : 0;
+  const takes = areRestarted(result, name) ? scenarioValue(result, "services", name, "start", "takes") : 0;
   const startsMs = typeof takes === "number" ? takes : 0;
   return mergedSpans(
     (parts.services?.[name]?.serversLeftOut ?? []).flatMap((servers, window) => {

@@ -297,7 +297,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Cause: (.+)", namesFaults],
   [
-    "Second cause: (.+)",
+    "(?:Second cause|Another cause|Other causes): (.+)",
     (compared, what) => {
       const { own, set } = compared;
       const first = own.findings?.find(
@@ -361,7 +361,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "Each server gets a pool of only (\\d+), to stay within the connection limit of (.+)",
+    "Each server gets a pool of only (\\d+), to stay within the connection limit of (\\S+)(?: when the autoscaler adds servers)?",
     ({ set }, size, to) =>
       set.some((change) => change.endsWith(`.${to}.pool=${size}`)) || "it sets no such pool",
   ],
@@ -419,7 +419,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `Other random numbers give ${COUNT} .+ without this change, and (?:as many|${COUNT}) with it`,
+    `A run with other random numbers had ${COUNT} .+ (?:without this change|with this cause), and (?:as many|${COUNT}) with(?:out)? it`,
     async (compared, was, now) => {
       const all = await withOtherSeeds(compared);
       return (
@@ -511,7 +511,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

@@ -231,6 +231,10 @@ export const COUNTS: readonly Form<Json>[] = [
         ([call, { failShare = [] }]) => call.startsWith(`${from} > ${to}`) && failShare.some(Boolean),
       ) || "no such call fails",
   ],
+  [
+    String.raw`But this assumes that \S+ recognises ${COUNT} repeated messages from the queue (\S+)`,
+    ({ books }, count, queue) => isNear(count, books?.[queue]?.duplicatesStopped ?? 0) || "another count",
+  ],
   [`In the whole run: ${PART} requests(?: of all kinds)?`, isPartOfAll],
   [
     `Fewer than ${COUNT} of ${COUNT} requests went unanswered`,
@@ -331,7 +335,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, list) => areGoals(own, list, null),
   ],
   [
-    String.raw`(?:The (?:goal|expectation) was|(?:Both|All \d+) (?:goal|expectation)s were) met, at up to .+ a second`,
+    String.raw`(?:The (?:goal|expectation) was|(?:Both|All \d+) (?:goal|expectation)s were) met(?: in this run)?, at up to .+ a second`,
     (own) => own.goals?.every(({ isKept }) => isKept === true) || "not all were met",
   ],
   [
@@ -350,6 +354,13 @@ export const COUNTS: readonly Form<Json>[] = [
   [
     "It took (.+) until .+ answered(?: in full)? in every second, and the goal “(.+)” allows (.+)",
     (own, value, id, limit) => isFigure(own, id, value, limit),
+  ],
+  [
+    "Some seconds before the fault were below that share, too",
+    (own) => {
+      const firstMs = Math.min(...(own.incidents ?? []).map(({ atMs }) => atMs));
+      return between(own, own.clock.fromMs, firstMs).lost > 0 || "no request is lost before it";
+    },
   ],
   [
     `At the end, ${COUNT} messages? in the queue (.+) (?:was|were) (?:lost or given up|still not handled)`,
@@ -376,6 +387,12 @@ export const COUNTS: readonly Form<Json>[] = [
     String.raw`At the end, (?:\S+ and )?the consumers of (\S+) were saturated, so a longer run may (?:miss goals|fare worse)`,
     (own, queue) =>
       lastValues(own, "queues", queue, /^utilisation$/).some((share) => share > 0.95) || "they had time",
+  ],
+  [
+    String.raw`At the end, the pool from (\S+) to (\S+) was saturated, so a longer run may (?:miss goals|fare worse)`,
+    (own, from, to) =>
+      lastValues(own, "calls", `${from} > ${to}`, /^poolUtilisation$/).some((share) => share > 0.95) ||
+      "connections were free",
   ],
   [
     String.raw`At the end, the hot partition of (\S+) was nearly saturated, so a longer run may (?:miss goals|fare worse)`,

@@ -55,6 +55,7 @@ export interface Json {
         readonly written: number;
         readonly publishedTwice?: number;
         readonly writtenTwice?: number;
+        readonly duplicatesStopped?: number;
       }
     >
   >;

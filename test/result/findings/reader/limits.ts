@@ -82,7 +82,8 @@ function failedVariant(asked: Asked, at: string, held: string): Changes | undefi
   if (/^(even )?at an eighth of the current load/.test(at)) return atLoad(1 / 8);
   const load = loadIn(at);
   if (load !== undefined) return atLoad(load);
-  const [, key, value] = /^(?:check|if) (\S+) (?:first: if it )?is (\S+) instead of \S+$/.exec(at) ?? [];
+  const [, key, value] =
+    /^(?:check|if) (\S+) (?:\(\w+: \S+\) )?(?:first: if it )?is (\S+) instead of \S+$/.exec(at) ?? [];
   return key === undefined ? undefined : [`${key}=${value}`];
 }
 

@@ -75,11 +75,22 @@ async function isClaimOfRun({ own, answer, simulate }: Asked, text: string, set:
   return wrong?.slice(text.length + 2, -1) ?? true;
 }
 
-/** A switch that is thrown at the last time still meets its goals. */
+/** A switch that is thrown at the last time still meets its goals, or saves a good part of the requests. */
 async function isInTime(asked: Asked, text: string, set: Changes): Promise<Verdict> {
   const [, goals = "", last] = new RegExp(`To meet (.+), throw the switch by ${TIME}`).exec(text) ?? [];
-  const late = set.map((change) => change.replace(/\.at=.*/, `.at=${last}`));
-  return last === undefined || haveVerdict(asked, [late], goalsIn(goals), true);
+  const [, half] = new RegExp(`half of this effect, throw the switch by ${TIME}`).exec(text) ?? [];
+  const lateAt = (time: string) => set.map((change) => change.replace(/\.at=.*/, `.at=${time}`));
+  if (half !== undefined) {
+    const before = lostOf(asked.own);
+    const saved = before - lostOf(await asked.simulate(set));
+    const isUseless = (run: Json) => before - lostOf(run) < 0.1 * saved;
+    const isRefuted =
+      saved > Math.max(50, 0.05 * before) &&
+      isUseless(await asked.simulate(lateAt(half))) &&
+      (await isAlways(asked, lateAt(half), isUseless));
+    if (isRefuted) return `hardly a request is saved at ${half}`;
+  }
+  return last === undefined || haveVerdict(asked, [lateAt(last)], goalsIn(goals), true);
 }
 
 async function losesMessages({ own, simulate }: Asked, text: string, set: Changes): Promise<Verdict> {
@@ -149,7 +160,7 @@ const FORMS: readonly Form<Asked>[] = [
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["At the lower loads that were tried, some runs may still miss (.+), so no limit was found", areMissed],
   [
-    "But even [^,]+ load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages in the queues? (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
+    "But (?:even|already) [^,]+ load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages in the queues? (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",
     ({ own }, steps, queues) =>
       [steps, queues].every(
         (list, i) => list === "" || idsIn(list).ids.every((id) => id in ([own.totals, own.books][i] ?? {})),
@@ -162,6 +173,7 @@ const FORMS: readonly Form<Asked>[] = [
       "the run gives another reason",
   ],
   ["No cause was found for missing (.+)", areMissed],
+  ["With the values in the file, (.+) (?:is|are) missed", areMissed],
   [
     "Even without the cause, (.+) would have been missed",
     (asked, goals) => haveVerdict(asked, [asked.answer.findings?.[0]?.set ?? []], goalsIn(goals), false),

@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { first } from "../../../src/report/first/first.ts";
+import { viewOf } from "../../../src/report/view.ts";
+import { steady } from "../../ask/small-system.ts";
+import { resultOf } from "../../result/findings/claims-of.ts";
+
+/** The first screen of a small system's report, as text. */
+const pageOf = async (text: string): Promise<string> =>
+  first(viewOf(await resultOf(`client: {retries: 0}\n${text}`)))
+    .text.replace(/<\/(?:td|th|h2|small)>|<small>/g, " ")
+    .replace(/<[^>]*>/g, "")
+    .replace(/\s+/g, " ");
+
+test("A part that is full for part of some windows is saturated for all of them.", async () => {
+  const page = await pageOf(`traffic: {get: ${steady(50)}}
+requests: {get: {does: [call: web]}}
+services:
+  web: {threads: 10, queue: 5, does: [call: db]}
+  db: {threads: none, does: [wait: 5ms]}
+faults: [{kind: grayService, service: db, frozen: true, at: 12s, for: 26s}]`);
+  expect(page).toMatch(/web service, threads saturated for about 30 s/);
+});
+
+test("A queue with lost messages shows how busy its consumers were at most, and no headroom.", async () => {
+  const page = await pageOf(`traffic: {order: ${steady(20)}}
+requests: {order: {does: [publish: mails]}}
+queues: {mails: {consumers: {all: 4}, calls: smtp, failure: 0%, retries: 1}}
+partners: {smtp: {serviceTime: 100ms}}
+faults: [{kind: grayPartner, partner: smtp, failures: 100%, at: 10s, for: 10s}]`);
+  expect(page).toMatch(/mails queue, consumers up to \d+ % busy; some messages were lost/);
+});
