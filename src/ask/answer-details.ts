@@ -57,7 +57,7 @@ export function trialRecord(
     ...(closeGoals.length > 0 && { closeGoals }),
     people: {
       asked: meansOf(outcome, "asked"),
-      unanswered: meansOf(outcome, "unanswered"),
+      unanswered: meansOf(outcome, "unanswered", "asked"),
       waited: meansOf(outcome, "waited"),
       late: meansOf(outcome, "late"),
     },
@@ -66,8 +66,9 @@ export function trialRecord(
   };
 }
 
-function meansOf(outcome: TrialOutcome, kind: CountByName): Record<string, number> {
-  const names = new Set(outcome.replications.flatMap(({ people }) => Object.keys(people?.[kind] ?? {})));
+/** @param namedAs the count whose names it has. Runs leave out a count of 0 */
+function meansOf(outcome: TrialOutcome, kind: CountByName, namedAs = kind): Record<string, number> {
+  const names = new Set(outcome.replications.flatMap(({ people }) => Object.keys(people?.[namedAs] ?? {})));
   return Object.fromEntries([...names].map((name) => [name, Math.round(outcome.people(kind, name))]));
 }
 

@@ -6,6 +6,7 @@ import { mayBeLuckyRun } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { firstFindings } from "../result/findings/findings.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
+import { isBeyond } from "../result/findings/slow-answers.ts";
 import { judgementOf } from "../result/judgement.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
@@ -133,7 +134,9 @@ export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick
   const others = await trials.runIfAffordable({ sets: [], k: scale.k, seeds });
   const ids = goals.map(({ id }) => id);
   const found = others && missedByChanceIn(others, ids);
-  return found === undefined ? {} : { missedByChance: { ...found, of: 1 + seeds } };
+  if (found === undefined) return {};
+  const isOwnBeyond = goals.some((goal) => found.goals.includes(goal.id) && isBeyond(goal));
+  return { missedByChance: { ...found, runs: found.runs + Number(isOwnBeyond), of: 1 + seeds } };
 }
 
 interface Found {

@@ -43,6 +43,8 @@ export interface Cures {
   readonly cures: readonly Found[];
   /** Timeouts, retries, pools and circuit breakers with better values. */
   readonly tuned: readonly Range[];
+  /** Values that meet a goal, but are never advised: more or faster retries. */
+  readonly risky: readonly string[];
   /** Goals that no change meets. */
   readonly left: readonly string[];
   /** If no change is enough: those that were tried, in words. */
@@ -54,7 +56,7 @@ export interface Cures {
 
 /** Changes that meet missed goals, cheapest first, in the words of the run's report. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, result, cures, tuned, left, tried, untried, maybe } = await cure(trials, scenario);
+  const { own, result, cures, tuned, risky, left, tried, untried, maybe } = await cure(trials, scenario);
   const missed = own.goalsThatAre("missed");
   const perhaps = [
     ...maybe.flatMap(({ goals }) => goals),
@@ -75,6 +77,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       } as const;
     }),
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
+    { kind: "risky", all: left.length > 0 ? risky : [] },
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
     ...undecidedIn(own),
@@ -149,6 +152,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   const standbysFor = await standbyAdvice(search, result);
   const untried: string[] = [];
   let tuned: readonly Range[] = [];
+  let risky: readonly string[] = [];
   const steps = [
     {
       what: "rules, limits and smaller answers",
@@ -204,9 +208,15 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     cures,
     maybe: list.maybe.filter(isOpen),
     tuned,
+    risky,
     left,
     untried,
-    tried: isHelpless || (left.length > 0 && !isQuick) ? triedBeside(list, cures) : [],
+    tried:
+      isHelpless || (left.length > 0 && !isQuick)
+        ? triedBeside(list, cures)
+        : isQuick
+          ? []
+          : rejectedParts(list, cures),
   };
 
   /** Tries many values. For long runs, only for goals without any other fix. */
@@ -217,8 +227,8 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     if (saving.length === 0 || isQuick) return;
     const sizes = new Set(sizeParametersOf(scenario).map(({ key }) => key));
     const isSetting = ({ path }: NumberParameter) => !sizes.has(path);
-    tuned = (await settings(trials, scenario, { isSetting, saving })).ranges;
-    list.tried.add("other values of the time-outs, retries, pools and breakers in the file");
+    ({ ranges: tuned, risky } = await settings(trials, scenario, { isSetting, saving }));
+    list.tried.add("other values of the time-outs, retries, pools or breakers that the scenario has");
     for (const range of tuned) {
       if (range.better === undefined) continue;
       if (await harmsQuietDay(search, range.better.sets, coarse))
@@ -237,6 +247,13 @@ function triedBeside({ tried, partial }: CureList, cures: readonly Found[]): str
     .filter((what) => !isAdvised(what))
     .map((what) => (cures.length > 0 && isHelpful(what) ? `${what} (helps, too)` : what));
 }
+
+/** Changes that are advised only together with another one, with the harm that they do alone. The other change would seem needless. */
+const rejectedParts = ({ tried }: CureList, cures: readonly Found[]): string[] =>
+  [...tried].filter((text) => {
+    const [, what] = /^(.+) \([^()]+\)$/.exec(text) ?? [];
+    return what !== undefined && cures.some(({ cure }) => cure.what?.endsWith(`, and ${what}`));
+  });
 
 /** A change brings goals closer if it leaves less than this share of their distance from their limits. */
 const CLOSER = 0.95;

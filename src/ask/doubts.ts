@@ -100,15 +100,19 @@ export async function withUnluckySeed(
   };
 }
 
-/** The runs of a trial that clearly miss some of these goals; undefined if there are none. */
+/** The goals that some run of a trial clearly misses, and the number of runs that are beyond their limits; undefined if there are none. */
 export function missedByChanceIn(all: TrialOutcome, goals: readonly string[]): Result["missedByChance"] {
   const unlucky = all.replications
     .map(({ seed }, run) => ({ seed, missed: all.clearlyMissedIn(run).filter((id) => goals.includes(id)) }))
     .filter(({ missed }) => missed.length > 0);
+  const missedGoals = goals.filter((id) => unlucky.some(({ missed }) => missed.includes(id)));
+  // A run that is too close to call must not count as one that meets the goal.
+  const isBeyond = (run: number) =>
+    [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => missedGoals.includes(id));
   return (
     unlucky[0] && {
-      goals: goals.filter((id) => unlucky.some(({ missed }) => missed.includes(id))),
-      runs: unlucky.length,
+      goals: missedGoals,
+      runs: all.replications.filter((_, run) => isBeyond(run)).length,
       of: all.replications.length,
       seed: unlucky[0].seed,
     }

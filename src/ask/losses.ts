@@ -41,11 +41,14 @@ export function lossesOfOne(
   return goals.length === 1 ? lossesOf(...args).filter(({ goal }) => goal === goals[0]) : [];
 }
 
-/** Runs the unchanged scenario with several seeds: the first completely, the others as far as the missed goals need. */
+/**
+ * Runs the unchanged scenario with several seeds. Long runs with other seeds end once the goal is missed. Short runs are complete, so that a
+ * changed run compares with the unchanged run of its own seed.
+ */
 export async function ownOutcome(trials: Trials, scenario: Scenario): Promise<TrialOutcome> {
   const { k } = trials.setup.window;
   const [first] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
-  const until = lossesOfOne(first.goalsThatAre("missed"), scenario, first);
+  const until = first.isShort ? [] : lossesOfOne(first.goalsThatAre("missed"), scenario, first);
   const [own] = (await trials.run([{ sets: [], k, seeds: SEEDS, until }])) as [TrialOutcome];
   return withMissesOfRun(own, scenario);
 }

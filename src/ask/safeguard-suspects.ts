@@ -16,6 +16,7 @@ export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Su
   [
     ...breakers(scenario, result),
     ...healthChecks(scenario, result),
+    ...restarts(scenario, result),
     ...catchingUp(scenario, result),
     ...warmingUp(scenario, result),
   ].map((suspect) => ({ faults: [], incidents: [], isSafeguard: true, ...suspect }));
@@ -42,6 +43,16 @@ const healthChecks = ({ services = {} }: Scenario, result: Result) =>
     return health.needs === undefined || sinceMs === undefined
       ? []
       : { name: `the call to ${serviceOf(health.needs)} in the health checks of ${name}`, sets, sinceMs };
+  });
+
+/** A liveness probe restarts servers that only wait for another part. */
+const restarts = ({ services = {} }: Scenario, result: Result) =>
+  Object.entries(services).flatMap(([name, { health }]) => {
+    const sinceMs = firstMs(result, "mask", name);
+    const sets = [`services.${name}.health.restart=false`];
+    return !health.restart || sinceMs === undefined
+      ? []
+      : { name: `the restart of servers of ${name} by their health checks`, sets, sinceMs };
   });
 
 const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Result) =>

@@ -4,16 +4,16 @@ import { listText } from "../result/listed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
+import { sameGroup } from "./causes.ts";
 import { undecidedIn } from "./doubts.ts";
 import { type Why, type Without, why } from "./find-causes.ts";
-import { withMissesOfRun } from "./losses.ts";
 import { reducedHarms } from "./outcome.ts";
 import type { Suspect } from "./suspects.ts";
 import { type Trials, unlessRunLimit } from "./trials.ts";
 
 /** The causes among the run's findings, then goals that none of them explains. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const found = await withCompleteRuns(trials, scenario, await why(trials, scenario));
+  const found = await why(trials, scenario);
   const { own, result, suspects, causes } = found;
   const tries = [
     ...triesOf(found),
@@ -43,6 +43,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ofRun.some(
       (one) => one.kind === "ofRun" && one.finding.kind === "cause" && one.finding.missed.includes(goal),
     );
+  // The search with one seed may have found causes without which other seeds still miss a goal.
+  const unconfirmed = causes.flatMap(({ goal, ways: [way] }) => {
+    const run = way && found.without.find((one) => sameGroup(one.suspects, way));
+    const isNamed = ofRun.some(
+      (one) => one.kind === "ofRun" && "goals" in one.finding && one.finding.goals.includes(goal),
+    );
+    return run?.outcome.stateOf(goal) === "edge" && !isNamed
+      ? [{ kind: "sometimesAnyway", all: [goal], tried: wordsOf(suspects, run.suspects) } as const]
+      : [];
+  });
   return {
     tone: "bad",
     findings: [
@@ -54,6 +64,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         ),
       },
       { kind: "perhapsAnyway", all: close.filter((goal) => !isTold(goal)) },
+      ...unconfirmed,
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       growingIn(result, own.goalsThatAre("missed")),
       ...edge,
@@ -67,14 +78,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       },
     },
   };
-}
-
-/** Unchanged runs end early once a goal is missed. But a run without a suspect compares only with a complete run of its own seed. */
-async function withCompleteRuns(trials: Trials, scenario: Scenario, found: Why): Promise<Why> {
-  const { own, without } = found;
-  if (!own.isShort || without.length === 0 || own.peopleBySeed.length >= SEEDS) return found;
-  const complete = await trials.runIfAffordable({ sets: [], k: own.trial.k, seeds: SEEDS });
-  return complete === undefined ? found : { ...found, own: withMissesOfRun(complete, scenario) };
 }
 
 /** The unchanged run, then those without suspects. */

@@ -14,7 +14,7 @@ const more = z.strictObject({
   tooFew: z.number(),
 });
 
-/** Goals that some seeds clearly miss, the number of such runs among all runs, and the seed of one of them. */
+/** Goals that some seeds clearly miss, the number of runs that are beyond their limits among all runs, and the seed of a clear miss. */
 export const missedByChanceSchema = z.strictObject({
   goals: z.array(z.string()),
   runs: z.number(),
@@ -31,6 +31,8 @@ export const cureSchema = z.strictObject({
   missed: z.array(z.string()).optional(),
   /** Ids of missed goals that it meets with the run's seed, but not with all others. */
   unconfirmedGoals: z.array(z.string()).optional(),
+  /** Ids of goals that it misses with all seeds that were tried, but too narrowly for one run to be sure. */
+  probablyMissed: z.array(z.string()).optional(),
   missedByChance: missedByChanceSchema.optional(),
   /** Why a longer run with it would fare worse: "messages of jobs wait longer and longer, ...". */
   unsettled: z.string().optional(),

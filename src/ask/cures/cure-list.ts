@@ -210,7 +210,9 @@ export function cureRecord(
     ...unsure.filter((goal) => !unconfirmedGoals.includes(goal)),
   ];
   const others = outcome.beside(own).filter(({ seed }) => seed !== outcome.replications[0]?.seed);
+  const probablyMissed = outcome.goalsThatAre("missed").filter((goal) => !outcome.missedInRun.includes(goal));
   const cure: Cure = {
+    ...(probablyMissed.length > 0 && { probablyMissed }),
     ...(others.length > 0 && { others }),
     ...(unconfirmedGoals.length > 0 && { unconfirmedGoals }),
     ...{

@@ -529,6 +529,8 @@ export class MessageQueue extends QueueCounts {
     ) {
       this.acked++;
       if (tries > 0) this.recovered++;
+      // The message leaves the ring now, but it ages until the partner has answered.
+      if (partner !== undefined) this.peakAgeMs = Math.max(this.peakAgeMs, atMs - ring.publishedMs(number));
       const { brokers } = this;
       brokers?.acknowledge(ring.partition(number), message, ring.publishedMs(number), atMs, nowMs);
     } else if (tries >= options.retries) {

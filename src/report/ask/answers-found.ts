@@ -36,7 +36,12 @@ export function triesTable(tries: readonly Tried[]) {
   const unansweredCount = ({ people }: Tried) => total(people.unanswered);
   const columns: readonly (readonly [name: string, cell: (attempt: Tried) => string | Markup])[] = [
     ["run", ({ what }) => what],
-    ["seeds", ({ seeds }) => countLabel(seeds.length)],
+    // Runs that ended once a goal was missed have no counts.
+    [
+      "seeds",
+      ({ seeds, bySeed = seeds }) =>
+        `${countLabel(seeds.length)}${bySeed.length < seeds.length ? ` (${bySeed.length} counted)` : ""}`,
+    ],
     [
       "no answer",
       // A bar needs another bar to compare with.

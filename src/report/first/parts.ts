@@ -1,9 +1,18 @@
-import { max, maxIndex } from "d3-array";
+import { maxIndex } from "d3-array";
 import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
 import { familyWord, partLabel } from "../../result/first/words.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
-import { capitalised, constant, msg, type Sentence, sumAt, times, withText } from "../../result/message.ts";
+import {
+  capitalised,
+  constant,
+  msg,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  times,
+  withText,
+} from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
@@ -53,6 +62,8 @@ export function parts(view: View): Markup | null {
       ...refusers,
       ...full
         .filter((room) => !isOnlyRejecting(result, room))
+        // After "the pool from a to b", another name would read as a third end.
+        .sort((a, b) => Number(a.load.kind.family === "calls") - Number(b.load.kind.family === "calls"))
         .map(
           (room) =>
             `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room).name}`,
@@ -73,7 +84,7 @@ export function parts(view: View): Markup | null {
     return [
       html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${more}</bdi></small>`,
       barOf(
-        isLateByOtherCause(result, room) ? peakOf(room) : room.full.value,
+        showsPeak(result, room) ? Math.min(1, peakOf(result, room).value) : room.full.value,
         hasNoHeadroom(room) ? "full" : "did",
         true,
       ),
@@ -123,44 +134,48 @@ function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { nam
       };
 }
 
-/** Whether messages of a queue were late, although its consumers could have handled all new ones in time. Headroom would then mislead. */
-const isLateByOtherCause = (result: Result, { full, load }: Headroom): boolean =>
+const isLate = (result: Result, name: string): boolean =>
+  lateQueues(result).some(({ queue }) => queue === name);
+
+/**
+ * Whether the headroom of a queue that keeps up would mislead: its messages were late for another reason, or its consumers call a part, which
+ * may be full first.
+ */
+const showsPeak = (result: Result, { full, load }: Headroom): boolean =>
   load.kind.mayLag !== undefined &&
   full.value < FULL &&
   !isGrowing(result, { load }) &&
-  lateQueues(result).some(({ queue }) => queue === load.name);
+  (isLate(result, load.name) || scenarioValue(result, "queues", load.name, "calls") !== undefined);
 
-const peakOf = ({ load }: Headroom): number => Math.min(1, max(load.full, (share) => share) ?? 0);
+/** The load in a part's busiest window. */
+const peakOf = (result: Result, { load: { kind, part, metric, full } }: Headroom): SourcedNumber =>
+  sumAt(
+    result,
+    "series",
+    "parts",
+    kind.family,
+    part,
+    metric,
+    maxIndex(full, (share) => share),
+  );
 
 /** "100 % busy for 40 s", "62 % busy, averaged over 40 s" */
 function busy(result: Result, room: Headroom): Sentence {
   const { full, lost, load, span } = room;
   const timeOf = (windows: number) =>
     withText(times(constant(windows), sumAt(result, "series", "partWindowMs")), durationText);
-  if (isLateByOtherCause(result, room)) {
-    const { kind, part, metric } = load;
-    const peak = sumAt(
-      result,
-      "series",
-      "parts",
-      kind.family,
-      part,
-      metric,
-      maxIndex(load.full, (one) => one),
-    );
+  const spilled = result.books?.[load.name]?.spilled ? "; the queue spilled messages to disks" : "";
+  if (showsPeak(result, room)) {
+    const peak = withText(peakOf(result, room), (value) => percentText(Math.min(1, value), 2));
     const how = result.books?.[load.name]?.late === 0 ? "lost" : "late";
-    return msg`up to ${withText(peak, (value) => percentText(Math.min(1, value), 2))} busy; some messages were ${how}`;
+    return msg`up to ${peak} busy${isLate(result, load.name) ? `; some messages were ${how}` : spilled}`;
   }
   const isFull = full.value >= FULL;
   const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
-  // Consumers get slower when the part that they call gets busier.
-  const called = scenarioValue(result, "queues", load.name, "calls");
-  const ifCalled = typeof called === "string" ? msg`, as long as ${{ name: called }} keeps up` : [];
-  const spilled = result.books?.[load.name]?.spilled ? "; the queue spilled messages to disks" : "";
   if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
     return isFull || isGrowing(result, { load })
       ? [withText(full, () => "fell behind")]
-      : msg`at ${share} of the load at which messages become late${ifCalled}${spilled}`;
+      : msg`at ${share} of the load at which messages become late${spilled}`;
   // A single server may be full and reject requests.
   const hasServers = Number(scenarioValue(result, "services", load.name, "servers")) > 1;
   const ofAll = !isFull && lost > 0 && hasServers ? " and all servers" : "";

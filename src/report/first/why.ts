@@ -261,7 +261,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(plus(left, constant(endangered)), countText)}`;
     if (open.length === 0 || (goals.length === 0 && comparison.effect === "none"))
       return msg`${met.some(({ id }) => comparison.closeGoals.includes(id)) ? "probably " : ""}${withText(left, goalsText)}`;
-    const likely = [...(rerun?.missed ?? []), ...(comparison.missedByOthers ?? [])];
+    const likely = [...(rerun?.missed ?? []), ...(comparison.probablyMissed ?? [])];
     if (open.every((id) => likely.includes(id))) return msg`probably ${withText(left, countText)}`;
     return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(left, countText)}`;
   }

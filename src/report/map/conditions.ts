@@ -25,7 +25,11 @@ export class Conditions {
   /** The copies of each set. */
   readonly #copies = new Map<string, string[]>();
 
-  constructor(result: Pick<Result, "series" | "timeline" | "incidents">) {
+  /** @param serversOf words for a fault that hit only some servers. Its own text would read as that of the whole service */
+  constructor(
+    result: Pick<Result, "series" | "timeline" | "incidents">,
+    serversOf: (incident: NonNullable<Result["incidents"]>[number]) => string | undefined = () => undefined,
+  ) {
     this.#result = result;
     const add = <T>(map: Map<string, T[]>, key: string, value: T): void => {
       const known = map.get(key);
@@ -39,10 +43,13 @@ export class Conditions {
     for (const { kind, part, atMs, untilMs, text } of result.timeline) {
       if (kind === "fault") {
         // The reason, "line cut (fibre broken)", is in the table of faults. A fault may name several parts: "set-01, set-02".
+        const incident = result.incidents?.find(
+          (one) => one.part === part && one.atMs === atMs && one.text === text,
+        );
         const fault = {
           fromMs: atMs,
           toMs: endMsOf(result, { part, atMs, untilMs }) ?? Infinity,
-          text: text.replace(/ \([^()]*\)$/, ""),
+          text: (incident && serversOf(incident)) ?? text.replace(/ \([^()]*\)$/, ""),
         };
         for (const name of part.split(", ")) add(this.#faults, name, fault);
       }

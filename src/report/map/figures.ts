@@ -1,3 +1,4 @@
+import { faultyServersText } from "../../result/first/fault-words.ts";
 import { rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -94,7 +95,7 @@ export class MapFigures {
         return [step, windows];
       }),
     );
-    this.#conditions = new Conditions(result);
+    this.#conditions = new Conditions(result, (incident) => faultyServersText(result, incident));
     this.#hasLimits = Object.values(result.series.parts.sets ?? {}).some(({ utilisation = [] }) =>
       utilisation.some((busy) => (busy ?? 0) > 0),
     );

@@ -97,6 +97,8 @@ const LISTED = {
   anyway: (all) => `Even without the cause, ${goals(all)} would have been missed.`,
   /** Goals on which seeds disagree without the causes that were found. */
   perhapsAnyway: (all) => `Too close to call without the cause: ${goals(all)}.`,
+  /** Goals on which seeds disagree without all their suspects. */
+  sometimesAnyway: (all, change) => `Even ${change}, ${goals(all)} may be missed.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */

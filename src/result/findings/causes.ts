@@ -398,8 +398,13 @@ function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tri
   const splits = new Map(
     changes.map((change) => {
       const split = splitOf(result, change, changes);
-      // Of several faults, some may be needless.
-      return [change, split && (split.rest.length === 1 || !causeBy(change).isAmbiguous) ? split : undefined];
+      if (split === undefined) return [change, undefined];
+      // Of several faults, some may be needless. A part of two groups is no cause of its own.
+      const isClear =
+        (split.rest.length === 1 || !causeBy(change).isAmbiguous) &&
+        (split.main.goals.length > 0 ||
+          changes.every((other) => other === change || !isWithin(split.main.rerun, other.rerun)));
+      return [change, isClear ? split : undefined];
     }),
   );
   const told = changes.filter((change) => ![...splits.values()].some((one) => one?.others.includes(change)));

@@ -11,8 +11,10 @@ export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
 
 /** The goals that other seeds miss, although the run itself does not. */
 export function chanceText(result: Result): Sentence {
-  const { goals = [], seed = "" } = result.missedByChance ?? {};
+  const { goals = [], seed = "", runs, of } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
+  if (runs === of)
+    return msg`More runs give a verdict: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use ${{ name: `--seed=${seed}` }}.`;
   return msg`Chance decides: the scenario misses ${which} in ${unluckyRunsText(result)}. To see such a run and its causes, use ${{ name: `--seed=${seed}` }}.`;
 }
 

@@ -54,8 +54,8 @@ export interface Comparison extends Change {
   readonly doubt?: Pick<Change, "before" | "after">;
   /** Ids of goals that it meets with the run's seed, but not with another one. */
   readonly unconfirmedGoals?: readonly string[];
-  /** Ids of goals that it misses with all other seeds. */
-  readonly missedByOthers?: readonly string[];
+  /** Ids of goals that it misses with all seeds that were tried. */
+  readonly probablyMissed?: readonly string[];
   /** Late and missing messages, if the change leaves more of them or only makes missing ones late, and is told by something else. */
   readonly moreLate?: Change;
   /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
@@ -123,10 +123,11 @@ function knownCount(
 export function compareCure(result: Result, at: number): Comparison | undefined {
   const cure = result.cures?.[at];
   if (cure?.unansweredBy === undefined) return undefined;
-  const { set, closeGoals = [], others = [], unconfirmedGoals } = cure;
+  const { set, closeGoals = [], others = [], unconfirmedGoals, probablyMissed = [] } = cure;
   const comparison = {
     ...compare(result, accountOfCure(result, at), set, true, cure.refuses),
     closeGoals,
+    probablyMissed,
     ...(unconfirmedGoals && { unconfirmedGoals }),
   };
   return confirmed(
@@ -208,8 +209,9 @@ function confirmed(
     worse,
     isConfirmed,
     otherSeeds: others.length,
-    missedByOthers: (others[0]?.missed ?? []).filter((id) =>
-      others.every(({ missed }) => missed?.includes(id)),
+    // The seeds of a goal that the run's seed meets may have been chosen for missing it.
+    probablyMissed: (others[0]?.missed ?? []).filter(
+      (id) => !unconfirmedGoals.includes(id) && others.every(({ missed }) => missed?.includes(id)),
     ),
     unconfirmedGoals,
     ...(doubt && { doubt }),

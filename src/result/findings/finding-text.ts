@@ -216,6 +216,10 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
   if (finding.isStandstill) sentences.push(["Nearly all others had to wait until the outage was over."]);
   if (finding.stalledUntilMs !== undefined)
     sentences.push(msg`Hardly any answer came until ${withTimeText(result, finding.stalledUntilMs)}.`);
+  if (finding.later !== undefined)
+    sentences.push(
+      msg`After that, ${count(finding.later.count)} more ${kinds(result, steps)} went unanswered until ${withTimeText(result, finding.later.untilMs)}.`,
+    );
   if (earlier !== undefined)
     sentences.push(
       msg`Earlier, ${count(earlier.count)} ${kinds(result, steps)} had gone unanswered, the first at ${withTimeText(result, earlier.fromMs)}.`,

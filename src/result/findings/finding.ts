@@ -63,6 +63,8 @@ export type Finding = {
         readonly toMs: SourcedNumber;
         readonly share: SourcedNumber;
       };
+      /** Unanswered `steps` that follow the last spell without a break, and their end. */
+      readonly later?: { readonly count: SourcedNumber; readonly untilMs: SourcedNumber };
       /** The last seconds of the traffic and their share of unanswered `steps`, if the outage has only eased. */
       readonly rest?: { readonly forMs: SourcedNumber; readonly share: SourcedNumber };
     }

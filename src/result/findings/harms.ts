@@ -275,22 +275,28 @@ function isBelowBeforeFaults(result: Result, { steps }: { steps?: unknown }, goo
 /** A run misses a goal by far if it loses this many times the requests that the goal allows. */
 const FAR = 3;
 
+const isMissedByFar = ({ figure, value, min }: Goal): boolean =>
+  figure === "availability" && value !== null && min !== null && value < min && 1 - value >= FAR * (1 - min);
+
 /** The reason that all undecided goals share. */
 function whyUndecided(goals: readonly Goal[]): string | undefined {
   const open = goals.filter(({ isKept }) => isKept === null);
   const them = open.length === 1 ? "it" : "them";
-  const reasons = open.map(({ id, unsettled, between, figure, value, min, max, text }) => {
+  const reasons = open.map((goal) => {
+    const { id, unsettled, between, figure, value, min, max, text } = goal;
     if (unsettled !== undefined)
       return open.length === 1 ? unsettled.replace(`“${id}” is`, "it is") : unsettled;
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
-    const isFar = figure === "availability" && min !== null && 1 - value >= FAR * (1 - min) && !isWithin;
-    if (isFar) return `this run misses ${them} by far, but has too few requests to be sure`;
+    if (isMissedByFar(goal)) return `this run misses ${them} by far, but has too few requests to be sure`;
     return `this run ${isWithin ? "meets" : "misses"} ${them}${!isWithin && text.includes(NO_ANSWER_COUNTS) ? " (unanswered requests count as too slow)" : ""}, but one with other random numbers may not`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
-  return reasons.length > 0 && reasons.every((why) => /(random numbers may not|to be sure)$/.test(why ?? ""))
+  const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);
+  if (far.length > 0)
+    return `one run is not enough to be sure, although this run misses ${goalsText(far)} by far`;
+  return reasons.length > 0 && reasons.every((why) => why?.endsWith("random numbers may not"))
     ? "chance may decide them"
     : undefined;
 }

@@ -73,6 +73,7 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
     ...restOf(result, times),
     ...peakIn(result, times),
     ...earlierLosses(result, times),
+    ...laterLosses(result, times),
     ...standstillIn(result, times),
   };
 }
@@ -108,6 +109,26 @@ function earlierLosses(
   const first = endsByWindow(result, steps)[0].findIndex((lost) => lost > 0);
   return { earlier: { count: lostUntil(beginMs), fromMs: startOf(result, "stepWindowMs", first) } };
 }
+
+/** After a collapse, fewer requests may keep failing for a while. A goal on recovery counts that time, too. */
+function laterLosses(
+  result: Result,
+  { steps, spells, isOpenEnded }: Omit<Times, "hardHit">,
+): Pick<FindingOf<"unanswered">, "later"> {
+  const [lost] = endsByWindow(result, steps);
+  const from = windowAt(result, spells.at(-1)?.toMs.value ?? Number.POSITIVE_INFINITY);
+  const gap = GAP_MS / result.series.stepWindowMs;
+  let to = from;
+  while (lost.slice(to, to + gap).some((count) => count > 0)) to++;
+  const untilMs = startOf(result, "stepWindowMs", to);
+  if (isOpenEnded || to === from || untilMs.value >= result.clock.toMs - GAP_MS) return {};
+  const count = steps.map((step) => lostIn(result, step, [from, to])).reduce(plus);
+  const isLong = (to - from) * result.series.stepWindowMs >= REST_MS;
+  return isLong && count.value >= REPORTED_MIN * result.scale.k ? { later: { count, untilMs } } : {};
+}
+
+/** Losses have ended once there are none for this long [ms]. */
+const GAP_MS = 5000;
 
 function peakIn(
   result: Result,

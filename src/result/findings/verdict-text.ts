@@ -47,15 +47,15 @@ export function verdictText(
 ): string {
   const { clear, close, unconfirmed } = byCertainty(met, comparison);
   const verbs = VERBS[of];
-  const { missedByOthers = [] } = comparison;
+  const { probablyMissed = [] } = comparison;
   const clauses = (
     [
       [verbs.clear, clear],
       [verbs.close, close],
       [verbs.unconfirmed, unconfirmed],
       ["still misses *", missed],
-      ["probably misses *", undecided.filter((id) => missedByOthers.includes(id))],
-      ["may still miss *", undecided.filter((id) => !missedByOthers.includes(id))],
+      ["probably misses *", undecided.filter((id) => probablyMissed.includes(id))],
+      ["may still miss *", undecided.filter((id) => !probablyMissed.includes(id))],
       ["newly misses *", broken],
     ] as const
   )

@@ -237,6 +237,13 @@ export function faultClause(result: Result, incident: Incident): string {
   return past.replace(/\bwas\b/g, "were").replace("*", () => `${hit} ${unit}s of ${label}`);
 }
 
+/** "1 slow server", "2 failing shards"; undefined if the fault hit the whole part. */
+export function faultyServersText(result: Result, incident: Incident): string | undefined {
+  const { hit } = serversHit(result, incident) ?? {};
+  const { one, many } = faultWordsIn(result, incident);
+  return hit === undefined ? undefined : `${hit} ${hit === 1 ? one : many}`;
+}
+
 /** The servers that a fault hit: "1 of 4 servers of node"; undefined if it hit the whole part. */
 export function serversHitText(result: Result, incident: Incident): string | undefined {
   const { hit, of, unit } = serversHit(result, incident) ?? {};

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { first } from "../../../src/report/first/first.ts";
+import { busiestMap } from "../../../src/report/map/map-section.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import { steady } from "../../ask/small-system.ts";
 import { resultOf } from "../../result/findings/claims-of.ts";
@@ -28,4 +29,13 @@ queues: {mails: {consumers: {all: 4}, calls: smtp, failure: 0%, retries: 1}}
 partners: {smtp: {serviceTime: 100ms}}
 faults: [{kind: grayPartner, partner: smtp, failures: 100%, at: 10s, for: 10s}]`);
   expect(page).toMatch(/mails queue, consumers up to \d+ % busy; some messages were lost/);
+});
+
+test("The map does not show the fault of one server as that of its service.", async () => {
+  const result = await resultOf(`client: {retries: 0}
+traffic: {get: ${steady(50)}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 5, threads: 10, does: [wait: 5ms]}}
+faults: [{kind: grayService, service: web, servers: 1, failures: 50%, at: 10s, for: 30s}]`);
+  expect(busiestMap(result).text).toContain("1 failing server");
 });

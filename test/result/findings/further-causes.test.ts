@@ -175,3 +175,35 @@ budgets:
     ),
   ]);
 });
+
+test("Restarts by a health check are a cause if they prolong an outage, and several servers are not told as one.", async () => {
+  const all = await sentencesOf(`client: {retries: 0, timeout: {wifi: 2s, cellular: 2s}}
+traffic: {get: ${steady(30)}}
+requests: {get: {does: [call: app]}}
+services:
+  app:
+    servers: 3
+    threads: 8
+    health: {every: 2s, timeout: 1s, failures: 3, answeredBy: threads, restart: true}
+    start: {takes: 25s}
+    does: [call: db]
+  db: {threads: none, does: [wait: 4ms]}
+faults: [{kind: grayService, service: db, frozen: true, at: 10s, for: 12s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(all).toContainEqual(matching(/^Cause: the restart of servers of app by their health checks\. /));
+  expect(all).toContainEqual(matching(/ Servers of app fail their health checks, and are restarted/));
+});
+
+test("Fewer losses that follow an outage without a break have an end of their own.", async () => {
+  const [first] = await sentencesOf(
+    `client: {retries: 0}
+traffic: {get: {background: [{from: 0s, to: 200s, rate: 40/s}]}}
+requests: {get: {does: [call: bank]}}
+partners: {bank: {serviceTime: 20ms}}
+faults:
+  - {kind: grayPartner, partner: bank, failures: 100%, at: 10s, for: 100s}
+  - {kind: grayPartner, partner: bank, failures: 8%, at: 110s, for: 40s}`,
+    "to: 200s, drain: 10s",
+  );
+  expect(first).toMatch(/ After that, \d+ more get requests went unanswered until 12:02:(29|30)\./);
+});

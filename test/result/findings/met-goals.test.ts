@@ -72,3 +72,33 @@ budgets: [{id: up, figure: availability, min: 99%}]`);
   );
   expect(await refuted(answer)).toEqual([]);
 });
+
+test("If all other seeds miss a goal that one run leaves undecided, chance is not said to decide it.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 0}
+traffic: {query: {background: [{from: 0s, to: 180s, rate: 30/s}]}}
+requests: {query: {does: [call: web]}}
+services:
+  web: {threads: 40, does: [call: ranker], calls: {ranker: {timeout: 500ms, retries: 1}}}
+  ranker: {threads: 20, does: [wait: 25ms]}
+faults: [{kind: degradeCalls, from: web, to: ranker, loss: 16%, at: 100s, for: 35s}]
+budgets: [{id: up, figure: availability, min: 99.9%}]`,
+    "to: 180s, drain: 10s",
+  );
+  expect(all).toContainEqual(matching(/^Goal undecided: up, because this run misses it by far, /));
+  expect(all).toContainEqual(
+    matching(/^More runs give a verdict: the scenario misses the goal “up” in 20 of 20 runs\./),
+  );
+});
+
+test("A goal on the age of messages counts the time for which a partner works on a message.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {event: ${steady(5)}}
+requests: {event: {does: [publish: hooks]}}
+queues: {hooks: {consumers: {all: 200}, calls: customer, failure: 0%}}
+partners: {customer: {serviceTime: 100ms, timeout: 30s}}
+faults: [{kind: grayPartner, partner: customer, delay: 12s, at: 10s, for: 15s}]
+budgets: [{id: fresh, figure: queueAge, queue: hooks, max: 8s}]`);
+  expect(all).toContainEqual(matching(/ in the queue hooks were not handled within 8 s\.$/));
+  expect(all).toContain("Goal missed: fresh.");
+});

@@ -45,10 +45,15 @@ export function leftOut(result: Result): Moment[] {
 const areRestarted = (result: Result, name: string): boolean =>
   scenarioValue(result, "services", name, "health", "restart") === true;
 
-/** A plural would read as a cascade. The series has means of windows, so the timeline has to agree. */
-const isOneOut = ({ series, timeline }: Result, name: string): boolean =>
-  series.parts.services?.[name]?.serversLeftOut?.every((servers) => (servers ?? 0) <= 1 + 1e-6) === true &&
-  timeline.filter(({ kind, part }) => kind === "mask" && part === name).length === 1;
+/** A plural would read as a cascade. The series has means of windows, so the timeline has to agree. It lacks servers that are restarting. */
+function isOneOut(result: Result, name: string): boolean {
+  const { serversLeftOut } = result.series.parts.services?.[name] ?? {};
+  return (
+    !areRestarted(result, name) &&
+    serversLeftOut?.every((servers) => (servers ?? 0) <= 1 + 1e-6) === true &&
+    result.timeline.filter(({ kind, part }) => kind === "mask" && part === name).length === 1
+  );
+}
 
 /** "Servers of web fail their health checks, and are restarted" */
 export function failedChecksText(result: Result, name: string): Sentence {

@@ -103,7 +103,7 @@ const VERDICTS: readonly Form<Compared>[] = [
     "probably misses (.+)",
     async (compared, list) => {
       const missed = await missedWithOtherSeeds(compared);
-      return areGoals(compared, list, ({ id }) => missed.includes(id));
+      return areGoals(compared, list, (goal) => missed.includes(goal.id) || !isWithin(goal));
     },
   ],
   ["may still miss (.+)", (compared, list) => areGoals(compared, list, (goal) => goal.isKept !== false)],
@@ -312,9 +312,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     "Chance decides(?: another goal, too)?: with this change, (\\d+) of (\\d+) runs missed the goals? (.+)",
     async ({ own, set, simulate }, runs, of, list) => {
       const missed: boolean[] = [];
-      for (let n = 2; n <= Number(of); n++) {
-        const { goals = [] } = await simulate(set, { seed: `${own.seed}/${n}`, k: own.scale.k });
-        missed.push(goals.some(({ id, isKept }) => isKept === false && list.includes(`“${id}”`)));
+      for (let n = 1; n <= Number(of); n++) {
+        const { goals = [] } = await simulate(
+          set,
+          n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k },
+        );
+        const isMissed = (goal: Goal) => goal.isKept === false || (goal.value !== null && !isWithin(goal));
+        missed.push(goals.some((goal) => isMissed(goal) && list.includes(`“${goal.id}”`)));
       }
       const { length } = missed.filter(Boolean);
       return length === Number(runs) || `${length} runs miss it`;

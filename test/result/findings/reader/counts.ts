@@ -206,6 +206,15 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    `After that, ${COUNT} more (.+) went unanswered until ${TIME}`,
+    (own, count, who, until) => {
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" After that, ")) ?? {};
+      const [, end = ""] = [...text.matchAll(new RegExp(` to ${TIME}`, "g"))].at(-1) ?? [];
+      const { lost } = between(own, msAt(own, end), msAt(own, until), kindsIn(own, who));
+      return isNear(count, lost) || `${lost} then`;
+    },
+  ],
+  [
     `At worst, between ${TIME} and ${TIME}, ${SHARE} (.+) went unanswered`,
     (own, from, to, said, who) => {
       const { share } = between(own, msAt(own, from), msAt(own, to), kindsIn(own, who));

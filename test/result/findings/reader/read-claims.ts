@@ -36,7 +36,8 @@ async function verdictsOn(
 ): Promise<Verdict[]> {
   if (question === "when")
     return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
-  if (text.startsWith("Chance decides")) return [await isMissedByChance(own, text, simulate)];
+  if (/^(?:Chance decides|More runs give a verdict)/.test(text))
+    return [await isMissedByChance(own, text, simulate)];
   const [, standby] =
     /^No sufficient fix was found\. Consider a standby for (.+) \(not simulated\)\.$/.exec(text) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
