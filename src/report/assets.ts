@@ -44,6 +44,14 @@ function withoutIndentation(source: string): string {
     .join("\n");
 }
 
+/** Puts each rule on one line. The formatter gives each declaration a line of its own. */
+const compactStyle = (style: string): string =>
+  style
+    .replace(/^([\w-]+): /gm, "$1:")
+    .replaceAll(" {\n", "{")
+    .replaceAll(";\n}", "}")
+    .replaceAll(";\n", ";");
+
 /** Joins modules into one script. They must be in the order of their imports, and import only each other. */
 function joinModules(script: string): string {
   return script.replace(/^import [^;]*;$/gm, "").replace(/^export /gm, "");
@@ -70,7 +78,7 @@ export function readAssets(): Assets {
   const readAll = (files: readonly string[]): string =>
     files.map((file) => withoutIndentation(readFileSync(new URL(file, folder), "utf8"))).join("\n");
   return {
-    style: readAll(STYLES),
+    style: compactStyle(readAll(STYLES)),
     script: `(() => {\n"use strict";\n${withoutIndentation(numberScript())}\n${joinModules(readAll(SCRIPTS))}\n})();`,
   };
 }

@@ -189,7 +189,7 @@ function harmMarkup(
     fault && isAlikeWithout(result, fault, harm)
       ? html`<small>about as many in a run without it</small>`
       : null;
-  return html`<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}${note}`;
+  return html`${harm.harm.kind === "slow" ? "at least " : null}<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}${note}`;
 }
 
 /** Whether a run without only this fault saves hardly any of the harm of its time. Another fault may be enough for it, so the fault is not called harmless. */

@@ -156,7 +156,7 @@ function confirmedText({ isOfCause, isOfSeveral, isOfFirst, hasOpenGoal }: Findi
   return hasOpenGoal ? "the gain" : "this";
 }
 
-const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");
+export const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");
 
 /** Follows the count of late messages, which includes the missing ones. */
 function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {

@@ -29,10 +29,10 @@ import { clauseOf, smallestOf } from "./causes.ts";
 import { stillDegradedText } from "./caveat.ts";
 import { unluckyRunsText } from "./chance-text.ts";
 import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
-import { count, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
+import { count, inNumber, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
 import { unfinishedUpdateText } from "./cut-off.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { areAlike, metText } from "./finding-text.ts";
+import { areAlike, metText, wasWere } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 import { idleFaultText } from "./idle-fault.ts";
 import { endOfRushes } from "./outlasted.ts";
@@ -172,8 +172,8 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       return hasPackets(result)
         ? [msg`${count(finding.count)} payments came late`]
         : [
-            msg`${count(finding.count)} messages in the queue ${{ name: partLabel(result, finding.queue) }} were ${how}`,
-            msg`${count(all)} messages were ${all.value === finding.count.value ? how : lateWords(result)}`,
+            msg`${count(finding.count)} ${inNumber(finding.count, ["messages"])} in the queue ${{ name: partLabel(result, finding.queue) }} ${wasWere(finding.count)} ${how}`,
+            msg`${count(all)} ${inNumber(all, ["messages"])} ${wasWere(all)} ${all.value === finding.count.value ? how : lateWords(result)}`,
           ];
     }
     case "twice":

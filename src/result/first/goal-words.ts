@@ -362,7 +362,7 @@ function failingLater(context: GoalContext): Sentence | undefined {
 }
 
 /** Seconds after a recovery in which a failure would surprise a reader. */
-const LATER = { from: 3, to: 30 };
+const LATER = { from: 3, to: 60 };
 
 /** A few unanswered requests raise a mean by far. */
 function unansweredText({ goal }: GoalContext): Sentence {

@@ -241,6 +241,14 @@ export const COUNTS: readonly Form<Json>[] = [
       ) || "no such call fails",
   ],
   [
+    "But requests still failed after the limit of the goal “(.+)”, which counts them when they are sent",
+    (own, id) => {
+      const limitMs = own.goals?.find((goal) => goal.id === id)?.max ?? 0;
+      const sinceMs = Math.max(...(own.incidents ?? []).map(({ atMs }) => atMs));
+      return between(own, sinceMs + limitMs, Number.POSITIVE_INFINITY).lost > 0 || "none fails then";
+    },
+  ],
+  [
     String.raw`But this assumes that \S+ recognises ${COUNT} repeated messages from the queue (\S+)`,
     ({ books }, count, queue) => isNear(count, books?.[queue]?.duplicatesStopped ?? 0) || "another count",
   ],
