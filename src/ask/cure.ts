@@ -249,11 +249,10 @@ function triedBeside({ tried, partial }: CureList, cures: readonly Found[]): str
 }
 
 /** Changes that are advised only together with another one, with the harm that they do alone. The other change would seem needless. */
-const rejectedParts = ({ tried }: CureList, cures: readonly Found[]): string[] =>
-  [...tried].filter((text) => {
-    const [, what] = /^(.+) \([^()]+\)$/.exec(text) ?? [];
-    return what !== undefined && cures.some(({ cure }) => cure.what?.endsWith(`, and ${what}`));
-  });
+const rejectedParts = ({ rejected }: CureList, cures: readonly Found[]): string[] =>
+  [...rejected].flatMap(([what, text]) =>
+    cures.some(({ cure }) => cure.what?.endsWith(` and ${what}`)) ? [text] : [],
+  );
 
 /** A change brings goals closer if it leaves less than this share of their distance from their limits. */
 const CLOSER = 0.95;
@@ -384,7 +383,7 @@ async function addTogether(
   list.add(
     outcome,
     {
-      what: both.map(wordsOf).join(", and "),
+      what: changesText(both.map((one) => ({ what: wordsOf(one) }))),
       more: both.flatMap(({ more }) => more),
       ...(condition && { condition }),
       ...(cost > 0 && { cost }),

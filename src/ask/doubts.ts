@@ -107,12 +107,12 @@ export function missedByChanceIn(all: TrialOutcome, goals: readonly string[]): R
     .filter(({ missed }) => missed.length > 0);
   const missedGoals = goals.filter((id) => unlucky.some(({ missed }) => missed.includes(id)));
   // A run that is too close to call must not count as one that meets the goal.
-  const isBeyond = (run: number) =>
+  const missesAny = (run: number) =>
     [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => missedGoals.includes(id));
   return (
     unlucky[0] && {
       goals: missedGoals,
-      runs: all.replications.filter((_, run) => isBeyond(run)).length,
+      runs: all.replications.filter((_, run) => missesAny(run)).length,
       of: all.replications.length,
       seed: unlucky[0].seed,
     }

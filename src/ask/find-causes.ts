@@ -86,7 +86,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       const together = await withoutAlike([isFault, isAction, isBurst, isSize]);
       without.push(...together);
       const helping = together.flatMap(({ suspects: group, helps }) => (helps ? [group] : []));
-      without.push(...(await withEachBack(helping, k)), ...(await withoutAggravations(k)));
+      without.push(...(await withEachBack(helping, k)), ...(await withoutBurstsOrActions(k)));
       return { own: as, result, suspects, causes, without, innocent };
     }
     const sparing = await mostHarmfulSuspect();
@@ -116,7 +116,14 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
   const ofChanges = [...without, ...harmful]
     .map((run) => run.suspects)
     .filter((group) => !group.some((i) => suspects[i]?.isMore));
-  without.push(...(await withEachBack(ofChanges, asked)), ...(await withoutAggravations(asked)));
+  without.push(...(await withEachBack(ofChanges, asked)), ...(await withoutBurstsOrActions(asked)));
+  for (const { suspects: group } of [...without]) {
+    // The sizes of a group may do nearly all by themselves.
+    const sizes = group.filter((i) => suspects[i]?.isMore);
+    const isNew = sizes.length > 0 && !without.some((run) => sameGroup(run.suspects, sizes));
+    const outcome = isNew ? await affordableWithout(sizes, asked) : undefined;
+    if (outcome !== undefined) without.push({ suspects: sizes, outcome });
+  }
   return { own, result, suspects, causes, without, innocent };
 
   /**
@@ -197,7 +204,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
   }
 
   /** Runs without a burst that leave no losses, or without an operator's change that leave under half, although the faults stay. A fault alone would then be half of the cause. */
-  async function withoutAggravations(scale: number): Promise<Without[]> {
+  async function withoutBurstsOrActions(scale: number): Promise<Without[]> {
     const lost = own.people("unanswered");
     if (!own.isShort || lost < REPORTED_MIN * scale || !suspects.some(isFault)) return [];
     const untried = [isBurst, isAction].flatMap((isOfKind) =>

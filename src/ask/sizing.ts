@@ -20,7 +20,7 @@ import { missingTimeouts } from "./setting-changes/blocking-calls.ts";
 import { isDatabase } from "./setting-changes/essential-work.ts";
 import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "./setting-changes/trouble.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "./spared.ts";
-import { RunLimitError, type Trials } from "./trials.ts";
+import { RunLimitError, type Trials, unlessRunLimit } from "./trials.ts";
 
 /** Factors by which sizes are enlarged: the second if the first does not help. */
 export const [MORE, MOST] = [4, 16];
@@ -98,7 +98,7 @@ interface Closeness {
 const [GUESSED, CONFIRMED] = [1.1, 2];
 
 /** Factor on a size that meets the goals, but is saturated at the end of a run. */
-const ROOMY = 1.25;
+const WITH_HEADROOM = 1.25;
 
 interface Least {
   readonly levers: readonly Lever[];
@@ -127,8 +127,15 @@ export class Sizing {
 
   /** Enlarged sizes as a cure records them. */
   inWords(more: Cure["more"]): Pick<Cure, "more" | "what"> {
-    const all = [...this.timeouts.map(({ what }) => what), plainText(sizesText(more))];
-    return all.length === 1 ? { more } : { more, what: all.join(", and ") };
+    const isMinimum = (size: Cure["more"][number]) =>
+      Object.entries(this.scenario.services ?? {}).some(
+        ([name, { scaling }]) => size.what === `servers of ${name}` && scaling?.min === size.from,
+      );
+    if (this.timeouts.length === 0 && !more.some(isMinimum)) return { more };
+    const sizes = more.map(
+      (size) => `${isMinimum(size) ? "a minimum of " : ""}${plainText(sizesText([size]))}`,
+    );
+    return { more, what: [...this.timeouts.map(({ what }) => what), ...sizes].join(", and ") };
   }
 
   keeps(outcome: TrialOutcome, goals: readonly string[]): boolean {
@@ -260,9 +267,9 @@ export class Sizing {
     await untilTooMany(async () => {
       if (safe > enough && (await isEnough(safe))) enough = safe;
       // The calculation knows no faults. A size that stays saturated meets its goals only in a short run.
-      const roomy = Math.min(MOST, ROOMY * enough);
+      const larger = Math.min(MOST, WITH_HEADROOM * enough);
       const isSaturatedAt = (x: number) => outcomes.get(x)?.isEverSaturatedAtEnd;
-      if (isSaturatedAt(enough) && (await isEnough(roomy)) && !isSaturatedAt(roomy)) enough = roomy;
+      if (isSaturatedAt(enough) && (await isEnough(larger)) && !isSaturatedAt(larger)) enough = larger;
     });
     return { levers: way.levers, factor: enough, tooFew, outcome: outcomes.get(enough) as TrialOutcome };
   }
@@ -337,13 +344,7 @@ export class Sizing {
 }
 
 /** Ends a search without an error when no more runs are allowed. */
-async function untilTooMany(search: () => Promise<unknown>): Promise<void> {
-  try {
-    await search();
-  } catch (error) {
-    if (!(error instanceof RunLimitError)) throw error;
-  }
-}
+const untilTooMany = (search: () => Promise<unknown>) => search().catch(unlessRunLimit);
 
 /** The smallest groups of sizes that meet goals if enlarged by a factor. */
 export async function resizeFixes(

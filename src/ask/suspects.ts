@@ -87,7 +87,7 @@ export function faultsUnderSuspicion(
 }
 
 /** Enlarged by this factor, a part has more capacity than it can use. */
-const ROOMY = 10;
+const AMPLE = 10;
 
 /**
  * Bottlenecks as suspects: each is enlarged.
@@ -104,7 +104,7 @@ export function partsUnderSuspicion(
     (ways) => ways.find(({ key }) => key !== "sets.count") ?? ways[0] ?? [],
   );
   return [...new Set(usual)].flatMap((lever) => {
-    const sets = resizeOverrides(scenario, lever, ROOMY * lever.count);
+    const sets = resizeOverrides(scenario, lever, AMPLE * lever.count);
     if (sets.length === 0) return [];
     // Consumers without a partition have nothing to do.
     const partitions = sizeParametersOf(scenario).find(
@@ -113,11 +113,11 @@ export function partsUnderSuspicion(
     );
     const second = partitions ?? shieldedBy(scenario, result, lever);
     if (second !== undefined) {
-      const both = [...sets, ...resizeOverrides(scenario, second, ROOMY * second.count)];
+      const both = [...sets, ...resizeOverrides(scenario, second, AMPLE * second.count)];
       const name = `${second === partitions ? "consumers" : lever.what} and ${second.what}`;
       return [{ faults: [], incidents: [], name, isMore: true, sets: both }];
     }
-    const exceeded = limitsExceededBy(scenario, lever, ROOMY * lever.count);
+    const exceeded = limitsExceededBy(scenario, lever, AMPLE * lever.count);
     const name =
       exceeded.length === 0
         ? lever.what
@@ -140,7 +140,7 @@ function shieldedBy(
 }
 
 const roomyLimit = ({ services }: Scenario, to: string): string =>
-  `services.${to}.maxConnections=${ROOMY * (services?.[to]?.maxConnections ?? 0)}`;
+  `services.${to}.maxConnections=${AMPLE * (services?.[to]?.maxConnections ?? 0)}`;
 
 /** Scaling rules as suspects: those that stopped servers, perhaps needed ones, because waiting threads use no cores, those whose new servers came too late, and those with too low a maximum. */
 export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
@@ -167,7 +167,7 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
   });
   const capped = cappedServices(scenario).map(({ name: part, max }) => {
     const name = `the maximum of ${max} servers of ${part}`;
-    const sets = [`services.${part}.scaling.max=${ROOMY * max}`];
+    const sets = [`services.${part}.scaling.max=${AMPLE * max}`];
     return { faults: [], incidents: [], name, sets, sinceMs: sinceMs(part) };
   });
   const stopping = harmfulScaleDowns(scenario, result).map(({ name: part }) => {

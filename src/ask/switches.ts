@@ -1,4 +1,5 @@
 import { timeOfDay } from "../result/clock-text.ts";
+import { requestFindings } from "../result/findings/harms.ts";
 import { listText } from "../result/listed.ts";
 import { windowsWithLosses } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
@@ -83,7 +84,7 @@ export function actionOverrides(actions: readonly Action[], scenario: Scenario):
   return [`actions=[${texts.join(", ")}]`];
 }
 
-/** Prepared switches as changes, each set at the fault of its part, at the last fault before the losses, at the first fault, and once requests are lost, because some help only then. */
+/** Prepared switches as changes, each set at the last fault before the main outage, at the fault of its part, at the last fault before the losses, at the first fault, and once requests are lost, because some help only then. */
 export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }: Span): SettingChange[] {
   const { switches = [] } = scenario;
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
@@ -92,14 +93,20 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
   const starts = faults.map((fault) => beginOf(scenario, [fault], fromMs));
   const lastMs = Math.max(firstMs, ...starts.filter((atMs) => atMs < troubleMs));
   const usual = [...new Set([lastMs, firstMs, troubleMs])];
+  // An earlier fault may have cost only a few requests. A switch that is thrown then degrades answers for nothing.
+  const [outage] = requestFindings(own).flatMap((lost) => (lost.kind === "unanswered" ? lost.spells : []));
+  const mainMs = Math.max(lastMs, ...starts.filter((atMs) => atMs <= (outage?.fromMs.value ?? 0)));
+  const atOutage = usual.includes(mainMs) ? [] : switches.map((one) => ({ switch: one, atMs: mainMs }));
   const atOwnFault = switches.flatMap((one) => {
     const fault = faults.find((suspect) => hitsPartOf(scenario, suspect, one));
     const atMs = fault && beginOf(scenario, [fault], fromMs);
-    return atMs === undefined || usual.includes(atMs) ? [] : { switch: one, atMs };
+    return atMs === undefined || [...usual, mainMs].includes(atMs) ? [] : { switch: one, atMs };
   });
-  return [...atOwnFault, ...usual.flatMap((atMs) => switches.map((one) => ({ switch: one, atMs })))].map(
-    (thrown) => ({ what: thrownText(scenario, thrown), sets: switchOverrides(scenario, thrown) }),
-  );
+  return [
+    ...atOutage,
+    ...atOwnFault,
+    ...usual.flatMap((atMs) => switches.map((one) => ({ switch: one, atMs }))),
+  ].map((thrown) => ({ what: thrownText(scenario, thrown), sets: switchOverrides(scenario, thrown) }));
 }
 
 const hitsPartOf = (scenario: Scenario, { faults }: Suspect, { set }: Switch): boolean =>

@@ -120,6 +120,8 @@ const singleChanges = ({ without, suspects }: Why): Without[] =>
 
 /** Names of more words need a comma between them. */
 const SHORT_NAME = 6;
+/** Maximum number of changes that the words of a run name. */
+const NAMED_MAX = 8;
 
 /** "without A and B and with ten times the C" */
 function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string {
@@ -129,10 +131,14 @@ function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string
     const names = all.map(({ name, noun = name }) =>
       group.every((i) => suspects[i]?.noun !== undefined) ? name : noun,
     );
+    const isLong =
+      names.length > 1 &&
+      names.length <= NAMED_MAX &&
+      names.some((name) => name.split(" ").length > SHORT_NAME);
     return names.length === 0
       ? []
       : [
-          `${words} ${names.length === 2 && names.some((name) => name.split(" ").length > SHORT_NAME) ? names.join(", and ") : listText(names, 8)}`,
+          `${words} ${isLong ? `${names.slice(0, -1).join(", ")}, and ${names.at(-1)}` : listText(names, NAMED_MAX)}`,
         ];
   };
   return [...named("without", false), ...named("with ten times the", true)].join(" and ");

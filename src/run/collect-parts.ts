@@ -21,6 +21,8 @@ export function collectParts(world: WorldSnapshot): Parts {
       for (const [part, metrics] of members) into[part] = fullest(into[part], Object.fromEntries(metrics));
     }
   }
+  for (const partners of [parts.partners ?? {}, parts.bank ?? {}])
+    for (const [name, metrics] of Object.entries(partners)) partners[name] = withCrowdedOutShare(metrics);
   const queues = parts.queues ?? {};
   const windows = Math.max(0, ...Object.values(queues).map((queue) => queue.depth?.length ?? 0));
   for (const edge of world.edges) regions[edge.name] = offeredShakes(world, edge, windows);
@@ -55,18 +57,29 @@ export function collectParts(world: WorldSnapshot): Parts {
 
 type Metrics = Parts[string][string];
 
-/** Merges the series of a part that several districts use: it is as full as in the district where it is fullest. */
+/** Counts of the calls that each district makes to a partner. */
+const OF_CALLERS = ["calledCount", "crowdedOutCount"];
+
+/** Merges the series of a part that several districts use: it is as full as in the district where it is fullest. Their calls add up. */
 function fullest(there: Metrics | undefined, other: Metrics): Metrics {
   if (there === undefined) return other;
   const names = new Set([...Object.keys(there), ...Object.keys(other)]);
   return Object.fromEntries(
     Array.from(names, (name) => {
       const [a, b] = [there[name], other[name]];
-      const both = a?.map((value, i) => higherValue(value, b?.[i] ?? null)) ?? b ?? [];
-      return [name, both];
+      const merge = OF_CALLERS.includes(name) ? bothValues : higherValue;
+      return [name, a?.map((value, i) => merge(value, b?.[i] ?? null)) ?? b ?? []];
     }),
   );
 }
+
+/** Replaces the number of calls to a partner by the share of them that it had no room for. */
+function withCrowdedOutShare({ calledCount, crowdedOutCount = [], ...others }: Metrics): Metrics {
+  const crowdedOutShare = calledCount?.map((calls, i) => (calls ? (crowdedOutCount[i] ?? 0) / calls : null));
+  return crowdedOutShare === undefined ? others : { ...others, crowdedOutShare, crowdedOutCount };
+}
+
+const bothValues = (a: number | null, b: number | null): number => (a ?? 0) + (b ?? 0);
 
 const higherValue = (a: number | null, b: number | null): number | null =>
   a === null ? b : b === null ? a : Math.max(a, b);

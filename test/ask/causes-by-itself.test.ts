@@ -58,7 +58,9 @@ budgets: [{id: pages, figure: availability, min: 99%}]
   expect(findingsOf(result)).toContainEqual(
     expect.objectContaining({ kind: "cause", faults: [0, 1], isEachEnough: true, goals: ["pages"] }),
   );
-  expect(textsOn("why", result)).toEqual([expect.stringMatching(/^Cause: .*, each enough alone\. /)]);
+  expect(textsOn("why", result)).toEqual([
+    expect.stringMatching(/^Cause: .*\. Each of them does this harm by itself\. /),
+  ]);
 });
 
 test("If each of two bursts is enough for the harm, the cause is both, not a change that spares little.", async () => {
@@ -87,7 +89,7 @@ budgets: [{id: answers, figure: availability, min: 99%}]
   const own = await run(read([]));
   const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   expect(textsOn("why", { ...own, reruns })[0]).toMatch(
-    /^Cause: the burst .* \(question 1\), and the burst .* \(question 2\), each enough alone\. /,
+    /^Cause: the burst .* \(question 1\), and the burst .* \(question 2\)\. Each of them does this harm by itself\. /,
   );
 });
 

@@ -36,7 +36,7 @@ test("If the file sets no cores, the verdict names the number that each server u
   expect(need?.most).toBeGreaterThanOrEqual(5);
   expect(need?.most).toBeLessThanOrEqual(8);
   expect(open.says).toContain(
-    `This assumes that each server of app has ${need?.most} cores. Not set in the file: \`services.app.cores\`.`,
+    `The simulation assumes that each server of app has ${need?.most} cores. Not set in the file: \`services.app.cores\`.`,
   );
   const written = await judged(shop, `services.app.cores=${need?.most}`);
   expect([written.isKept, written.result.needs]).toEqual([true, undefined]);
@@ -170,7 +170,7 @@ test("A goal that is only met if users wait longer than usual says so.", async (
   const { isKept, says } = await judged(model);
   expect([isKept, says]).toEqual([
     true,
-    "The goal was met, at up to 51 a requests a second. All 1,000 requests were answered. This assumes that users wait for 56 s. Not set in the file: `client.timeout`.",
+    "The goal was met, at up to 51 a requests a second. All 1,000 requests were answered. The simulation assumes that users wait for 56 s. Not set in the file: `client.timeout`.",
   ]);
   expect((await judged(model, "client.timeout={wifi: 12s, cellular: 12s}", "client.retries=0")).isKept).toBe(
     false,

@@ -7,7 +7,7 @@ import { isDegrading } from "../../result/findings/remedies.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
-import { stepsOf } from "../../result/steps.ts";
+import { hasPackets, stepsOf } from "../../result/steps.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
@@ -60,6 +60,8 @@ export class CureList {
   maybe: readonly ResizeFix[] = [];
   /** The changes that were tried, in words. */
   readonly tried = new Set<string>();
+  /** The entries of `tried` that have a note, by their words without it. */
+  readonly rejected = new Map<string, string>();
   readonly isKept: IsKept = keptOrSpared((k) => this.unchanged.get(k));
   private readonly result: Result;
   /** The run without changes, by scale. */
@@ -103,7 +105,10 @@ export class CureList {
    * @param rejected the change in words, if it was tuned to another value before it was rejected
    */
   noteOnTried(what: string, note: string, rejected = what): void {
-    if (this.tried.delete(what)) this.tried.add(`${rejected} (${note})`);
+    if (!this.tried.delete(what)) return;
+    const text = `${rejected} (${note})`;
+    this.tried.add(text);
+    this.rejected.set(rejected, text);
   }
 
   /**
@@ -230,6 +235,7 @@ export function cureRecord(
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
     ...(own.people("late") + outcome.people("late") > 0 && {
       late: Math.round(sum(Object.values(late))),
+      ...(Object.keys(result.books ?? {}).length > 1 && !hasPackets(result) && { lateBy: late }),
       missing,
     }),
   };

@@ -71,8 +71,12 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const isUsed = ({ key, name, kinds }: SizeParameter) =>
     (name !== undefined && !key.startsWith("lines.")) ||
     rooms.some(({ load, full }) => kinds.includes(load.kind) && full.value >= USED);
+  // More servers may help only because each of them brings a pool, which costs nothing.
+  const pools = crowded.filter(
+    ({ key }) => key.endsWith(".pool") && lacked.some(({ name }) => key.startsWith(`services.${name}.`)),
+  );
   const rounds = [
-    { levers: lacked, factor: MORE },
+    { levers: [...lacked, ...pools], factor: MORE },
     { levers: [...lacked, ...crowded], factor: MOST },
     ...(isQuick
       ? []

@@ -131,7 +131,10 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
       });
     const keepsGoals = (late: TrialOutcome) => saved.every((goal) => late.stateOf(goal) === "kept");
     const keepsMargin = (late: TrialOutcome) =>
-      keepsGoals(late) && saved.every((goal) => early.isClose(goal) || !late.isClose(goal));
+      keepsGoals(late) &&
+      saved.every((goal) => early.isClose(goal) || !late.isClose(goal)) &&
+      // The sentence with the deadline has no warning of its own.
+      late.caveats.every(({ kind }) => early.caveats.some((one) => one.kind === kind));
     // Just before a deadline, a few runs may collapse.
     const seeds = own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : own.seedsAtLimit;
     const safeMs = saved.length > 0 && keepsGoals(early) ? await lastUseful(keepsMargin, seeds) : undefined;

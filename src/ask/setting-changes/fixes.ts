@@ -136,7 +136,7 @@ export const conditionsOf = ({ changes }: Pick<SettingFix, "changes">): string[]
   changes.flatMap(({ condition }) => condition ?? []);
 
 /** Changes in words. Each may have an "and" of its own. */
-export const changesText = (changes: readonly SettingChange[]): string =>
+export const changesText = (changes: readonly Pick<SettingChange, "what">[]): string =>
   changes
     .map(({ what }) => what)
     .join(changes.some(({ what }) => what.includes(", and ")) ? "; and " : ", and ");

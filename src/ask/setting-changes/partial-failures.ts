@@ -103,7 +103,7 @@ function withoutSlowServers(scenario: Scenario, to: string, calls: readonly Bloc
   const limits = calls.map((call) => timeoutFor(scenario, call));
   const { failures, restMs } = AVOIDED;
   return {
-    what: `a time-out of ${limits[0]?.text} for calls to ${to}, and no calls to a server for ${durationText(restMs)} after ${failures} failures in a row`,
+    what: `a time-out of ${limits[0]?.text} for calls to ${to}, and no calls to one of its servers for ${durationText(restMs)} after ${failures} failures in a row`,
     sets: [...limits.flatMap(({ sets }) => sets), passiveChecks(to)],
   };
 }

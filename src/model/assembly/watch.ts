@@ -129,7 +129,7 @@ function watchPartner(
 /** @param callers the instances of a partner that the callers of a district have */
 function watchCrowdedOut(record: PartRecorder, callers: readonly Partner[]): void {
   const total = (count: "crowdedOut" | "calls") => callers.reduce((sum, partner) => sum + partner[count], 0);
-  record.ratio("crowdedOutShare", () => [total("crowdedOut"), total("calls")]);
+  record.count("calledCount", () => total("calls"));
   record.count("crowdedOutCount", () => total("crowdedOut"));
 }
 

@@ -173,5 +173,5 @@ function slimSvg(svg: string): string {
     .replace(/ [xy]2="0"/g, "");
   return onceClipped(hoisted(plain))
     .replace(/ class="mark-group role-axis"/g, "")
-    .replace(/class="mark-(?:rule|text) role-axis-/g, 'class="role-axis-');
+    .replace(/class="mark-(?:rule|text|rect) (?:role-mark )?/g, 'class="');
 }

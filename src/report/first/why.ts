@@ -70,6 +70,8 @@ interface Row {
   readonly broken?: readonly string[];
   /** Goals that some other seeds miss with it. */
   readonly byChance?: readonly string[] | undefined;
+  /** Whether a wait still grows at the end of its run, which leaves a goal without a verdict. */
+  readonly isUnsettled?: boolean;
 }
 
 /** Whether only goals show the effect of a row's change, such as one on latency. */
@@ -111,12 +113,13 @@ export function why(
     ...(has("remedy") ? ["what would have helped"] : []),
   ];
   const isOfFirst = rows.some(({ comparison }) => comparison.effect !== "none" && !comparison.isConfirmed);
+  const isOnlyFix = findings.filter(({ kind }) => kind === "remedy").length === 1;
   const rest = findings
     .filter(({ question, kind }) => question === "sure" || (question === "help" && kind !== "remedy"))
     // No run confirms a standby.
     .sort((a, b) => Number(b.question === "sure") - Number(a.question === "sure"))
     .map((finding) =>
-      findingText(result, finding.kind === "certainty" ? { ...finding, isOfFirst } : finding),
+      findingText(result, finding.kind === "certainty" ? { ...finding, isOfFirst, isOnlyFix } : finding),
     );
   const lasting = findings.flatMap((finding) =>
     finding.kind === "cause" ? lastingText(result, finding) : [],
@@ -208,6 +211,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             missed: finding.missed,
             broken: finding.broken,
             byChance: finding.chance?.goals,
+            isUnsettled: finding.unsettled !== undefined,
           },
         };
       default:
@@ -237,15 +241,18 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   }
 
   /** A goal that is not met may be undecided. */
-  function stillMissed({ comparison, goals, missed: known, broken = [], byChance = [] }: Row): Sentence {
+  function stillMissed(row: Row): Sentence {
+    const { comparison, goals, missed: known, broken = [], byChance = [], isUnsettled = false } = row;
     const rerun = known === undefined ? rerunOf(comparison) : undefined;
     const { unconfirmedGoals = [] } = comparison;
     const met = (rerun ? metIn(rerun) : (result.goals ?? []).filter(({ id }) => goals.includes(id))).filter(
       ({ id }) => !unconfirmedGoals.includes(id),
     );
-    const spoiled = (result.goals ?? []).filter(
+    const beyond = (result.goals ?? []).filter(
       ({ id, isKept }) => isKept === true && (rerun?.missed ?? broken).includes(id),
     );
+    // The run itself leaves a goal undecided that only a longer run would miss.
+    const spoiled = beyond.filter(({ id }) => !rerun?.closeGoals?.includes(id));
     const left = minus(missed, constant(met.length - spoiled.length));
     const open = missedIds.filter(
       (id) =>
@@ -256,7 +263,9 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             (rerun?.missed.includes(id) && rerun.closeGoals?.includes(id))
           : !known.includes(id)),
     );
-    const endangered = byChance.filter((id) => !missedIds.includes(id) && !broken.includes(id)).length;
+    const endangered =
+      byChance.filter((id) => !missedIds.includes(id) && !broken.includes(id)).length +
+      (beyond.length - spoiled.length || Number(isUnsettled && left.value === 0));
     if (endangered > 0)
       return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(plus(left, constant(endangered)), countText)}`;
     if (open.length === 0 || (goals.length === 0 && comparison.effect === "none"))

@@ -23,7 +23,7 @@ export function unsettledIn(figures: readonly Figure[]): Figure["unsettled"] {
     if (share === undefined) continue;
     const more = durationText(1000 * share, 2);
     return {
-      why: `${name} wait longer and longer, ${more} more each second until the run ends`,
+      why: `${name} wait longer and longer, ${more} more each second until the traffic ends`,
       endless: false,
     };
   }
@@ -42,7 +42,7 @@ function backlogsIn(figures: readonly Figure[]): Figure["unsettled"] {
     if (sum(({ steps }) => steps) < STEPS_MIN || grown <= BACKLOG_ERRORS_MIN * chance) continue;
     const more = countText((60_000 * grown) / sum(({ overMs }) => overMs), 2);
     return {
-      why: `${more} more calls wait at ${name} each minute until the run ends`,
+      why: `${more} more calls wait at ${name} each minute until the traffic ends`,
       endless: false,
     };
   }

@@ -16,6 +16,8 @@ export interface Account {
   readonly tooSlow: (id: string) => SourcedNumber | undefined;
   /** Late and missing messages. */
   readonly late: SourcedNumber | undefined;
+  /** Those of one queue; undefined for estimates. */
+  readonly lateIn?: ((queue: string) => SourcedNumber) | undefined;
   /** Missing messages alone; undefined for estimates. */
   readonly missing?: SourcedNumber | undefined;
   /** Messages that were handled twice; undefined for estimates. */
@@ -31,6 +33,7 @@ export const ownAccount = (result: Result): Account => ({
   waited: (step) => slowerThan(result, step, LONG_MS),
   tooSlow: (id) => latencyLimits(result).find((limit) => limit.id === id)?.count,
   late: lateMessageCount(result),
+  lateIn: (queue) => plus(sumAt(result, "books", queue, "late"), sumAt(result, "books", queue, "missing")),
   missing: sumAt(result, "books", "*", "missing"),
   // The gala's reconciliation takes repeated payments back.
   twice: hasPackets(result) ? undefined : repeatedMessages(result),
@@ -49,7 +52,7 @@ export function accountAt(
   result: Result,
   path: Path,
   k: number,
-  names = { unanswered: "unanswered", asked: "asked", waited: "waited" },
+  names = { unanswered: "unanswered", asked: "asked", waited: "waited", late: "late" },
 ): Account {
   const counts = path.reduce<unknown>((within, key) => Reflect.get(within as object, String(key)), result);
   const countsAt = (name: string): unknown => Reflect.get(counts as object, name);
@@ -65,6 +68,10 @@ export function accountAt(
       late === undefined
         ? undefined
         : sumAt(result, ...path, "late", ...(typeof late === "object" ? ["*"] : [])),
+    lateIn:
+      typeof countsAt(names.late) === "object"
+        ? (queue) => sumAt(result, ...path, names.late, queue)
+        : undefined,
     missing:
       countsAt("missing") !== undefined || countsAt("messages") !== undefined || path.includes("others")
         ? sumAt(result, ...path, "missing")
@@ -83,6 +90,7 @@ export const accountOfCure = (result: Result, at: number): Account =>
     unanswered: "unansweredBy",
     asked: "askedBy",
     waited: "waitedBy",
+    late: "lateBy",
   });
 
 /** The counts of a rerun at the run's own scale, and those of the unchanged run at the rerun's scale. Undefined if the latter is missing. */

@@ -30,7 +30,7 @@ import { areManyRequests } from "./count-text.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { endOfFault, harmAtTimeOf } from "./harm-at-time.ts";
 import { requests, windowAt } from "./moments/moment.ts";
-import { endOfRushes, isOutlasted } from "./outlasted.ts";
+import { endBeforeOutage, endOfRushes, isOutlasted } from "./outlasted.ts";
 import { shortageText } from "./shortage.ts";
 import { slowAnswers } from "./slow-answers.ts";
 
@@ -75,20 +75,30 @@ export function causes(result: Result): Finding[] {
   // A change that turns late messages into missing ones shows no cause of their lateness.
   const helping = tried.filter(
     (one) =>
-      isHelping(one) && !isByLuck(one.comparison) && !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
+      isHelping(one) &&
+      !isDueToChance(one.comparison) &&
+      !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
   );
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
   const blamed = changes.flatMap((change) => change.groups);
+  const mainSizeOf = ({ rerun, comparison }: Tried) =>
+    helping.find(
+      (size) =>
+        size.isSize &&
+        isWithin(size.rerun, rerun) &&
+        savedLike(result, size.at, comparison) > TOGETHER * savedBy(comparison),
+    );
   // Requests and messages may each lack another size.
   const sizes = [false, true].flatMap((areMessages) =>
     tooSmall(
       result,
       helping.filter((size) => size.isSize && isOfMessages(size.comparison) === areMessages),
-      changes,
+      changes.filter((change) => mainSizeOf(change) === undefined),
     ),
   );
   const hasOthers = changes.length + sizes.length > 1;
-  const proven = [...withContext(result, causesOf(result, changes, tried, hasOthers)), ...sizes];
+  const ofChanges = causesOf(result, changes, tried, hasOthers).map((cause) => besideSizes(cause, sizes));
+  const proven = [...withContext(result, ofChanges), ...sizes];
   const unblamed = groups.filter((group) => !blamed.includes(group));
   // If harm is left without each cause, other faults may have done it. A little is enough to miss a goal.
   const isExplained = proven.some(
@@ -108,6 +118,15 @@ export function causes(result: Result): Finding[] {
       .filter((group) => !tried.some((run) => run.groups.includes(group)))
       .flatMap((group) => during(result, group)),
   ];
+}
+
+/** A change that was left out together with larger sizes weighs only the harm that these sizes leave, if they are a cause of their own. */
+function besideSizes(cause: FindingOf<"cause">, sizes: readonly FindingOf<"tooSmall">[]): FindingOf<"cause"> {
+  const { shortage, without, weight } = cause;
+  const size = sizes.find((one) => isWithin(one.enlarged, without) && one.weight > TOGETHER * weight);
+  return shortage && size
+    ? { ...cause, weight: weight - size.weight, shortage: { ...shortage, isMain: true } }
+    : cause;
 }
 
 /** Whether a change helps messages, and no requests. */
@@ -168,7 +187,7 @@ const leavesLittle = ({ measure, before, after }: Comparison): boolean =>
   measure !== "answered" && after.value <= LEFT * before.value;
 
 /** Another seed may have the opposite effect. If it has about the same harm either way, a change that ends this run's harm still shows a cause. */
-function isByLuck(comparison: Comparison): boolean {
+function isDueToChance(comparison: Comparison): boolean {
   const { before, after } = comparison.doubt ?? comparison;
   return isRefuted(comparison) && !(leavesLittle(comparison) && ALIKE * after.value <= before.value);
 }
@@ -183,7 +202,7 @@ function explainsAll(cause: Finding): boolean {
  * Among sizes that help about equally, the first one is that of the bottleneck. A larger size may spare all requests, whatever caused the load. So
  * it is a cause only if changes leave a goal, or much of the harm that it ends, and weighs only what they leave.
  */
-function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried[]): Finding[] {
+function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried[]): FindingOf<"tooSmall">[] {
   const main = changes.filter(({ comparison, goals }) => !isMinor(comparison, goals));
   const leftBy = (comparison: Comparison) =>
     harmIn(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
@@ -218,8 +237,8 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   const decisive = causes
     .filter(({ without }) => without.effect === "better" && leavesLittle(without))
     .sort((a, b) => b.weight - a.weight);
-  const whole = smallestOf(decisive.filter(explainsAll));
-  const places = whole.flatMap(({ faults }) => faults);
+  const complete = smallestOf(decisive.filter(explainsAll));
+  const places = complete.flatMap(({ faults }) => faults);
   const last = greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY);
   const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;
   const endOf = ({ faults, without }: FindingOf<"cause">) =>
@@ -229,7 +248,7 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
         ? endOfFault(result, last)
         : undefined;
   return causes.map((cause) => {
-    const isPart = causes.some(
+    const whole = causes.find(
       (other) =>
         other.isList &&
         other.goals.length > 0 &&
@@ -241,7 +260,7 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
             part.goals.length > 0 && part.weight < cause.weight && isWithin(part.without, other.without),
         ),
     );
-    if (isPart && cause.goals.length === 0) return { ...cause, isPart };
+    if (whole && cause.goals.length === 0) return { ...cause, whole };
     if (!decisive.includes(cause)) return cause;
     const { measure, set, only = [] } = cause.without;
     // Of several changes, a reader could not tell which one needs the partner.
@@ -255,10 +274,13 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     const isPartnerFirst = partner !== undefined && decisive.indexOf(partner) < decisive.indexOf(cause);
     // A limit that is part of the cause does its harm with or without a recovery.
     const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
-    const end = measure === "unanswered" && isTemporary && whole.includes(cause) ? endOf(cause) : undefined;
+    const end =
+      measure === "unanswered" && isTemporary && complete.includes(cause) ? endOf(cause) : undefined;
     const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
+    const afterMs = measure === "unanswered" && endBeforeOutage(result, cause.faults);
     return {
       ...cause,
+      ...(afterMs && { afterMs }),
       ...(partner && { partner: partner.what, isPartnerFirst }),
       ...(overMs && { overMs }),
     };
@@ -289,10 +311,18 @@ export const smallestOf = (all: readonly FindingOf<"cause">[]): FindingOf<"cause
 /** The changes that explain the harm, and the smallest ones that meet goals which these do not meet. */
 function withAllGoals(all: readonly Tried[]): Tried[] {
   const changes = withoutParts(all.filter((one) => !isPutBack(one, all)));
-  for (const one of all.toSorted((a, b) => a.rerun.set.length - b.rerun.set.length))
-    if (one.goals.some((goal) => !changes.some(({ goals }) => goals.includes(goal)))) changes.push(one);
+  for (const one of all.toSorted((a, b) => a.rerun.set.length - b.rerun.set.length)) {
+    // A group alone would say that all of its changes are needed for each of its goals.
+    const isTold = (goal: string) =>
+      changes.some(
+        ({ goals, rerun }) => goals.includes(goal) && !(isSingle(one) && isWithin(one.rerun, rerun)),
+      );
+    if (!one.goals.every(isTold)) changes.push(one);
+  }
   return changes;
 }
+
+const isSingle = ({ groups, rerun }: Tried): boolean => groups.length <= 1 && !rerun.what?.includes(" and ");
 
 /** Whether a run only puts one of several changes back, which does harm. Such runs overlap, so they are no causes of their own. */
 function isPutBack(one: Tried, all: readonly Tried[]): boolean {
@@ -381,7 +411,7 @@ function causeOf(
 function splitOf(result: Result, whole: Tried, changes: readonly Tried[]) {
   const parts = changes.filter(({ rerun }) => isWithin(rerun, whole.rerun));
   const main = greatest(parts, ({ at }) => savedLike(result, at, whole.comparison));
-  if (main === undefined || main.rerun.what?.includes(" and ") || main.groups.length > 1) return undefined;
+  if (main === undefined || !isSingle(main)) return undefined;
   const rest = whole.groups.filter((group) => !main.groups.includes(group));
   const areFaults = whole.rerun.set.every((set) => main.rerun.set.includes(set) || set.startsWith("faults."));
   const others = parts.filter((part) => part !== main);

@@ -20,7 +20,6 @@ import { count, partOf } from "./count-text.ts";
 import { cutOffText } from "./cut-off.ts";
 import { endOfFault } from "./harm-at-time.ts";
 import { idleFaultText } from "./idle-fault.ts";
-import { lateFailuresText } from "./late-failures.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
 
@@ -37,7 +36,6 @@ const OF_RUN: readonly Source[] = [
   { kind: "untested", textOf: cutOffText },
   { kind: "degraded", textOf: lenientCheckText },
   { kind: "harm", textOf: recognisedText },
-  { kind: "harm", textOf: lateFailuresText },
   { kind: "unrecovered", textOf: stillDegradedText },
 ];
 

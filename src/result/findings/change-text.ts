@@ -49,7 +49,10 @@ export const overText = ({ limit }: Pick<Comparison, "limit">): Sentence =>
 
 /** What changed requests would have gone through: "1,200 requests would have gone unanswered instead of 11,000". */
 export function outcome(result: Result, comparison: Comparison): Sentence {
-  const { before, after, measure, only } = comparison;
+  const { measure, only } = comparison;
+  // The counts of another seed are those of all queues.
+  const inQueue = measure === "late" && comparison.doubt === undefined ? comparison.inQueue : undefined;
+  const { before, after } = inQueue ?? comparison;
   const [is, was] = pairOf(after, before);
   const about = comparison.isEstimate === true ? "about " : "";
   const counted = (noun: Sentence) =>
@@ -64,8 +67,11 @@ export function outcome(result: Result, comparison: Comparison): Sentence {
     repeating && queues.length > 1 && alsoRepeating.length === 0 && !hasPackets(result)
       ? msg` in the queue ${{ name: repeating }}`
       : [];
-  const ofAll =
-    troubled.length > 1 && !hasPackets(result) && !isNone ? msg`${messages} in all queues` : messages;
+  const ofAll = inQueue
+    ? msg`${messages} in the queue ${{ name: inQueue.queue }}`
+    : troubled.length > 1 && !hasPackets(result) && !isNone
+      ? msg`${messages} in all queues`
+      : messages;
   switch (measure) {
     case "answered":
       return msg`${counted(which)} would have been answered instead of ${was}${after.value > sumAt(result, "totals", "*", "offered").value ? ", because clients would have sent more" : ""}`;
@@ -97,22 +103,39 @@ export function outcome(result: Result, comparison: Comparison): Sentence {
   }
 }
 
-/** What the count of a change hides: requests that it saves, which a goal may be about, and messages that it does not save. */
-function alsoText(result: Result, { fewerLost, stillLost, limit: _, ...comparison }: Comparison): Sentence[] {
-  return [
-    ...(stillLost === undefined ? [] : [stillMissingText(stillLost, comparison.after)]),
-    ...(fewerLost === undefined
-      ? []
-      : [msg`Also, ${outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" })}.`]),
+/** What the count of a change hides: requests that it saves, which a goal may be about, and messages that it does not save. The verdicts follow the gains. */
+function alsoText(
+  result: Result,
+  { fewerLost, stillLost, limit: _, ...comparison }: Comparison,
+  verdicts: readonly Sentence[],
+): Sentence[] {
+  const answered = fewerLost && outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" });
+  const gain = [
+    ...(answered === undefined ? [] : [msg`Also, ${answered}.`]),
+    ...repeatedText(result, comparison),
+    ...verdicts,
   ];
+  if (stillLost === undefined) return gain;
+  const { before, after } = stillLost;
+  if (after.value <= (1 + TENTH) * before.value) return [stillMissingText(after, comparison.after), ...gain];
+  // "Still" must not hide that more messages are missing than before. After "but", "also" would announce another harm.
+  const [is, was] = pairOf(after, before);
+  return [...gain, msg`But ${is} messages would have been missing at the end instead of ${was}.`];
 }
 
-/** "Still" must not hide that more messages are missing than before. */
-function stillMissingText({ before, after }: Change, late: SourcedNumber): Sentence {
-  if (after.value > (1 + TENTH) * before.value) {
-    const [is, was] = pairOf(after, before);
-    return msg`But ${is} messages would have been missing at the end instead of ${was}.`;
-  }
+/** Two changes that save the same late messages may differ in repeated ones, and so in a goal on wrong records. */
+function repeatedText(result: Result, { repeated }: Pick<Comparison, "repeated">): Sentence[] {
+  const isJudged = result.goals?.some(
+    (goal) => goal.isKept === false && figureOfGoal(result, goal) === "wrongRecords",
+  );
+  if (repeated === undefined || !isJudged) return [];
+  const { after } = repeated;
+  return after.value === 0
+    ? [["Also, no messages would have been handled twice."]]
+    : [msg`${count(after)} ${inNumber(after, ["messages"])} would still have been handled twice.`];
+}
+
+function stillMissingText(after: SourcedNumber, late: SourcedNumber): Sentence {
   return count(after).text === count(late).text
     ? ["These messages would still have been missing at the end."]
     : msg`Of these messages, ${count(after)} would still have been missing at the end.`;
@@ -168,8 +191,7 @@ export function outcomeAndGoals(
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
-      ...alsoText(result, comparison),
-      ...meets,
+      ...alsoText(result, comparison, meets),
       ...worseText(result, comparison, beforeHarm),
       ...doubtText(comparison, "cause"),
     ],
@@ -193,16 +215,17 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     without,
     goals,
   } = finding;
-  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ", each enough alone" : ""}`;
-  const then = outcomeAndGoals(result, without, goals, finding.isPart ? "And" : "But");
+  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ". Each of them does this harm by itself" : ""}`;
+  const then = outcomeAndGoals(result, without, goals, finding.whole ? "And" : "But");
+  if (shortage?.isMain) return msg`Second cause: ${what}. Without that, and with ${shortage.more}, ${then}`;
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
   if (finding.rest !== undefined)
     return finding.rest.beside === undefined
       ? msg`Second cause: ${finding.rest.what}. Without both ${faults.length > 1 ? "faults" : "causes"}, ${then}`
       : msg`${finding.rest.areSeveral ? "Other causes" : "Another cause"}: ${finding.rest.what}. Without ${finding.rest.areSeveral ? "them" : "that"} and without ${finding.rest.beside}, ${then}`;
-  if (finding.isPart === true)
-    return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.length > 0 ? "may not be" : "is not"} enough${without.after.value === 0 ? ", although" : ":"} ${then}`;
+  if (finding.whole !== undefined)
+    return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.length > 0 ? "may not be" : "is not"} enough for ${{ name: goalsText(finding.whole.goals) }}${without.after.value === 0 ? ", although" : ":"} ${then}`;
   const them =
     (faults.length > 1 && happened === what) ||
     finding.isList ||
@@ -239,13 +262,18 @@ export function contextText(
   ];
 }
 
-/** No sentence if the outage ended with its cause. */
-export const lastingText = (result: Result, { overMs, faults }: FindingOf<"cause">): Sentence[] =>
-  overMs === undefined
-    ? []
-    : [
-        msg`The ${faults.length > 1 ? "last fault" : faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,
-      ];
+/** No sentence if the outage began during its cause, and ended with it. */
+export function lastingText(result: Result, { overMs, afterMs, faults }: FindingOf<"cause">): Sentence[] {
+  if (overMs !== undefined)
+    return [
+      msg`The ${faults.length > 1 ? "last fault" : faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,
+    ];
+  if (afterMs === undefined) return [];
+  const isOfQueue = faults.some((place) => result.incidents?.[place]?.kind === "stopConsumers");
+  return [
+    msg`The outage began only after ${isOfQueue ? "the consumers had started on their backlog" : "the fault had ended"} at ${withTimeText(result, afterMs)}.`,
+  ];
+}
 
 const COUNTED = {
   unanswered: "unanswered requests",
@@ -381,7 +409,7 @@ export function conditionsText(
     ...(unsettled === undefined
       ? []
       : [
-          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "With this change," : "However,"} ${{ name: unsettled }}.`,
+          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
         ]),
     ...(caveat === undefined ? [] : [warningOfChange(result, caveat)]),
     ...(cost === undefined
@@ -400,6 +428,7 @@ export function conditionsText(
     ...smallerStockText(result, changed.set),
     ...doneTwiceText(result, changed.set),
     ...(smaller !== undefined &&
+    unsettled === undefined &&
     !changed.unconfirmedGoals?.length &&
     !goals.some((goal) => changed.closeGoals.includes(goal)) &&
     missed.length + undecided.length === 0 &&
@@ -427,7 +456,7 @@ function smallerPoolsText(result: Result, all: readonly string[]): Sentence[] {
   return pool === undefined
     ? []
     : [
-        msg`Each server gets a pool of only ${withText(constant(pool.size), String)}, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined ? "" : " when the autoscaler adds servers"}.`,
+        msg`The change includes a pool of only ${withText(constant(pool.size), String)} for each server, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined ? "" : " when the autoscaler adds servers"}.`,
       ];
 }
 
@@ -542,9 +571,8 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
   // A verdict follows the gain, because "this" after a harm would refer to the harm.
   const counts = (word: string, verdicts: readonly Sentence[] = []) => [
     ...(changed.effect === "none"
-      ? []
-      : [msg`${word} ${outcome(result, changed)}.`, ...alsoText(result, changed)]),
-    ...verdicts,
+      ? verdicts
+      : [msg`${word} ${outcome(result, changed)}.`, ...alsoText(result, changed, verdicts)]),
     ...(changed.effect === "worse"
       ? []
       : worseText(result, changed, changed.effect === "none" ? word : beforeHarm)),

@@ -5,7 +5,7 @@ import { constant, minus, type SourcedNumber } from "../message.ts";
 import type { OtherSeed } from "../people.ts";
 import { isOnlyRepeating, type LatencyLimit } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
-import { stepsOf } from "../steps.ts";
+import { hasPackets, stepsOf } from "../steps.ts";
 import {
   type Account,
   accountAt,
@@ -64,6 +64,10 @@ export interface Comparison extends Change {
   readonly moreLost?: Change;
   /** Messages that still never arrive, if the change is told by late and missing ones, and hardly saves any of these. */
   readonly stillLost?: Change;
+  /** Messages that are handled twice, if the run has many, and the change is told by late or missing ones. */
+  readonly repeated?: Change;
+  /** The only queue whose late and missing messages the change saves, if other queues have some, too. */
+  readonly inQueue?: Pick<Change, "before" | "after"> & { readonly queue: string };
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
   /** Whether it saves most of the unanswered requests of some kind. */
@@ -339,13 +343,23 @@ function compare(
       ? late.find((one) => one.after.value >= REPORTED_MIN * result.scale.k)
       : undefined;
   const gain = Math.abs(told.after.value - told.before.value);
+  const isOfLate = told.measure === "late" && told.effect === "better";
+  const inQueue = isOfLate && !moreLost ? onlyQueueHelped(result, after, gain) : undefined;
+  const [repeated] = isOf(before.twice, after.twice, "twice").filter(
+    (one) =>
+      ["late", "missing"].includes(told.measure) &&
+      told.effect === "better" &&
+      one.before.value >= REPORTED_MIN * result.scale.k,
+  );
   return {
+    ...(repeated && { repeated }),
+    ...(inQueue && { inQueue }),
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },
     ...(stillLate && { moreLate: stillLate }),
     ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     ...(moreLost && { moreLost }),
-    ...(told.measure === "late" && told.effect === "better" && stillLost && { stillLost }),
+    ...(isOfLate && !inQueue && stillLost && { stillLost }),
     ...(told.effect === "better" &&
       !["unanswered", "answered"].includes(told.measure) &&
       requests.measure === "unanswered" &&
@@ -360,6 +374,21 @@ function compare(
       }),
     ),
   } as unknown as Comparison;
+}
+
+/** The queue to which a whole gain belongs. Undefined if that queue has missing messages that may be left, which only the sum of all queues tells. */
+function onlyQueueHelped(result: Result, { lateIn }: Account, gain: number): Comparison["inQueue"] {
+  const { lateIn: ownLateIn } = ownAccount(result);
+  if (lateIn === undefined || ownLateIn === undefined || hasPackets(result)) return undefined;
+  const all = Object.keys(result.books ?? {}).map((queue) => ({
+    ...{ queue, before: ownLateIn(queue), after: lateIn(queue) },
+  }));
+  const [helped, ...others] = all.filter(
+    ({ before, after }) => Math.abs(before.value - after.value) > WORTH_SAYING * gain,
+  );
+  const isAmongOthers = all.some((one) => one !== helped && one.after.value > 0);
+  const mayStillLose = helped?.after.value && result.books?.[helped.queue]?.missing;
+  return isAmongOthers && others.length === 0 && !mayStillLose ? helped : undefined;
 }
 
 /** Whether the number of all requests changed so much that the unanswered ones do not tell what a change is worth. */

@@ -97,7 +97,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`${when}, ${shareText(finding.share)} ${requestNoun(result, finding.step)} went unanswered.`;
     }
     case "assumes":
-      return msg`This assumes that ${needsTold(result, finding.needs, "has")}${whenSlowedText(result, finding.needs)}. ${keysSentence(finding.needs)}.`;
+      return msg`The simulation assumes that ${needsTold(result, finding.needs, "has")}${whenSlowedText(result, finding.needs)}. ${keysSentence(finding.needs)}.`;
     case "beside":
       return msg`${{ name: finding.name }}: ${shareText(finding.share)} ${requestNoun(result, finding.step)} went unanswered.`;
     case "cause":
@@ -107,7 +107,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "during":
       return msg`At the time of ${finding.what}${aftermathText(finding)}, ${finding.harm.kind === "slow" ? "at least " : ""}${count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
     case "harmless":
-      return msg`${finding.missed.length > 0 ? "Even" : savedBy(finding.without) < 0 ? "Not a cause:" : "Hardly a cause:"} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
+      return msg`${harmlessLabel(result, finding)} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
       return remedy(result, finding);
     case "harmful": {
@@ -149,9 +149,17 @@ export function findingText(result: Result, finding: Finding): Sentence {
   }
 }
 
-function confirmedText({ isOfCause, isOfSeveral, isOfFirst, hasOpenGoal }: FindingOf<"certainty">): string {
+/** A fault that costs no request may well have made messages late. */
+function harmlessLabel(result: Result, { missed, without }: FindingOf<"harmless">): string {
+  if (missed.length > 0) return "Even";
+  const ofRequests = lateQueues(result).length > 0 ? " of the unanswered requests" : "";
+  return `${savedBy(without) > 0 ? "Hardly" : "Not"} a cause${ofRequests}:`;
+}
+
+function confirmedText(finding: FindingOf<"certainty">): string {
+  const { isOfCause, isOfSeveral, isOfFirst, isOnlyFix, hasOpenGoal } = finding;
   if (isOfCause) return isOfFirst ? "the first cause" : isOfSeveral ? "the causes" : "the cause";
-  const fixes = isOfSeveral ? "these fixes" : "the first fix";
+  const fixes = isOfSeveral ? "these fixes" : isOnlyFix ? "the fix" : "the first fix";
   if (isOfFirst || isOfSeveral) return hasOpenGoal ? `the gain from ${fixes}` : fixes;
   return hasOpenGoal ? "the gain" : "this";
 }
@@ -231,7 +239,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
   if (during.length < spells.length) sentences.push(["More went unanswered after the traffic had ended."]);
   if (rest !== undefined)
     sentences.push(
-      msg`In the run’s last ${withText(rest.forMs, (ms) => durationText(ms))}, ${shareText(rest.share)} ${kinds(result, steps)} still went unanswered.`,
+      msg`In the last ${withText(rest.forMs, (ms) => durationText(ms))} of the traffic, ${shareText(rest.share)} ${kinds(result, steps)} still went unanswered.`,
     );
   // A count beside a share is read as its count, so it has to say that it is another one.
   const isOfSome = stepsOf(result).some(

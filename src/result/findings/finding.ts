@@ -173,22 +173,24 @@ export type Finding = {
       readonly isAmbiguous: boolean;
       /** Whether `what` lists several changes. */
       readonly isList: boolean;
-      /** Whether it is one of several changes of another cause in the list, and meets no goal alone. */
-      readonly isPart?: boolean;
+      /** Another cause in the list, if this one is among its changes, and meets none of its goals alone. */
+      readonly whole?: { readonly without: Comparison; readonly goals: readonly string[] };
       /** Its other faults, if one change is a cause of its own with most of the harm. `beside` names that change, unless there are just two causes. */
       readonly rest?: {
         readonly what: Sentence;
         readonly areSeveral: boolean;
         readonly beside: Sentence | undefined;
       };
-      /** Sizes that its run enlarges, too, as in `tooSmall`. */
-      readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
+      /** Sizes that its run enlarges, too, as in `tooSmall`. `isMain`: they are a cause of their own, with most of the harm. */
+      readonly shortage?: { readonly what: Sentence; readonly more: Sentence; readonly isMain?: boolean };
       /** Another cause in the list, if nearly no harm is left without either of them. */
       readonly partner?: Sentence | undefined;
       /** Whether the partner comes earlier in the list, and has named this cause. */
       readonly isPartnerFirst?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
+      /** The end of its only fault, if the outage began after it. */
+      readonly afterMs?: SourcedNumber;
       /** Ids of goals that are missed without it, too, if it is told by messages or slow answers and meets no goal. */
       readonly missed: readonly string[];
       /** Ids of missed goals that are met without it. */
@@ -294,6 +296,8 @@ export type Finding = {
       readonly hasOpenGoal: boolean;
       /** Whether it follows further findings, which it does not cover. */
       readonly isOfFirst?: boolean;
+      /** Whether that table has a single fix. */
+      readonly isOnlyFix?: boolean;
     }
   /** Other seeds miss goals that this run does not miss: see `missedByChance` of the result. */
   | { readonly kind: "otherSeeds" }

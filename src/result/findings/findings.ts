@@ -21,8 +21,15 @@ import { remedies } from "./remedies.ts";
  */
 export const findingsOf = (result: Result, questions: readonly Question[] = QUESTIONS): Finding[] =>
   questions.flatMap((question) =>
-    SOURCES[question](result).sort((a, b) => rankOf(a) - rankOf(b) || b.weight - a.weight),
+    withPartsInPlace(SOURCES[question](result).sort((a, b) => rankOf(a) - rankOf(b) || b.weight - a.weight)),
   );
+
+/** "Leaving out only" is about the line before it, so each part of a cause follows that cause. */
+function withPartsInPlace(all: readonly Finding[]): Finding[] {
+  const wholeOf = (part: Finding) =>
+    all.find((one) => part.kind === "cause" && one.kind === "cause" && one.without === part.whole?.without);
+  return all.flatMap((one) => (wholeOf(one) ? [] : [one, ...all.filter((part) => wholeOf(part) === one)]));
+}
 
 /** The findings on the course of the run, in order of time. */
 export const momentsOf = (result: Result): Moment[] =>
@@ -78,7 +85,11 @@ export function firstFindings(
         (finding.weight < small || finding.without.doubt !== undefined));
     // Late messages of several queues must not hide unanswered requests.
     const isLost = ({ kind }: Finding) => Number(kind === "unanswered");
-    const next = others.filter((finding) => !isMinor(finding)).sort((a, b) => isLost(b) - isLost(a));
+    // Nor must the parts of a cause hide another cause.
+    const isPart = (finding: Finding) => Number(finding.kind === "cause" && finding.whole !== undefined);
+    const next = others
+      .filter((finding) => !isMinor(finding))
+      .sort((a, b) => isLost(b) - isLost(a) || isPart(a) - isPart(b));
     const all = [first, ...next];
     // A cause is left out that one before it names as its partner, unless it decides another goal.
     const isNamed = (one: Finding | undefined, at: number) =>

@@ -33,7 +33,7 @@ import { caveatText } from "./caveat.ts";
 import { areManyRequests, NAMED_MAX, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { timesOf, unanswered } from "./outage.ts";
-import { saturatedAtEndText } from "./saturated-at-end.ts";
+import { saturatedAtEndText, stuckInTimeText } from "./saturated-at-end.ts";
 import { slowAnswers } from "./slow-answers.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -148,10 +148,11 @@ function blockedThreads(result: Result): Finding[] {
     : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];
 }
 
-/** A missed goal, or one without a verdict, is warning enough. */
+/** A goal without a verdict is warning enough, and so is a missed goal for the parts that requests need. */
 function saturatedAtEnd(result: Result): Finding[] {
   const { tone, doubt } = judgementOf(result);
-  const what = tone === "bad" || doubt !== undefined ? undefined : saturatedAtEndText(result);
+  const what =
+    doubt === undefined ? (tone === "bad" ? stuckInTimeText : saturatedAtEndText)(result) : undefined;
   return what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];
 }
 

@@ -300,12 +300,13 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
 /** A single cause as the beginning of a headline. Of two faults, both parts are named. */
 function causeText(
   result: Result,
-  { faults, happened, what }: FindingOf<"cause">,
+  { faults, happened, what, afterMs }: FindingOf<"cause">,
   share: number,
 ): Sentence[] {
   const parts = hitParts(result, faults);
   if (parts.length === 2) return [troubleWith(parts)];
   if (happened === undefined) return becauseOf(what, share);
+  if (afterMs !== undefined) return [msg`after ${happened}, `];
   return [share < ALL ? msg`mostly because ${happened}, ` : msg`${happened}: `];
 }
 

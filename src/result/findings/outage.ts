@@ -63,6 +63,7 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
   const ofMost = elsewhere.length === 0 ? ofWorst : withOutage(ofWorst, timesOf(result, elsewhere));
   // A small share is not said, and neither are its kinds of requests, so the times have to be those of all losses.
   const { hardHit: _, ...times } = ofMost.share.value < SHARE_MIN ? timesOf(result, lostSteps) : ofMost;
+  const later = laterLosses(result, times);
   return {
     question: "what",
     kind: "unanswered",
@@ -70,10 +71,10 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
     count,
     of,
     ...times,
-    ...restOf(result, times),
+    ...restOf(result, times, later.later?.untilMs.value),
     ...peakIn(result, times),
     ...earlierLosses(result, times),
-    ...laterLosses(result, times),
+    ...later,
     ...standstillIn(result, times),
   };
 }
@@ -149,10 +150,15 @@ const endsByWindow = (result: Result, steps: readonly Step[]): [lost: number[], 
 /** The time before the end of the traffic that shows whether an outage is over [ms]. */
 const REST_MS = 20_000;
 
-/** An end time would say that the outage is over, although it has only eased. */
+/**
+ * An end time would say that the outage is over, although it has only eased.
+ *
+ * @param toldMs the time until which other sentences tell the losses
+ */
 function restOf(
   result: Result,
   { steps, spells, isOpenEnded }: Omit<Times, "hardHit">,
+  toldMs = spells.at(-1)?.toMs.value ?? 0,
 ): Pick<FindingOf<"unanswered">, "rest"> {
   const { toMs } = result.clock;
   if (isOpenEnded || spells.some((spell) => spell.toMs.value > toMs - REST_MS)) return {};
@@ -160,9 +166,13 @@ function restOf(
   const lost = sum(steps, (step) => lostIn(result, step, last(REST_MS)).value);
   const share = lostShare(result, [last(REST_MS)], steps);
   const goesOn = lostShare(result, [last(REST_MS / 4)], steps).value >= SHARE_MIN;
-  return goesOn && share.value >= SHARE_MIN && lost >= REPORTED_MIN * result.scale.k
-    ? { rest: { forMs: constant(REST_MS), share } }
-    : {};
+  if (!goesOn || share.value < SHARE_MIN || lost < REPORTED_MIN * result.scale.k) return {};
+  const isAlikeBefore = (ms: number) =>
+    toMs - ms - REST_MS / 2 >= toldMs &&
+    lostShare(result, [[last(ms + REST_MS / 2)[0], last(ms)[0]]], steps).value >= STILL_BAD * share.value;
+  let forMs = REST_MS;
+  while (isAlikeBefore(forMs)) forMs += REST_MS / 2;
+  return { rest: { forMs: constant(forMs), share: lostShare(result, [last(forMs)], steps) } };
 }
 
 const offeredIn = ({ series }: Result, steps: readonly Step[], spell: Spell): number =>

@@ -5,6 +5,7 @@ import { scenarioList } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { stepsOf } from "../steps.ts";
 import { isAfterTraffic } from "./finding-text.ts";
+import { endOfFault } from "./harm-at-time.ts";
 import { requestFindings } from "./harms.ts";
 
 /** Whether an outage began during a trouble, and still goes on at the end of the run, long after it. */
@@ -39,4 +40,24 @@ export function endOfRushes(result: Result, set: readonly string[]): SourcedNumb
     return [...rounds, ...steps];
   });
   return greatest(ends, ({ value }) => value);
+}
+
+/** A reader expects requests to fail during a fault of this length [ms]. */
+const LONG_FAULT_MS = 20_000;
+
+/** The end of a single long fault, if the outage began only after it: a backlog or cold caches did the harm. */
+export function endBeforeOutage(
+  result: Result,
+  [place = -1, ...others]: readonly number[],
+): SourcedNumber | undefined {
+  const end = others.length === 0 ? endOfFault(result, place) : undefined;
+  if (end === undefined || end.value - (result.incidents?.[place]?.atMs ?? 0) < LONG_FAULT_MS)
+    return undefined;
+  const isLater = requestFindings(result).some(
+    (lost) =>
+      lost.kind === "unanswered" &&
+      lost.earlier === undefined &&
+      lost.spells.every(({ fromMs }) => fromMs.value >= end.value),
+  );
+  return isLater ? end : undefined;
 }

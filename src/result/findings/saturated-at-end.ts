@@ -2,11 +2,11 @@ import { mean } from "d3-array";
 import { partLabel } from "../first/words.ts";
 import { lastPartWindow } from "../last-window.ts";
 import { msg, type Sentence } from "../message.ts";
-import { CROWDED, consumerSkew } from "../parts/headroom.ts";
+import { CROWDED, consumerSkew, LAST_WINDOWS, stuckQueues } from "../parts/headroom.ts";
 import { FULL, partLoads } from "../parts/part-loads.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
-import { hasPackets, stepsOf } from "../steps.ts";
+import { stepsOf } from "../steps.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
@@ -20,10 +20,10 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
   const saturated = partLoads(result).filter(({ full }) => (full[last] ?? 0) > FULL);
   const busy = saturated.find(({ kind }) => ["services", "items"].includes(kind.family));
   const pool = saturated.find(({ kind }) => kind.family === "calls");
-  const queue = stuckQueue(result, last);
+  const [queue] = stuckQueues(result);
   const hot = hotQueue(result, last);
   // A part that is nearly full all the time is full in single windows by chance.
-  const recent = busy?.full.slice(0, last + 1).slice(-WINDOWS) ?? [];
+  const recent = busy?.full.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
   const isNearly = (mean(recent) ?? 0) < FULL && recent.every((share) => (share ?? 0) > CROWDED);
   const found = isNearly && queue ? undefined : busy;
   const what =
@@ -43,18 +43,14 @@ export function saturatedAtEndText(result: Result): Sentence | undefined {
   return what && msg`${what}, so a longer run may ${result.goals?.length ? "miss goals" : "fare worse"}`;
 }
 
-/** Number of windows before the end in which a queue must not have caught up. */
-const WINDOWS = 6;
-
-/** A queue whose consumers were busy all the time, and whose backlog did not shrink. */
-function stuckQueue(result: Result, last: number): string | undefined {
-  return Object.keys(hasPackets(result) || last < WINDOWS ? {} : (result.books ?? {})).find((queue) => {
-    const { utilisation = [], oldestAgeMs = [] } = result.series.parts.queues?.[queue] ?? {};
-    const [busy = [], ages = []] = [utilisation, oldestAgeMs].map((all) =>
-      all.slice(last + 1 - WINDOWS, last + 1).map(Number),
-    );
-    return busy.length > 0 && busy.every((share) => share > FULL) && (ages.at(-1) ?? 0) >= (ages[0] ?? 0);
-  });
+/** Beside other missed goals, nothing else would warn of a queue whose messages are not late yet. */
+export function stuckInTimeText(result: Result): Sentence | undefined {
+  const isTold = (queue: string) =>
+    Boolean(result.books?.[queue]?.late) || result.goals?.some(({ unsettled }) => unsettled?.includes(queue));
+  const name = stuckQueues(result).find((queue) => !isTold(queue));
+  return name === undefined
+    ? undefined
+    : msg`the consumers of ${{ name }} were saturated, so a longer run may fare worse`;
 }
 
 /** A single consumer that is busier has long backlogs now and then. */
@@ -64,7 +60,7 @@ const NEARLY_FULL = 0.9;
 function hotQueue(result: Result, last: number): string | undefined {
   return Object.keys(result.books ?? {}).find((queue) => {
     const { utilisation = [] } = result.series.parts.queues?.[queue] ?? {};
-    const busy = mean(utilisation.slice(0, last + 1).slice(-WINDOWS)) ?? 0;
+    const busy = mean(utilisation.slice(0, last + 1).slice(-LAST_WINDOWS)) ?? 0;
     return (
       scenarioValue(result, "queues", queue, "largest") !== undefined &&
       (consumerSkew(result, queue) ?? 0) * busy > NEARLY_FULL

@@ -293,7 +293,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     text: msg`${goodShare(of)}${requestsOf(of)} answered ${of.budget.answers === "full" ? "in full " : ""}again for good ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
     value: of.goal.text.includes(LATER_FAULT_APART)
       ? msg`${figureOf(of)}, ${LATER_FAULT_APART}`
-      : (neverRecovered(of) ?? afterLaterFault(of) ?? failingLater(of)),
+      : (neverRecovered(of) ?? afterLaterFault(of)),
   }),
 };
 
@@ -351,18 +351,6 @@ function afterLaterFault(context: GoalContext): Sentence | undefined {
     msg`${figureOf(context)}, with ${{ name: `“${calledFault(result, faultId(result, later))}”` }} in between`
   );
 }
-
-/** A recovery counts requests when they are sent, and the timeline when they fail, which may be a time-out later. */
-function failingLater(context: GoalContext): Sentence | undefined {
-  const { result, goal } = context;
-  if (!goal.value || goal.worst?.atMs == null || hasPackets(result)) return undefined;
-  const last = Math.floor((goal.worst.atMs - result.series.fromMs) / result.series.stepWindowMs);
-  const later = sumAt(result, "series", "steps", "*", "failed", [last + LATER.from, last + LATER.to]);
-  return later.value > 0 ? msg`${figureOf(context)}, until the last lost request was sent` : undefined;
-}
-
-/** Seconds after a recovery in which a failure would surprise a reader. */
-const LATER = { from: 3, to: 60 };
 
 /** A few unanswered requests raise a mean by far. */
 function unansweredText({ goal }: GoalContext): Sentence {

@@ -32,10 +32,29 @@ export const hasLittleHeadroom = (part: Headroom): boolean =>
   hasNoHeadroom(part) || part.full.value >= CROWDED;
 
 /** Whether a part's backlog still grows at the end. Its messages may not be late yet. */
-export const isGrowing = (
-  { goals = [] }: Result,
-  { load }: { readonly load: Pick<PartLoad, "name"> },
-): boolean => goals.some(({ unsettled }) => unsettled?.split(" ").includes(load.name));
+export const isGrowing = (result: Result, { load }: { readonly load: Pick<PartLoad, "name"> }): boolean =>
+  stuckQueues(result).includes(load.name) ||
+  (result.goals ?? []).some(({ unsettled }) => unsettled?.split(" ").includes(load.name));
+
+/** Number of windows before the end of the traffic in which a queue must not have caught up. */
+export const LAST_WINDOWS = 6;
+
+/** Queues whose consumers were busy all the time at the end, and whose backlogs did not shrink. */
+export function stuckQueues(result: Result): string[] {
+  const last = lastPartWindow(result);
+  return Object.keys(hasPackets(result) || last < LAST_WINDOWS ? {} : (result.books ?? {})).filter(
+    (queue) => {
+      const { utilisation = [], oldestAgeMs = [], depth = [] } = result.series.parts.queues?.[queue] ?? {};
+      const idle = utilisation.slice(0, last + 1).findLastIndex((share) => Number(share) <= FULL);
+      const isNoLess = (values: typeof depth, since: number) => Number(values[last]) >= Number(values[since]);
+      // A backlog that grows slowly may shrink for a minute by chance.
+      return (
+        last - idle >= LAST_WINDOWS &&
+        (isNoLess(oldestAgeMs, last + 1 - LAST_WINDOWS) || isNoLess(depth, Math.ceil((idle + last) / 2)))
+      );
+    },
+  );
+}
 
 /** Factor by which a part's load could grow; 1 if it is saturated. */
 export const headroomFactor = (part: Headroom): number => (hasNoHeadroom(part) ? 1 : 1 / part.full.value);

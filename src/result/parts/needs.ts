@@ -168,7 +168,9 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
         used:
           kind.has === "takes"
             ? msg`got up to ${figure} ${what} in one second`
-            : msg`needs ${figure} ${what}${kind.unit}${isSlowed(result, need) ? " to keep up when it is slowed" : ""}`,
+            : isSlowed(result, need)
+              ? msg`needs a capacity of ${figure} ${what}${kind.unit} to keep up when it is slowed`
+              : msg`needs ${figure} ${what}${kind.unit}`,
       },
     ];
   });

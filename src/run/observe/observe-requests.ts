@@ -24,7 +24,7 @@ import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { countsOf, latenciesOf } from "../collect-steps.ts";
-import { isBad } from "../recovery/recovered.ts";
+import { badSecondTest, endOfFailures, type RecoveryBudget } from "./bad-seconds.ts";
 import { endOfTrouble, withoutLaterOutages } from "./later-outages.ts";
 import { type BudgetMeasurements, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
 import {
@@ -231,13 +231,10 @@ function inWindows(
   });
 }
 
-type RecoveryBudget = Extract<Budget, { figure: "recovery" }>;
-
 /**
- * Time from the start of the fault, or the end of the round, to the end of the last bad second; 0 without a bad second. A second is bad if
- * a smaller share of its requests than `good` was answered. A single loss spoils no second if the time since the last bad one is good enough.
- * Seconds after the last arrivals do not count, nor does the outage of a
- * later fault. There is no data if the run begins after the start of the fault.
+ * Time from the start of the fault, or the end of the round, until the requests that began in the last bad second have failed; 0 without a bad
+ * second. Seconds after the last arrivals are not bad, nor is the outage of a later fault. There is no data if the run begins after the start
+ * of the fault.
  */
 export function observeRecovery(
   budget: RecoveryBudget,
@@ -255,8 +252,7 @@ export function observeRecovery(
   const bad: Span[] = [];
   let lastMs = fromMs;
   let samples = 0;
-  /** Requests since the last bad second. */
-  let calm = { answered: 0, offered: 0 };
+  const isBadSecond = badSecondTest(budget.good);
   const seconds = slicesOf(span, STEP_WINDOW_MS);
   const overMs = endOfTrouble(scenario, budget.fault, fromMs);
   const during = seconds.filter((second) => second.toMs <= overMs);
@@ -269,28 +265,23 @@ export function observeRecovery(
       samples++;
       lastMs = second.toMs;
     }
-    const answered = budget.answers === "full" ? full : full + degraded;
-    calm = { answered: calm.answered + answered, offered: calm.offered + offered };
-    const isStray = offered - answered <= 1 && !isBad(calm.answered, calm.offered, budget.good);
-    if (isStray || !isBad(answered, offered, budget.good)) continue;
-    bad.push(second);
-    calm = { answered: 0, offered: 0 };
+    if (isBadSecond(budget.answers === "full" ? full : full + degraded, offered)) bad.push(second);
   }
   const own = withoutLaterOutages(bad, fromMs, budget.fault, scenario);
   const lastBadMs = own.at(-1)?.toMs ?? fromMs;
   const apart = lastBadMs < (bad.at(-1)?.toMs ?? 0) ? `, ${LATER_FAULT_APART}` : "";
   const isOver = budget.fault !== undefined && isLeftOut(scenario, budget.fault);
+  const endMs = own.length === 0 ? fromMs : endOfFailures(counts, steps, lastBadMs, budget);
   // If the last requests failed, the time until then can break a maximum, but not meet it.
-  const isUnrecovered = !isOver && lastBadMs === lastMs && lastBadMs - fromMs <= (budget.max ?? -1);
-  const value =
-    samples === 0 || fromMs < whole.fromMs || isUnrecovered ? null : isOver ? 0 : lastBadMs - fromMs;
+  const isUnrecovered = !isOver && lastBadMs === lastMs && endMs - fromMs <= (budget.max ?? -1);
+  const value = samples === 0 || fromMs < whole.fromMs || isUnrecovered ? null : isOver ? 0 : endMs - fromMs;
   return {
     text: `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again${apart}${value && lastBadMs === lastMs ? `, ${NOT_RECOVERED}` : ""}`,
     span,
     parts: [
       {
         part: "",
-        slices: [{ kind: "level", value, ...(value ? { atMs: lastBadMs - STEP_WINDOW_MS } : {}), samples }],
+        slices: [{ kind: "level", value, ...(value ? { atMs: endMs - STEP_WINDOW_MS } : {}), samples }],
       },
     ],
   };

@@ -32,6 +32,8 @@ const DRAINED = 0.5;
 const FALLING_MIN = 3;
 /** It also drains if it is shorter than this share of its length at the last change. */
 const SHORTER = 0.9;
+/** The age of its messages is past its peak below this share of it. */
+const YOUNGER = 0.97;
 
 const isFalling = (values: readonly number[]): boolean =>
   values.length >= FALLING_MIN && pairs(values).every(([before, after]) => after <= before);
@@ -172,9 +174,12 @@ export class Waits {
       const isShorter = (depths.at(-1) ?? 0) < SHORTER * (depths[0] ?? 0);
       const isPastPeak =
         (depths.at(-1) ?? 0) <= DRAINED * (max(depths) ?? 0) && (ages.at(-1) ?? 0) < (ages.at(-2) ?? 0);
+      // A backlog that drains slowly is longer in some windows by chance.
+      const isYounger = (ages.at(-1) ?? 0) < YOUNGER * (max(ages) ?? 0);
       return (
-        isFalling(depths.slice(-FALLING_MIN)) &&
-        (isPastPeak || ((isHalved || isShorter) && isFalling(ages.slice(-FALLING_MIN))))
+        (isShorter && isYounger) ||
+        (isFalling(depths.slice(-FALLING_MIN)) &&
+          (isPastPeak || ((isHalved || isShorter) && isFalling(ages.slice(-FALLING_MIN)))))
       );
     });
     return keepsUp || isDraining

@@ -81,10 +81,13 @@ test("A wrong sum, a swapped cause, an early recovery, a harmless fault in a cau
   expect(early).toEqual([expect.stringMatching(/^12:00:15 .*\(but: From /)]);
   const both = await wrongWith((finding) => ({
     ...finding,
-    text: finding.text.replace(/^Cause: provider was slow/, "Cause: provider and shop, each enough alone"),
+    text: finding.text.replace(
+      /^Cause: provider was slow/,
+      "Cause: provider and shop. Each of them does this harm by itself",
+    ),
     ...(finding.text.startsWith("Cause") && { set: ["faults.0.off=true", "faults.1.off=true"] }),
   }));
-  expect(both).toEqual([expect.stringMatching(/^Cause: provider and shop, .* is not enough\)$/)]);
+  expect(both).toEqual([expect.stringMatching(/Each of them does .* is not enough\)$/)]);
   const missing = await wrongWith(({ set: _, ...finding }) => finding);
   expect(missing).toContainEqual(expect.stringMatching(/^Cause: .*\(no run proves it\)$/));
 });

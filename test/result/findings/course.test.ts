@@ -15,7 +15,7 @@ faults:
   - {kind: grayPartner, partner: api, failures: 100%, at: 10s, for: 20s}
   - {kind: grayPartner, partner: api, failures: 5%, at: 30s}`);
   expect(first).toMatch(
-    /^From 12:00:10 to 12:00:30, .+\. In the run’s last 20 s, 1 in \d\d get requests still went unanswered\./,
+    /^From 12:00:10 to 12:00:30, .+\. In the last 30 s of the traffic, 1 in \d\d get requests still went unanswered\./,
   );
 });
 

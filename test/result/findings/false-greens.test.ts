@@ -85,7 +85,7 @@ services: {web: {servers: 2, threads: 10, does: [wait: 5ms]${start}}}
 faults: [{kind: restartServers, service: web, maxSurge: 0, maxUnavailable: 2, at: 20s}]
 budgets: [{id: up, figure: availability, min: 90%}]`;
   const assumed = matching(
-    /^This assumes that new servers of web are ready at once\. .*services\.web\.start\.takes/,
+    /^The simulation assumes that new servers of web are ready at once\. .*services\.web\.start\.takes/,
   );
   expect(await sentencesOf(system(""))).toContainEqual(assumed);
   expect(await sentencesOf(system(", start: {takes: 0s}"))).not.toContainEqual(assumed);

@@ -150,7 +150,9 @@ services:
 budgets: [{id: up, figure: availability, min: 99.9%}]
 `);
   expect(all).toContainEqual(
-    matching(/^What would help: \d+ servers of web instead of 4\..* Each server gets a pool of only \d+,/),
+    matching(
+      /^What would help: \d+ servers of web instead of 4\..* The change includes a pool of only \d+ for/,
+    ),
   );
 });
 

@@ -102,17 +102,3 @@ budgets: [{id: fresh, figure: queueAge, queue: hooks, max: 8s}]`);
   expect(all).toContainEqual(matching(/ in the queue hooks were not handled within 8 s\.$/));
   expect(all).toContain("Goal missed: fresh.");
 });
-
-test("A met goal on recovery says if requests that were sent in time still failed after its limit.", async () => {
-  const firstWith = async (timeout: string) =>
-    (
-      await sentencesOf(`client: {retries: 0, timeout: {wifi: ${timeout}, cellular: ${timeout}}}
-traffic: {login: ${steady(20)}}
-requests: {login: {does: [call: ldap]}}
-partners: {ldap: {serviceTime: 10ms}}
-faults: [{name: down, kind: grayPartner, partner: ldap, silent: 100%, at: 10s, for: 5s}]
-budgets: [{id: back, figure: recovery, fault: down, max: 15s}]`)
-    ).find((text) => text.startsWith("The goal was met"));
-  expect(await firstWith("15s")).toMatch(/ But requests still failed after the limit of the goal “back”, /);
-  expect(await firstWith("2s")).toMatch(/ a second\.$/);
-});

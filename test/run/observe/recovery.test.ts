@@ -80,3 +80,27 @@ test("a harmless later fault does not excuse a relapse", async () => {
   const { value } = await recoveryBefore("{kind: grayPartner, partner: card, delay: 1ms, at: 50s}", RELAPSE);
   expect(value).toBeGreaterThan(70_000);
 });
+
+/** The recovery from 5 s in which a bank never answers, for users who wait for this long. */
+async function recoveryWithTimeout(timeout: string, laterFault = "") {
+  const { goals } = await resultOf(
+    `client: {retries: 0, timeout: {wifi: ${timeout}, cellular: ${timeout}}}
+traffic: {pay: {background: [{from: 0s, to: 120s, rate: 20/s}]}}
+requests: {pay: {does: [call: bank]}}
+partners: {bank: {serviceTime: 10ms}}
+faults: [{name: down, kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 5s}, ${laterFault}]
+budgets: [{id: back, figure: recovery, fault: down, max: 15s}]`,
+    "to: 120s, drain: 20s",
+  );
+  return goals[0];
+}
+
+test("a recovery lasts until the last users of the outage have given up", async () => {
+  expect(await recoveryWithTimeout("15s")).toMatchObject({ value: 20_000, isKept: false });
+  expect(await recoveryWithTimeout("2s")).toMatchObject({ value: 7000, isKept: true });
+});
+
+test("users who give up long after a later fault do not prolong the recovery from an earlier one", async () => {
+  const later = "{kind: grayPartner, partner: bank, silent: 100%, at: 60s, for: 2s}";
+  expect(await recoveryWithTimeout("15s", later)).toMatchObject({ value: 20_000 });
+});

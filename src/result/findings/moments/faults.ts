@@ -160,16 +160,17 @@ function reactionTo(result: Result, place: number): Sentence[] {
     foundAfterMs = null,
   } = result.incidents?.[place] ?? {};
   // Other requests may still fail then, so nothing says that harm was avoided.
-  const reaction = kind.endsWith("Line")
-    ? "rerouted"
-    : `${scenarioValue(result, "services", part) === undefined ? "" : "servers "}taken out of use`;
+  const isService = scenarioValue(result, "services", part) !== undefined;
+  const reaction = kind.endsWith("Line") ? "rerouted" : `${isService ? "servers " : ""}taken out of use`;
   const after = (name: string) => sumAt(result, "incidents", place, name);
   return [
     ...fatesOf(result, part),
     ...(avoidedAfterMs !== null
       ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
       : foundAfterMs !== null && kind !== "restartServers"
-        ? [msg`detected after ${withText(after("foundAfterMs"), durationText)}`]
+        ? [
+            msg`${isService ? "its health checks notice" : "detected"} after ${withText(after("foundAfterMs"), durationText)}`,
+          ]
         : []),
   ];
 }

@@ -282,9 +282,15 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     metric === load.metric &&
     (load.lost[window - 1] ?? 0) > LOSS_SHARES.many &&
     !isStruck(result, part, window - 1);
+  // It cannot have been saturated for longer than it was busy.
+  const busyMs = isEarlier ? Math.min(1, load.full[window - 1] ?? 1) * series.partWindowMs : 0;
   const start = sinceFault(
     result,
-    startOf(result, "partWindowMs", isEarlier ? window - 1 : window),
+    startOf(
+      result,
+      "stepWindowMs",
+      Math.floor((window * series.partWindowMs - busyMs) / series.stepWindowMs),
+    ),
     series.partWindowMs,
   );
   // A queue's places are counted at the end of a window. Only a rejection shows that it was full earlier.
@@ -445,7 +451,9 @@ function waitsFor(
   if (first === undefined) return [];
   const isPool = isPoolFull(result, first, span);
   const wait = isPool ? "wait for a connection to" : "are blocked on";
-  return msg`: ${withText(first.share, lossShareText)} of ${isAlone ? "its" : "their"} ${what} ${wait} ${wayText(waited)}`;
+  // A smaller share is a mean over some time, which would read as if the other threads were free.
+  const share = first.share.value < BUSY ? [] : msg`${withText(first.share, lossShareText)} of `;
+  return msg`: ${share}${isAlone ? "its" : "their"} ${what} ${wait} ${wayText(waited)}`;
 }
 
 /** "diary, which waits for insurer" */

@@ -1,4 +1,4 @@
-import { greatest, groups } from "d3-array";
+import { greatest, groups, range } from "d3-array";
 import { requestNoun } from "../../first/words.ts";
 import { busyWindows, REPORTED_MIN, WINDOW_MS, type Window, windowsOf } from "../../loss-windows.ts";
 import { capitaliseSentence, constant, dividedBy, msg, plainText, sumAt, withText } from "../../message.ts";
@@ -60,7 +60,9 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
       ({ at }) => Number(at) >= before.atMs && Number(at) < now.toMs,
     );
     const name = textMember(rush ?? {}, "name");
-    const start = startOf(result, "stepWindowMs", now.span[0]);
+    const { offered } = result.series.steps[step];
+    const first = range(...now.span).find((second) => (offered[second] ?? 0) > 0);
+    const start = startOf(result, "stepWindowMs", first ?? now.span[0]);
     const detail = name === "" ? [] : msg`the rush “${{ name }}”`;
     return [{ step, surge: moment(result, start, "fault", capitaliseSentence(text), detail) }];
   });

@@ -48,6 +48,9 @@ function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) =
 }
 
 function countOf(own: Json, who: string, verb: string): (run: Json) => number {
+  const [, queue = ""] = / in the queue (.+)$/.exec(who) ?? [];
+  if (verb === "been late" && queue !== "")
+    return ({ books = {} }) => (books[queue]?.late ?? 0) + (books[queue]?.missing ?? 0);
   if (verb === "been late") return lateOf;
   if (verb === "arrived late") return (run) => lateOf(run) - ofBooks(run, "missing");
   if (verb === "been degraded") return (run) => degradedOf(run);
@@ -144,10 +147,6 @@ const OUTCOMES: readonly Form<Compared>[] = [
       ),
   ],
   [
-    "no messages would have been late(?: or missing)?",
-    (compared) => areCounts(compared, lateOf, "0", String(lateOf(compared.own))),
-  ],
-  [
     "as many requests would have been answered",
     ({ own, changed }) => answeredOf(own) === answeredOf(changed) || `${answeredOf(changed)} are answered`,
   ],
@@ -179,7 +178,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
   [`${GOALS} would probably have been met`, (compared, list) => areGoals(compared, list, isWithin)],
   ["the system (would .+)", areVerdicts],
   [
-    "no (.+) would have (taken over [^,]+|been handled twice)",
+    "no (.+) would have (taken over [^,]+|been handled twice|been late)(?: or missing)?",
     (compared, who, verb) => {
       const count = countOf(compared.own, who, verb);
       return areCounts(compared, count, "0", String(count(compared.own)));
@@ -290,11 +289,7 @@ export async function isConfirmed(compared: Compared): Promise<Verdict> {
 
 /** Sentences of a cause or a remedy. */
 export const COMPARISONS: readonly Form<Compared>[] = [
-  [
-    "(?:Minor c|C)ause: (.+), each enough alone",
-    (compared, what) =>
-      namesFaults(compared, what) === true ? isEachEnough(compared) : namesFaults(compared, what),
-  ],
+  ["Each of them does this harm by itself", isEachEnough],
   ["Cause: (.+)", namesFaults],
   [
     "(?:Second cause|Another cause|Other causes): (.+)",
@@ -353,19 +348,24 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       isNear(count, ofBooks(changed, "missing")) || `${ofBooks(changed, "missing")} are missing`,
   ],
   [
+    `${COUNT} messages? would still have been handled twice`,
+    ({ own, changed }, count) =>
+      isNear(count, countOf(own, "", "been handled twice")(changed)) || "another number",
+  ],
+  [
     "These messages would still have been missing at the end",
     ({ changed }) => ofBooks(changed, "missing") >= 0.9 * lateOf(changed) || "most of them were only late",
   ],
   [
-    "Leaving out only (.+) (?:is not|may not be) enough(?::|, although) (.+)",
-    (compared, what, outcome) => {
-      const isEnough = compared.changed.goals?.every(isMet) === true;
-      const verdict = isEnough ? "all goals are met" : namesFaults(compared, what);
+    "Leaving out only (.+) (?:is not|may not be) enough for the goals? (.+?)(?::|, although) (.+)",
+    (compared, what, list, outcome) => {
+      const isEnough = areGoals(compared, list, isMet) === true;
+      const verdict = isEnough ? "these goals are met" : namesFaults(compared, what);
       return verdict === true ? checked(OUTCOMES, compared, outcome) : verdict;
     },
   ],
   [
-    "Each server gets a pool of only (\\d+), to stay within the connection limit of (\\S+)(?: when the autoscaler adds servers)?",
+    "The change includes a pool of only (\\d+) for each server, to stay within the connection limit of (\\S+)(?: when the autoscaler adds servers)?",
     ({ set }, size, to) =>
       set.some((change) => change.endsWith(`.${to}.pool=${size}`)) || "it sets no such pool",
   ],
@@ -402,7 +402,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
+    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause(?: of the unanswered requests)?:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   [
@@ -446,6 +446,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    `The outage began only after the (?:consumers had started on their backlog|fault had ended) at ${TIME}`,
+    ({ own }, time) => {
+      const isEnd = own.incidents?.some(
+        ({ atMs, untilMs, updatedAfterMs }) =>
+          Math.abs((updatedAfterMs ? atMs + updatedAfterMs : (untilMs ?? Number.NaN)) - msAt(own, time)) <
+          1000,
+      );
+      const { lost } = between(own, 0, msAt(own, time));
+      return (isEnd === true && lost <= 0.1 * lostOf(own)) || `${lost} were lost before`;
+    },
+  ],
+  [
     `The rush ended at ${TIME}, but the system had not recovered when the run ended`,
     ({ own }, time) => {
       const [first, then, last] = [0, msAt(own, time) + 1000, own.clock.toMs - 10_000].map((ms) =>
@@ -465,7 +477,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
   [
-    "(?:However,|With this change,|Undecided, because) (.+)",
+    "(?:However,|In the run with this change,|Undecided, because) (.+)",
     async ({ changed, set, simulate }, why) => {
       const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
       // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.
@@ -515,7 +527,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

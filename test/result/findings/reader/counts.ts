@@ -227,7 +227,7 @@ export const COUNTS: readonly Form<Json>[] = [
       isPart(own, [part, whole], lostOf(own, kindsIn(own, who)), offeredOf(own, kindsIn(own, who))),
   ],
   [
-    `In the run’s last ${DURATION}, ${SHARE} (.+) still went unanswered`,
+    `In the last ${DURATION} of the traffic, ${SHARE} (.+) still went unanswered`,
     (own, time, said, who) => {
       const { share } = between(own, own.clock.toMs - msIn(time), own.clock.toMs, kindsIn(own, who));
       return isShare(said, share) || `the share is ${share}`;
@@ -239,14 +239,6 @@ export const COUNTS: readonly Form<Json>[] = [
       Object.entries(series.parts.calls ?? {}).some(
         ([call, { failShare = [] }]) => call.startsWith(`${from} > ${to}`) && failShare.some(Boolean),
       ) || "no such call fails",
-  ],
-  [
-    "But requests still failed after the limit of the goal “(.+)”, which counts them when they are sent",
-    (own, id) => {
-      const limitMs = own.goals?.find((goal) => goal.id === id)?.max ?? 0;
-      const sinceMs = Math.max(...(own.incidents ?? []).map(({ atMs }) => atMs));
-      return between(own, sinceMs + limitMs, Number.POSITIVE_INFINITY).lost > 0 || "none fails then";
-    },
   ],
   [
     String.raw`But this assumes that \S+ recognises ${COUNT} repeated messages from the queue (\S+)`,
@@ -471,7 +463,7 @@ export const COUNTS: readonly Form<Json>[] = [
   ],
   // These sentences repeat members of the result, or tell what was tried.
   [
-    "(?:At the end, .+ (?:were still owe|too much was in wallet)|This assumes |A database needs that much |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
+    "(?:At the end, .+ (?:were still owe|too much was in wallet)|The simulation assumes |A database needs that much |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
     () => true,
   ],
   [
