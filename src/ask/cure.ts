@@ -56,7 +56,8 @@ export interface Cures {
 
 /** Changes that meet missed goals, cheapest first, in the words of the run's report. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
-  const { own, result, cures, tuned, risky, left, tried, untried, maybe } = await cure(trials, scenario);
+  const { own, result, cures: all, tuned, risky, left, tried, untried, maybe } = await cure(trials, scenario);
+  const cures = all.filter((found) => !all.some((other) => hasSmallerSize(other, found)));
   const missed = own.goalsThatAre("missed");
   const perhaps = [
     ...maybe.flatMap(({ goals }) => goals),
@@ -127,6 +128,18 @@ function dataOf({ cure: { goals, set, cost }, way }: Found) {
     ...{ key: lever.key, from: lever.count, to: advisedAmount(lever, way?.factor ?? 1) },
   }));
   return { goals, set, more, cost: cost ?? null };
+}
+
+/** Whether a cure names less of the sizes of a later one as its equivalent, and does as much. Two numbers for one effect would puzzle a reader. */
+function hasSmallerSize({ others = [], cure }: Found, later: Found): boolean {
+  const keysOf = ({ levers }: Pick<ResizeFix, "levers">) => levers.map(({ key }) => key).join();
+  const { way } = later;
+  return (
+    way !== undefined &&
+    others.some((other) => keysOf(other) === keysOf(way) && other.factor < way.factor) &&
+    later.cure.goals.every((goal) => cure.goals.includes(goal)) &&
+    2 * later.cure.unanswered >= cure.unanswered
+  );
 }
 
 const moreText = ({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): string =>

@@ -115,6 +115,7 @@ function findingsOf(
         rps: found.ownRps,
         wellAt: well.holds,
         part: found.overloaded,
+        usualShare: found.usualShare,
       },
     ];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;

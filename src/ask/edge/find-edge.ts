@@ -1,11 +1,14 @@
 import { greatest, max, sum } from "d3-array";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
+import { hasRetries } from "../../result/findings/caveat.ts";
 import { areManyRequests } from "../../result/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { plus, sumAt } from "../../result/message.ts";
 import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
+import { CROWDED } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
@@ -58,6 +61,8 @@ export interface EdgeFound {
   readonly well: Edge;
   /** The part that fails without any trouble, in words. */
   readonly overloaded?: string | undefined;
+  /** Its utilisation without retries, if only these overload it. */
+  readonly usualShare?: number | undefined;
   /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
   readonly limit?: Edge & CheckedLimit;
   /** The run with the longest trouble after which requests are answered again, if it has blocked threads for good. */
@@ -100,8 +105,18 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
   const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
   const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
     const well = await findEdge(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
-    const part = overloadedIn(await runs.quietResult());
-    return { ...common, k: runs.k, well, overloaded: part, safe: { holds: null, fails: null }, remedies: [] };
+    const quiet = await runs.quietResult();
+    const part = overloadedIn(quiet);
+    const usualShare = hasRetries(quiet) ? usualShareOf(runs.changed(), part) : undefined;
+    return {
+      ...common,
+      k: runs.k,
+      well,
+      overloaded: part,
+      usualShare,
+      safe: { holds: null, fails: null },
+      remedies: [],
+    };
   };
   if (!(await runs.isWell()) || !runs.keepsUp(1)) return overloaded((load) => runs.isWell(load));
   const limit = await recoveryLimit(runs);
@@ -136,6 +151,12 @@ function overloadedIn(result: Result): string | undefined {
     return `the queue ${queue}`;
   return saturatedBottlenecks(result).find(({ load }) => ["services", "partners"].includes(load.kind.family))
     ?.load.name;
+}
+
+/** The calculated utilisation of a service, if it has headroom. */
+function usualShareOf(scenario: Scenario, name = ""): number | undefined {
+  const load = estimateLoad(scenario).services.get(name);
+  return load !== undefined && utilisationOf(load) < CROWDED ? utilisationOf(load) : undefined;
 }
 
 /** Messages that always fail are given up without any trouble, too, so their queues do not count. */

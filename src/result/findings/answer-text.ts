@@ -68,7 +68,7 @@ const LISTED = {
   /** Goals that the unchanged scenario misses, in an answer about other values. */
   missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
   /** Goals so close to their limits that any change may decide them. */
-  close: (all) => `Left out as too close to call: ${goals(all)}.`,
+  close: (all) => `Left out, because runs with other random numbers may disagree: ${goals(all)}.`,
   /** Goals that are missed now, and that no lower load meets with all seeds. */
   noLimit: (all) =>
     `At the lower loads that were tried, some runs may still miss ${goals(all)}, so no limit was found.`,

@@ -30,6 +30,8 @@ export type RecoveryFinding =
       readonly trouble: string;
       readonly rps: number;
       readonly part?: string | undefined;
+      /** The part's utilisation without retries, if only these overload it. */
+      readonly usualShare?: number | undefined;
       readonly wellAt: number | null;
     }
   /** The scenario's own run still fails at its end, and also if its last traffic goes on for this long [ms]. */
@@ -54,7 +56,11 @@ export function recoveryText(finding: RecoveryFinding): string {
         finding.wellAt === null
           ? ""
           : ` At ${percentText(finding.wellAt, 2)} of that load, ${finding.part?.startsWith("the queue ") ? "the queue keeps up" : "at least 19 in 20 requests get a full answer"}.`;
-      return `If a load of ${countText(finding.rps, 2)} requests a second went on, it would be too much for ${finding.part ?? "the system"}, even without ${finding.trouble}.${well}`;
+      const { part = "the system", usualShare } = finding;
+      const load = `If a load of ${countText(finding.rps, 2)} requests a second went on`;
+      return usualShare === undefined
+        ? `${load}, it would be too much for ${part}, even without ${finding.trouble}.${well}`
+        : `${load}, retries could overload ${part} at any time, even without ${finding.trouble}. Without retries, ${part} is ${percentText(usualShare, 2)} busy.${well}`;
     }
     case "staysDown":
       return `${finding.hasTrouble ? "The system does not recover in the scenario’s own run" : "Requests fail even without a fault"}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. Ask “why” for the cause, and “cure” for a fix.`;

@@ -252,7 +252,7 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "If a load of .+ went on, it would be too much for [^,]+, even without (.+?)(?:\\. At (\\d+) % of that load, (?:the queue keeps up|at least 19 in 20 requests get a full answer))?",
+    "If a load of .+ went on, (?:it would be too much for|retries could overload) [^,]+, even without (.+?)(?:\\. Without retries, \\S+ is [\\d.]+ % busy)?(?:\\. At (\\d+) % of that load, (?:the queue keeps up|at least 19 in 20 requests get a full answer))?",
     isOverloaded,
   ],
   [
