@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import type { Caveat, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { warningText } from "../result/findings/caveat.ts";
+import { isBeyond } from "../result/findings/slow-answers.ts";
 import { goalsText } from "../result/findings/verdict-text.ts";
 import { budgetIdOf } from "../result/first/goal-words.ts";
 import { LONG_MS, REPORTED_MIN } from "../result/loss-windows.ts";
@@ -268,7 +269,7 @@ export function reducedHarms(
   });
 }
 
-/** Goals that a change misses, and that were met or undecided without it. */
+/** Goals that a change misses, and that were met without it, at least with the first seed. */
 export const brokenGoals = (before: TrialOutcome, after: TrialOutcome): string[] =>
   [
     ...new Set([
@@ -277,7 +278,8 @@ export const brokenGoals = (before: TrialOutcome, after: TrialOutcome): string[]
     ]),
   ].filter(
     (goal) =>
-      before.goalsThatAre("kept").includes(goal) || (before.stateOf(goal) === "edge" && !after.isClose(goal)),
+      before.goalsThatAre("kept").includes(goal) ||
+      (before.stateOf(goal) === "edge" && !after.isClose(goal) && !before.goalsMissedIn(0).includes(goal)),
   );
 
 /** The outcome of a finished run. */
@@ -294,12 +296,12 @@ export function outcomeOfRun(own: Result, scenario: Scenario, trial: Trial): Tri
   };
   const missed = missedIn(own, scenario);
   const kept = goals.flatMap(({ id, isKept }) => (isKept === true ? [id] : []));
-  const undecided = goals.flatMap(({ id, isKept, value, unsettled }) =>
-    isKept === null && value !== null && unsettled === undefined ? [id] : [],
+  const undecided = goals.filter(
+    ({ isKept, value, unsettled }) => isKept === null && value !== null && unsettled === undefined,
   );
   const readingOf = (far: number): Excess[] => [{ plain: far, log: far }];
   const readings = new Map([
-    ...undecided.map((id) => [id, [...readingOf(-1), ...readingOf(1)]] as const),
+    ...undecided.map((goal) => [goal.id, (isBeyond(goal) ? [1, -1] : [-1, 1]).flatMap(readingOf)] as const),
     ...kept.map((id) => [id, readingOf(Number.NEGATIVE_INFINITY)] as const),
     ...missed.map((id) => [id, readingOf(Number.POSITIVE_INFINITY)] as const),
   ]);

@@ -30,7 +30,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const loadText = loadWords(without === undefined ? [as] : [as, without]);
   const withFaults = findingsOf(as, loadText);
   const isSaid = (finding: AnswerFinding) =>
-    withFaults.some((other) => JSON.stringify(other) === JSON.stringify(finding));
+    withFaults.some(
+      (other) =>
+        JSON.stringify(other) === JSON.stringify(finding) ||
+        (other.kind === "uncovered" &&
+          finding.kind === "uncovered" &&
+          other.tried === finding.tried &&
+          finding.all.every((harm) => other.all.includes(harm))),
+    );
   return {
     tone: toneOf(as),
     findings: [

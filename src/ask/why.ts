@@ -115,8 +115,12 @@ async function otherTriesOfRun(
   return tries;
 }
 
-const singleChanges = ({ without, suspects }: Why): Without[] =>
-  without.filter(({ suspects: [first = -1, ...more] }) => more.length === 0 && !suspects[first]?.isMore);
+/** A larger size may spare all requests, whatever caused the load, so it counts only if it helps messages alone. */
+const singleChanges = ({ own, without, suspects }: Why): Without[] =>
+  without.filter(
+    ({ suspects: [first = -1, ...more], outcome }) =>
+      more.length === 0 && (!suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
+  );
 
 /** Names of more words need a comma between them. */
 const SHORT_NAME = 6;

@@ -38,12 +38,14 @@ export function sizeParametersOf(scenario: Scenario): SizeParameter[] {
     );
     return [...names].map((name): SizeParameter => {
       const places = placesAt(scenario, key, name);
+      const hasStock = typeof scenario.items?.[name ?? ""]?.stock === "number";
+      const words = hasStock ? size.what : size.what.replace(" that share the stock", "");
       return {
         key: withName(key, name),
         what: withName(
           hasOnlyCustomRequests(scenario)
-            ? inOwnWords(size.what, setCount(scenario) === 1 || isOfAllSets(name, scenario))
-            : size.what,
+            ? inOwnWords(words, setCount(scenario) === 1 || isOfAllSets(name, scenario))
+            : words,
           name,
         ),
         isCounted: size.isCounted,

@@ -49,10 +49,11 @@ budgets:
   - {id: after, figure: availability, steps: [pay], min: 99%, when: {after: silence}}
   - {id: again, figure: recovery, steps: [pay], fault: silence, good: 90%, max: 11s}
 `;
-    expect(await verdictsOf(silent)).toEqual({ during: "fail", after: "pass", again: "pass" });
+    expect(await verdictsOf(silent)).toEqual({ during: "fail", after: "pass", again: "fail" });
     const { goals = [] } = await run(scenarioOf(silent));
     expect(goals[0]?.value).toBeLessThan(0.01);
-    expect(goals[2]?.value).toBe(10_000);
+    // The recovery lasts until the last of these users has given up.
+    expect(goals[2]?.value).toBe(25_000);
   });
 
   test("requests that still wait at the end of the run count as unanswered", async () => {

@@ -184,7 +184,11 @@ function findingsOf(
     ...(remedies.length > 0 || changes.length === 0
       ? []
       : [
-          { kind: "helpless", tried: "change", aim: "lets the system recover" } as const,
+          {
+            kind: "helpless",
+            tried: "change",
+            aim: `lets the system recover${found.hasHarmful ? " without other harm" : ""}`,
+          } as const,
           { kind: "tried", all: changes } as const,
         ]),
     ...byOthers,

@@ -15,9 +15,10 @@ import { SEEDS } from "../base-run.ts";
 import { harmsQuietDay } from "../cures/quiet-day.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
-import { brokenGoals, type TrialOutcome } from "../outcome.ts";
+import type { TrialOutcome } from "../outcome.ts";
 import { type Overrides, pathOf } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
+import { spoiledGoals } from "../setting-changes/regression.ts";
 import type { Trials } from "../trials.ts";
 import {
   type CheckedLimit,
@@ -81,6 +82,8 @@ export interface EdgeFound {
   readonly endless?: readonly string[];
   /** All changes that were tried, in words. */
   readonly changes?: readonly string[];
+  /** Whether the system recovers with one of them that does other harm. */
+  readonly hasHarmful?: boolean;
   /** The other faults that were tried. */
   readonly others: readonly TroubleRuns[];
 }
@@ -130,10 +133,9 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
   const safe = blocked
     ? { safe: { holds: null, fails: 1 } }
     : await safeLoad(runs, limit.fails === null && checked.isBelowSure);
-  const { remedies = [], changes = [] } =
-    limit.fails === null ? {} : await helpfulRemedies(runs, limit.fails);
+  const changes = limit.fails === null ? { remedies: [] } : await helpfulRemedies(runs, limit.fails);
   return {
-    ...{ ...common, k: runs.k, goal, ...safe, remedies, changes },
+    ...{ ...common, k: runs.k, goal, ...safe, ...changes },
     well: { holds: 1, fails: null },
     endless: missingTimeouts(runs.changed()).map(({ waiting }) => waiting),
     limit: { ...limit, ...checked },
@@ -219,7 +221,7 @@ async function belowCollapse<Limit extends LastingLimit>(
 async function helpfulRemedies(
   runs: TroubleRuns,
   tooMuchMs: number,
-): Promise<Pick<EdgeFound, "remedies" | "changes">> {
+): Promise<Pick<EdgeFound, "remedies" | "changes" | "hasHarmful">> {
   const { trials, sets, disturbance } = runs;
   const { longest } = lengthsOf(disturbance);
   const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
@@ -230,25 +232,30 @@ async function helpfulRemedies(
     .filter(({ isFree }, i) => i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && !isFree));
   const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
   const remedies: EdgeFound["remedies"][number][] = [];
+  const harmful = new Set<Remedy>();
   for (const remedy of all.filter((_, i) => isHelpful[i])) {
     const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
     // A change of the same settings as an advised one adds only risks.
     const isRedundant = remedies.some(({ sets }) =>
       sets.every((set) => remedy.sets.map(pathOf).includes(pathOf(set))),
     );
-    if (isRedundant || alike.length >= (remedy.isFree ? FREE : PAID) || (await isHarmful(trials, remedy)))
+    if (isRedundant || alike.length >= (remedy.isFree ? FREE : PAID)) continue;
+    if (await isHarmful(trials, remedy)) {
+      harmful.add(remedy);
       continue;
+    }
     const lastsMs = (await runs.recovers(1, longest, remedy.sets)) ? longest : recoversMs;
     const { how, afterMs } = await runs.checked(1, lastsMs, remedy.sets);
     if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
   }
-  return { remedies, changes: all.map(({ what }) => what) };
+  const noteOn = (remedy: Remedy) => (harmful.has(remedy) ? " (recovers, but does other harm)" : "");
+  return { remedies, changes: all.map((one) => `${one.what}${noteOn(one)}`), hasHarmful: harmful.size > 0 };
 }
 
 /** Whether a remedy misses a goal that the scenario meets, or does harm without the trouble. */
 async function isHarmful(trials: Trials, { sets }: Remedy): Promise<boolean> {
   const { k } = trials.setup.window;
   const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
-  if (before !== undefined && after !== undefined && brokenGoals(before, after).length > 0) return true;
+  if (before !== undefined && after !== undefined && spoiledGoals(before, after).length > 0) return true;
   return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, sets, k);
 }

@@ -6,7 +6,7 @@ import type { SettingChange } from "./change.ts";
 import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
-import { databaseFailover } from "./failover.ts";
+import { databaseFailover, fasterFailovers } from "./failover.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
 import { lossyChanges } from "./lossy.ts";
@@ -33,6 +33,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...connectionChanges(scenario, result),
     ...callsOfSpares(scenario, result),
     ...databaseFailover(scenario, result),
+    ...fasterFailovers(scenario, result),
     ...standbyLimits(scenario, result),
     ...withoutRepeats(scenario, result),
     ...withoutHedges(scenario, result),

@@ -22,3 +22,23 @@ export function databaseFailover(scenario: Scenario, { incidents = [] }: Result)
     },
   ];
 }
+
+/** Factors by which the election of a new primary is made faster, and the shortest time that is tried [ms]. */
+const FASTER = [4, 10];
+const FASTEST_MS = 1000;
+
+/** A new primary that takes over sooner, if the run had a failover that takes a fixed time. */
+export function fasterFailovers(scenario: Scenario, { timeline }: Result): SettingChange[] {
+  const { detection, election } = scenario.sets.storage.failover;
+  const hasFailover = timeline.some(({ kind }) => kind === "failover") && hasOnlyCustomRequests(scenario);
+  if (!hasFailover || detection.kind !== "constant" || election.kind !== "constant") return [];
+  const takesMs = detection.value + election.value;
+  return FASTER.filter((factor) => takesMs / factor >= FASTEST_MS).map((factor) => ({
+    what: `a failover of the database that takes ${durationText(takesMs / factor)} instead of ${durationText(takesMs)}`,
+    sets: [
+      `sets.storage.failover.detection=${duration.print(detection.value / factor)}`,
+      `sets.storage.failover.election=${duration.print(election.value / factor)}`,
+    ],
+    condition: "the database can fail over that fast, and no short pause makes it do so",
+  }));
+}

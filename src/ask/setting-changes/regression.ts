@@ -16,9 +16,7 @@ function regressionOf(
 ): string | undefined {
   const { k } = before.trial;
   const spared = before.people("unanswered") - after.people("unanswered");
-  const broken = brokenGoals(before, after).filter(
-    (goal) => !isMetByOutage(before, after, goal) && !isMetByLosses(before, after, goal),
-  );
+  const broken = spoiledGoals(before, after);
   if (broken.length > 0) return `misses ${goalsText(broken)}`;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
   const sells = after.totalOf("sold");
@@ -46,6 +44,12 @@ function regressionOf(
     ? "makes more users wait for over 10 s"
     : undefined;
 }
+
+/** Goals that a change breaks, without those that were met only because requests or messages were lost. */
+export const spoiledGoals = (before: TrialOutcome, after: TrialOutcome): string[] =>
+  brokenGoals(before, after).filter(
+    (goal) => !isMetByOutage(before, after, goal) && !isMetByLosses(before, after, goal),
+  );
 
 /** Why a change that meets a goal or spares requests is not advised: "meets the goal “fast”, but misses the goal “up”". */
 export function rejectionOf(...runs: Parameters<typeof regressionOf>): string | undefined {

@@ -11,7 +11,7 @@ import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Columns } from "../../result/first/columns.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { budgetOf } from "../../result/first/goal-words.ts";
-import { roundedCountText } from "../../result/first/people-text.ts";
+import { lowerCountText, roundedCountText } from "../../result/first/people-text.ts";
 import type { Reaction } from "../../result/first/reactions.ts";
 import {
   capitaliseSentence,
@@ -85,7 +85,7 @@ export function faultRows(
       const cost =
         alone === undefined
           ? harmMarkup(result, finding, harm, fault)
-          : html`<b class="lost">${sentence([withText(alone, roundedCountText)])}</b> requests unanswered, even without the other fault`;
+          : html`<b class="lost">${sentence([withText(alone, roundedCountText)])}</b> requests unanswered, even without the main cause`;
       const did = reactions.filter((reaction) => reaction.fault === fault);
       return timeRow(
         html`${badges(faults, [fault])}${nameOf(fault)}`,
@@ -176,7 +176,7 @@ function harmMarkup(
     return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${otherCausesText(finding)}`;
   }
   // A run without the fault had about as much harm in all, so the harm at its time has another cause.
-  if (finding?.kind === "harmless" && harm !== undefined)
+  if (finding?.kind === "harmless" && finding.otherSeed === undefined && harm !== undefined)
     return html`<span class="muted">${harm.harm.kind === "unanswered" ? "about as many requests are lost without it" : "the same goals are met without it"}</span>`;
   if (harm === undefined && fault !== undefined && isHiddenByOutage(result, fault))
     return html`<span class="muted">not known: most requests were already being lost</span>`;
@@ -189,7 +189,7 @@ function harmMarkup(
     fault && isAlikeWithout(result, fault, harm)
       ? html`<small>about as many in a run without it</small>`
       : null;
-  return html`${harm.harm.kind === "slow" ? "at least " : null}<b class="${lookOf(harm)}">${sentence([withText(harm.count, roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}${note}`;
+  return html`${harm.harm.kind === "slow" ? "at least " : null}<b class="${lookOf(harm)}">${sentence([withText(harm.count, harm.harm.kind === "slow" ? lowerCountText : roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}${note}`;
 }
 
 /** Whether a run without only this fault saves hardly any of the harm of its time. Another fault may be enough for it, so the fault is not called harmless. */

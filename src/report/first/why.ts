@@ -4,6 +4,7 @@ import {
   doubtText,
   ifText,
   lastingText,
+  otherSeedText,
   outcome,
   overText,
   withoutText,
@@ -189,7 +190,12 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       }
       case "harmless":
         return {
-          name: named(msg`Without ${joined(finding.what, " and ")}`, finding.without, [], hit),
+          name: named(
+            msg`Without ${joined(finding.what, " and ")}`,
+            finding.without,
+            otherSeedText(finding),
+            hit,
+          ),
           ...{ comparison: finding.without, goals: [], missed: finding.missed },
         };
       case "tooSmall":

@@ -59,7 +59,7 @@ interface Listed {
 const LISTED = {
   /** Goals on which seeds disagree. */
   undecided: (all) =>
-    `Too close to call with three seeds: ${goals(all)}. The command “check” tries more seeds.`,
+    `Chance may decide ${goals(all)}: three runs are too few to tell. The command “check” tries more seeds.`,
   /** Goals on which seeds disagree, because waits keep growing in some runs. */
   growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
@@ -96,7 +96,7 @@ const LISTED = {
   /** Goals that are missed without the causes that were found, too. */
   anyway: (all) => `Even without the cause, ${goals(all)} would have been missed.`,
   /** Goals on which seeds disagree without the causes that were found. */
-  perhapsAnyway: (all) => `Too close to call without the cause: ${goals(all)}.`,
+  perhapsAnyway: (all) => `Without the cause, chance may decide ${goals(all)}.`,
   /** Goals on which seeds disagree without all their suspects. */
   sometimesAnyway: (all, change) => `Even ${change}, ${goals(all)} may be missed.`,
   /** Changes that a search has tried. */

@@ -16,9 +16,11 @@ import { scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { accountsOf } from "./accounts.ts";
+import { hasRetries } from "./caveat.ts";
 import {
   type Comparison,
   compareRerun,
+  gainWithOtherSeed,
   harmIn,
   isMinor,
   isRefuted,
@@ -29,6 +31,7 @@ import {
 import { areManyRequests } from "./count-text.ts";
 import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { endOfFault, harmAtTimeOf } from "./harm-at-time.ts";
+import { requestFindings } from "./harms.ts";
 import { requests, windowAt } from "./moments/moment.ts";
 import { endBeforeOutage, endOfRushes, isOutlasted } from "./outlasted.ts";
 import { shortageText } from "./shortage.ts";
@@ -104,7 +107,13 @@ export function causes(result: Result): Finding[] {
   const isExplained = proven.some(
     (cause) => explainsAll(cause) && (comparisonOf(cause)?.after.value === 0 || !goalsLeft(result, proven)),
   );
-  const shown = [...proven, ...(proven.length === 0 || isExplained ? harmless(result, tried, unblamed) : [])];
+  // A change that harms only together with another one must not be called a cause in one line, and none in the next.
+  const isApart = ({ rerun }: Tried) =>
+    !proven.some((cause) => comparisonOf(cause)?.set.some((change) => rerun.set.includes(change)));
+  const shown = [
+    ...proven,
+    ...(proven.length === 0 || isExplained ? harmless(result, tried.filter(isApart), unblamed) : []),
+  ];
   const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
@@ -470,6 +479,9 @@ function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, la
     result.incidents?.some((one, at) => without.includes(at) && faultId(result, one) === fault) === true;
   if (!isLeftOut || figureOfGoal(result, goal) !== "recovery")
     return isLeftOut && sum(Object.values(late)) > 0;
+  const saved = unansweredRequests(result).value - sum(Object.values(unanswered));
+  const own = ownLosses(result, fault, goal.worst?.atMs ?? 0);
+  if (own > 0 && saved > TOGETHER * own) return false;
   // The outage that ended last must be one that the rerun lacks.
   const end = windowAt(result, goal.worst?.atMs ?? 0) + 1;
   const last = requests(
@@ -479,6 +491,19 @@ function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, la
     "failed",
   );
   return 2 * sum(Object.values(unanswered)) > last.value;
+}
+
+/** The requests that were lost from the start of this fault until a time; 0 if some were lost just before, or another fault was at work. */
+function ownLosses(result: Result, fault: string, untilMs: number): number {
+  const { incidents = [] } = result;
+  const { atMs = 0 } = incidents.find((one) => faultId(result, one) === fault) ?? {};
+  const lostIn = (fromMs: number, toMs: number) =>
+    requests(result, [Math.max(0, windowAt(result, fromMs)), windowAt(result, toMs)], "refused", "failed")
+      .value;
+  const isAlone = incidents.every(
+    (one) => faultId(result, one) === fault || one.atMs > untilMs || (one.untilMs ?? untilMs) < atMs,
+  );
+  return isAlone && lostIn(atMs - 2 * WINDOW_MS, atMs) === 0 ? lostIn(atMs, untilMs) : 0;
 }
 
 /** Faults of one kind on one part are counted if there are more than this. */
@@ -549,9 +574,12 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
   const isUnproven = before.value === 0 && result.goals?.some(({ isKept }) => isKept !== true) === true;
   if ((!isSame || isUnproven) && missed.length === 0) return [];
   if (missed.length === 0 && isSavedAtItsTime(result, unblamed, savedBy(proof.comparison))) return [];
+  const otherSeed = gainWithOtherSeed(result, proof.at, proof.comparison);
+  if (!proof.rerun.others?.length && mayHaveTriggered(result, unblamed)) return [];
   return [
     {
       ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },
+      ...(otherSeed && { otherSeed }),
       // The words of a rerun also name changes that are no faults.
       what:
         what === undefined
@@ -561,6 +589,18 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
     },
   ];
 }
+
+/** Retries that begin a lasting outage do so within this time after a fault [ms]. */
+const TRIGGER_MS = 30_000;
+
+/** Whether a lasting outage with retries began just after one of these faults. A single run without it may have collapsed by chance. */
+const mayHaveTriggered = (result: Result, groups: readonly FaultGroup[]): boolean =>
+  hasRetries(result) &&
+  requestFindings(result).some((lost) => {
+    const beganMs =
+      lost.kind === "unanswered" && lost.isOpenEnded ? lost.spells.at(-1)?.fromMs.value : undefined;
+    return groups.some(({ atMs }) => beganMs !== undefined && atMs <= beganMs && beganMs < atMs + TRIGGER_MS);
+  });
 
 /** A difference that chance could explain is no chance if about as many requests were lost at the time of the faults. */
 function isSavedAtItsTime(result: Result, groups: readonly FaultGroup[], saved: number): boolean {

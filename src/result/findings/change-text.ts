@@ -3,6 +3,7 @@ import { amountText } from "../bill.ts";
 import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { requestNoun } from "../first/words.ts";
+import { lateQueues } from "../late-messages.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import {
   capitalised,
@@ -37,7 +38,8 @@ export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
   if (/^the (\w+ )?limit [^,]+$/.test(plainText(what)) && !/,| and /.test(plainText(more)))
     return ["ten times that limit"];
   const [, service] = /^cores for (.+)$/.exec(size ?? "") ?? [];
-  if (plainText(more) === `ten times the servers of ${service}`) return ["ten times as many servers"];
+  if (plainText(more) === `ten times the servers of ${service}`)
+    return ["ten times as many (by adding servers)"];
   return plainText(more) === `ten times the ${size}`
     ? [`ten times as ${few === "few" ? "many" : "much"}`]
     : more;
@@ -149,6 +151,20 @@ export function sameText(result: Result, { without, missed }: FindingOf<"harmles
     : msg`${outcome(result, without)}, a difference that may be chance`;
 }
 
+/** What another seed shows of faults that make no difference to this run. */
+export const otherSeedText = ({ without, otherSeed: doubt }: FindingOf<"harmless">): Sentence[] =>
+  doubt === undefined ? [] : doubtText({ ...without, doubt }, "cause");
+
+export const possibleCause = (result: Result, finding: FindingOf<"harmless">): Sentence =>
+  joined(
+    [
+      msg`Possible cause: ${joined(finding.what, " and ")}.`,
+      ...otherSeedText(finding),
+      msg`Without it in this run, ${sameText(result, finding)}.`,
+    ],
+    " ",
+  );
+
 /** "This meets the goal “up”." No sentence without a verdict. */
 const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ name: text }}.`]);
 
@@ -186,7 +202,9 @@ export function outcomeAndGoals(
     !hasRival &&
     !hasOtherGoal &&
     unconfirmed.length === 0 &&
-    (measure === "unanswered" || unansweredRequests(result).value < REPORTED_MIN);
+    (measure === "unanswered"
+      ? lateQueues(result).length === 0
+      : unansweredRequests(result).value < REPORTED_MIN);
   const meets = isObvious ? [] : verdict(met);
   return joined(
     [
@@ -530,11 +548,10 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
     " ",
   );
 
-/** A change that meets a goal, but leaves an outage as it is, has to say so. */
-function stillLostText(result: Result, { effect, measure, only, after }: Comparison): Sentence[] {
-  const isMany = areManyRequests(result, after);
-  return effect === "none" && measure === "unanswered" && only === undefined && isMany
-    ? [msg`As before, ${count(after)} ${inNumber(after, ["requests"])} would have gone unanswered.`]
+/** A change that meets a goal or ends slow answers, but leaves an outage as it is, has to say so. */
+function stillLostText(result: Result, { sameLost: after }: Comparison): Sentence[] {
+  return after !== undefined && areManyRequests(result, after)
+    ? [msg`About as many requests as before would have gone unanswered: ${count(after)}.`]
     : [];
 }
 
@@ -595,7 +612,7 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       : counts(beforeHarm);
   return joined(
     changed.effect === "better"
-      ? counts("Then", verdicts)
+      ? counts("Then", [...verdicts, ...stillLostText(result, changed)])
       : [...verdicts, ...harms, ...stillLostText(result, changed)],
     " ",
   );

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { isLatenessAllowed } from "../late-messages.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
-import { constant, minus, type SourcedNumber } from "../message.ts";
+import { constant, type Key, minus, type SourcedNumber } from "../message.ts";
 import type { OtherSeed } from "../people.ts";
 import { isOnlyRepeating, type LatencyLimit } from "../people-of.ts";
 import type { Result, Step } from "../result.ts";
@@ -60,6 +60,8 @@ export interface Comparison extends Change {
   readonly moreLate?: Change;
   /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
   readonly fewerLost?: Change;
+  /** Unanswered requests, if the change hardly alters their number, and is told by no count or by slow answers. */
+  readonly sameLost?: SourcedNumber;
   /** Messages that never arrive, if the change leaves clearly more of them. */
   readonly moreLost?: Change;
   /** Messages that still never arrive, if the change is told by late and missing ones, and hardly saves any of these. */
@@ -87,6 +89,20 @@ export function compareRerun(result: Result, at: number): Comparison | undefined
   };
   const isMet = (id: string) => !missed.includes(id);
   return confirmed(result, comparison, ["reruns", at], { others, isMet }, accounts.unchanged);
+}
+
+/** The counts with another seed for which the rerun at this index saves most of a harm that is about as large as the run's. */
+export function gainWithOtherSeed(result: Result, at: number, like: Comparison): Comparison["doubt"] {
+  const { others = [], k = result.scale.k } = result.reruns?.[at] ?? {};
+  const countAt = (...path: Key[]) =>
+    countLike(result, accountAt(result, ["reruns", at, "others", ...path], k), like);
+  return others
+    .flatMap(({ unchanged }, i) => (unchanged ? { before: countAt(i, "unchanged"), after: countAt(i) } : []))
+    .find(
+      ({ before, after }) =>
+        before.value >= Math.max(REPORTED_MIN * k, CONFIRMED * like.before.value) &&
+        after.value < MINOR * before.value,
+    );
 }
 
 /** What the rerun at this index saves, counted as in another comparison. */
@@ -353,6 +369,10 @@ function compare(
   );
   return {
     ...(repeated && { repeated }),
+    ...(requests.measure === "unanswered" &&
+      requests.effect === "none" &&
+      steps.length === all.length &&
+      (told === requests || told.measure === "slow") && { sameLost: unanswered.after }),
     ...(inQueue && { inQueue }),
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { figureText } from "../figure-text.ts";
 import { missingFeatureText } from "../first/left-out.ts";
-import { numberWord } from "../first/people-text.ts";
+import { lowerCountText, numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
 import { lateQueues } from "../late-messages.ts";
 import { listText } from "../listed.ts";
@@ -28,7 +28,16 @@ import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
 import { mayBeLuckyRun } from "./caveat.ts";
 import { chanceText } from "./chance-text.ts";
-import { cause, effectText, moreText, outcomeAndGoals, overText, remedy, sameText } from "./change-text.ts";
+import {
+  cause,
+  effectText,
+  moreText,
+  outcomeAndGoals,
+  overText,
+  possibleCause,
+  remedy,
+  sameText,
+} from "./change-text.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 import { savedBy } from "./comparison.ts";
 import {
@@ -105,8 +114,9 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "tooSmall":
       return msg`Cause: ${finding.what}. With ${moreText(finding)}, ${outcomeAndGoals(result, finding.enlarged, finding.goals)}`;
     case "during":
-      return msg`At the time of ${finding.what}${aftermathText(finding)}, ${finding.harm.kind === "slow" ? "at least " : ""}${count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
+      return msg`At the time of ${finding.what}${aftermathText(finding)}, ${finding.harm.kind === "slow" ? msg`at least ${withText(finding.count, lowerCountText)}` : count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
     case "harmless":
+      if (finding.otherSeed !== undefined) return possibleCause(result, finding);
       return msg`${harmlessLabel(result, finding)} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
     case "remedy":
       return remedy(result, finding);

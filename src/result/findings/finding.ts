@@ -225,6 +225,8 @@ export type Finding = {
       readonly without: Comparison;
       /** If too few requests were lost to tell by them: ids of the goals that are missed without these faults, too. */
       readonly missed: readonly string[];
+      /** The counts with another seed, if most of its harm is gone without these faults. */
+      readonly otherSeed?: { readonly before: SourcedNumber; readonly after: SourcedNumber };
     }
   | {
       /** A change that would help, with its command. */

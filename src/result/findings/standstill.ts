@@ -30,7 +30,8 @@ export function standstillText(result: Result): Sentence | undefined {
     answers.forEach((count, w) => {
       if (count > 0 || (inFlight[w] ?? 0) === 0) return;
       const last = spans.at(-1);
-      if (last?.to === w) last.to++;
+      // Clients that have given up may pause before their next requests.
+      if (last !== undefined && !answers.slice(last.to, w).some(Boolean)) last.to = w + 1;
       else spans.push({ step, from: w, to: w + 1 });
     });
     return spans.filter(
@@ -47,5 +48,5 @@ export function standstillText(result: Result): Sentence | undefined {
     startOf(result, "stepWindowMs", longest.from),
     startOf(result, "stepWindowMs", longest.to),
   ];
-  return msg`from ${withTimeText(result, from)} on, ${requestNoun(result, longest.step)} had to wait: no answer came for ${withText(minus(to, from), (ms) => durationText(ms))}${hasClosedClients(result, longest.step) ? ". Their clients sent no others meanwhile, so the goals hardly count this time" : ""}`;
+  return msg`from ${withTimeText(result, from)} on, ${requestNoun(result, longest.step)} had to wait: no answer came for ${withText(minus(to, from), (ms) => durationText(ms))}${hasClosedClients(result, longest.step) ? ". Their clients sent few other requests meanwhile, so the goals hardly count this wait" : ""}`;
 }

@@ -1,6 +1,7 @@
 import { capitalised } from "../message.ts";
 import { isJsonRecord, type JsonRecord, scenarioList, scenarioValue, textMember } from "../resolved.ts";
 import type { FaultWords, Incident, Result } from "../result.ts";
+import { hasPackets } from "../steps.ts";
 import { partLabel, regionName } from "./words.ts";
 
 /** For faults that can slow a part down, make it fail, or both. */
@@ -186,12 +187,22 @@ function grayText(result: Result, incident: Incident): string {
   return isSlow ? `* is slow, and ${fails}` : `* ${fails}`;
 }
 
+/** Whether a failover began when a copy of a database crashed. The gala's readers know the copies by their names. */
+const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boolean =>
+  kind === "crashReplica" &&
+  !hasPackets(result) &&
+  result.timeline.some(
+    (one) => one.kind === "failover" && one.atMs === atMs && part.startsWith(`${one.part}/`),
+  );
+
 /** What happened, with a star for the part: "servers of * are lost". */
 function happensText(result: Result, incident: Incident): string {
   const { happens } = faultWords(incident);
   if (happens === GRAY) return grayText(result, incident);
   if (incident.kind === "degradeCalls" && !incident.text.startsWith("calls lost or"))
     return happens.replace(incident.text.startsWith("calls take") ? "get lost or " : " or come late", "");
+  if (isOfPrimary(result, incident))
+    return `the primary of the ${partLabel(result, incident.part.split("/")[0] ?? "")} crashes`;
   if (incident.text.startsWith("1 server ")) return happens.replace("servers of * are", "a server of * is");
   // A part may be called "database set-01".
   return /^database\b/.test(partLabel(result, incident.part))

@@ -7,7 +7,8 @@ import {
   roughFigureText,
 } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
-import { windowsOf, windowsWithLosses } from "../loss-windows.ts";
+import { listText } from "../listed.ts";
+import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../loss-windows.ts";
 import { type FormattedNumber, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { type JsonRecord, scenarioList, textMember } from "../resolved.ts";
@@ -278,6 +279,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   }),
   allRight: (of) => ({
     text: msg`all ${queueWord(of, "of")} messages caught up ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
+    value: neverCaughtUp(of) ?? byStragglers(of),
   }),
   ledgerError: (of) => ({
     text: msg`no money missing${of.goal.max === 0 ? [] : msg`, but for ${bound(of)}`}`,
@@ -337,19 +339,39 @@ function neverRecovered({ result, goal, place, budget: { steps } }: GoalContext)
   return isOpen && goal.isKept === false && goal.max !== null ? msg`${time} or more` : undefined;
 }
 
+/** If records stay wrong, the figure is only the time until the run ended. */
+function neverCaughtUp({ result, goal, budget }: GoalContext): Sentence | undefined {
+  const book = result.books?.[textMember(budget, "of")];
+  if (book?.rightAgainAtMs !== null || goal.isKept !== false) return undefined;
+  return [`never: some messages were ${book.missing > 0 ? "not handled" : "handled twice"}`];
+}
+
+/** A backlog may be gone in time, while single messages are late because a try has failed. */
+function byStragglers(context: GoalContext): Sentence | undefined {
+  const { result, goal, budget } = context;
+  const { fromMs, partWindowMs, parts } = result.series;
+  const sinceMs = result.incidents?.find((one) => faultId(result, one) === budget.fault)?.atMs ?? fromMs;
+  const { depth = [] } = parts.queues?.[textMember(budget, "of")] ?? {};
+  const last = depth.findLastIndex((count) => Number(count) >= REPORTED_MIN * result.scale.k);
+  const isGone = last >= 0 && fromMs + (last + 2) * partWindowMs <= sinceMs + (goal.max ?? 0);
+  return isGone && goal.isKept === false && goal.value !== null
+    ? msg`${figureOf(context)}; the backlog was gone in time, but single messages were late after that`
+    : undefined;
+}
+
 /** The last requests that failed may be those of another fault. */
 function afterLaterFault(context: GoalContext): Sentence | undefined {
   const { result, goal, budget } = context;
   const isOwn = (incident: Incident) => faultId(result, incident) === budget.fault;
   const sinceMs = result.incidents?.find(isOwn)?.atMs;
   if (sinceMs === undefined || goal.isKept !== false) return undefined;
-  const later = result.incidents?.findLast(
+  const later = (result.incidents ?? []).filter(
     (other) => !isOwn(other) && other.atMs > sinceMs && other.atMs < sinceMs + (goal.value ?? 0),
   );
-  return (
-    later &&
-    msg`${figureOf(context)}, with ${{ name: `“${calledFault(result, faultId(result, later))}”` }} in between`
-  );
+  const names = [...new Set(later.map((one) => `“${calledFault(result, faultId(result, one))}”`))];
+  return names.length === 0
+    ? undefined
+    : msg`${figureOf(context)}, including the later ${names.length > 1 ? "faults" : "fault"} ${{ name: listText(names, 2) }}`;
 }
 
 /** A few unanswered requests raise a mean by far. */

@@ -4,7 +4,7 @@ import { headline } from "../../../src/result/findings/headline.ts";
 import { findingRecords } from "../../../src/result/findings/records.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { run } from "../../../src/run/run.ts";
-import { answerAbout } from "../../ask/every-question.ts";
+import { answerAbout, questioned } from "../../ask/every-question.ts";
 import { rush, steady, system } from "../../ask/small-system.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";
@@ -267,4 +267,48 @@ budgets: [{id: up, figure: availability, min: 99%}]`),
   expect(first).toMatch(
     / retries could overload rates at any time, .+ Without retries, rates is 5\d % busy\./,
   );
+});
+
+test("A crash of a primary is called so, and a faster failover is advised.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {pay: ${steady(20)}}
+requests: {pay: {does: [write: 1]}}
+sets: {count: 1, storage: {failover: {detection: 20s, election: 10s}}}
+faults: [{kind: crashReplica, name: crash, set: set-00, replica: 0, at: 10s, for: 45s}]
+budgets: [{id: back, figure: recovery, fault: crash, max: 15s}]`);
+  expect(all).toContainEqual(matching(/^Cause: the primary of the database crashed /));
+  expect(all).toContainEqual(
+    matching(/^What would help: a failover of the database that takes 7\.5 s instead of 30 s/),
+  );
+});
+
+test("Late messages without a goal have their cause in the answer to why, and the missed goal has its own.", async () => {
+  const all = await answerAbout(
+    system(`traffic: {buy: ${steady(30)}}
+requests: {buy: {does: [call: psp, publish: receipts]}}
+partners: {psp: {serviceTime: 30ms}}
+queues: {receipts: {consumers: {all: 1}, serviceTime: 45ms}}
+faults: [{kind: grayPartner, partner: psp, failures: 100%, at: 40s, for: 5s}]
+budgets: [{id: up, figure: availability, min: 99%}]`).replace("drain: 10s", "drain: 60s"),
+    "why",
+  );
+  expect(all).toContainEqual(matching(/^Cause: too few consumers of receipts\./));
+  expect(all).toContainEqual(matching(/^Cause: psp failed\..* This would have met the goal “up”\./));
+});
+
+test("A fault is not cleared by a run that collapses by itself, if other seeds collapse only with the fault.", async () => {
+  const { ask, refuted } = questioned(
+    longer(`client: {timeout: {wifi: 5s, cellular: 5s}, retries: 2}
+traffic: {ride: {background: [{from: "08:00", to: "08:04", rate: 35/s}]}}
+requests: {ride: {does: [call: edge]}}
+services:
+  edge: {servers: 2, cores: 1, threads: none, does: [logic: 1ms, call: trips], calls: {trips: {timeout: 2s, retries: 1}}}
+  trips: {servers: 2, cores: 2, threads: 100, does: [logic: 5ms, call: geo], calls: {geo: {timeout: 500ms, retries: 2}}}
+  geo: {servers: 2, cores: 1, threads: 20, does: [logic: {exponential: 35ms}]}
+faults: [{kind: loseServers, name: drain, service: geo, servers: 1, at: "08:01", for: 40s}]
+budgets: [{id: up, figure: availability, min: 99%}]`),
+  );
+  const answer = await ask("why");
+  expect(answer.told).toContainEqual(matching(/^Possible cause: the fault “drain” .+ and 0 without it\. /));
+  expect(await refuted(answer)).toEqual([]);
 });

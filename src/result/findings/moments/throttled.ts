@@ -8,6 +8,8 @@ import { moment, startOf } from "./moment.ts";
 
 /** Throttling is reported from this share of throttled periods on. With less, hardly 1 request in 100 waits for the next period. */
 const THROTTLED_MIN = 0.05;
+/** Parts of the largest share that fit the words "up to", and "nearly all". */
+const [SIMILAR, NEARLY] = [0.5, 0.8];
 /** Period of a CPU limit [ms]. */
 const PERIOD_MS = 100;
 
@@ -30,7 +32,10 @@ export function throttled(result: Result): Moment[] {
   if (first === "") return [];
   const most = maxAt(result, "series", "parts", "services", "*", "throttledShare");
   // The sentence tells the largest share, so its time is that of a similar one.
-  const least = Math.max(THROTTLED_MIN, most.value / 2);
+  const least = Math.max(
+    THROTTLED_MIN,
+    most.value * (lossShareText(most.value).startsWith("about") ? SIMILAR : NEARLY),
+  );
   const windows = Object.values(services).flatMap(({ throttledShare = [] }) => {
     const window = throttledShare.findIndex((share) => (share ?? 0) >= least);
     return window < 0 ? [] : [window];

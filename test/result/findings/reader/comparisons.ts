@@ -290,7 +290,7 @@ export async function isConfirmed(compared: Compared): Promise<Verdict> {
 /** Sentences of a cause or a remedy. */
 export const COMPARISONS: readonly Form<Compared>[] = [
   ["Each of them does this harm by itself", isEachEnough],
-  ["Cause: (.+)", namesFaults],
+  ["(?:Possible c|C)ause: (.+)", namesFaults],
   [
     "(?:Second cause|Another cause|Other causes): (.+)",
     (compared, what) => {
@@ -374,7 +374,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, still, newly) => areGoals(compared, `${still}, ${newly}`, (goal) => goal.isKept === false),
   ],
   [
-    `As before, ${COUNT} requests? would have gone unanswered`,
+    `About as many requests as before would have gone unanswered: ${COUNT}`,
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
   [
@@ -385,7 +385,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     "(?:A warning from the runs? with (?:and without )?this change:|Also,(?!.* would have )) (.+)",
     ({ changed }, warnings) => isWarningOf(changed, warnings),
   ],
-  ["Their clients sent no others meanwhile, .+", () => true],
+  ["Their clients sent few other requests meanwhile, .+", () => true],
   [
     `(?:But|And) ${COUNT} messages would have been late`,
     ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,

@@ -348,11 +348,12 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => own.goals?.every(({ isKept }) => isKept === true) || "not all were met",
   ],
   [
-    `At the time of .+?, (?:at least )?${COUNT} .+`,
-    (own, count) => {
+    `At the time of .+?, (at least )?${COUNT} .+`,
+    (own, isLowerBound, count) => {
       const harms = (own.incidents ?? []).map(({ harm }) => harm?.count ?? 0);
+      const [least, most] = isLowerBound ? [0.9, 1] : [0.949, 1.051];
       return (
-        (numberIn(count) <= 1.051 * sum(harms) && numberIn(count) >= 0.949 * Math.min(...harms)) || `${harms}`
+        (numberIn(count) <= most * sum(harms) && numberIn(count) >= least * Math.min(...harms)) || `${harms}`
       );
     },
   ],
@@ -436,7 +437,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    "Their clients sent no others meanwhile, so the goals hardly count this time",
+    "Their clients sent few other requests meanwhile, so the goals hardly count this wait",
     (own) => JSON.stringify(own).includes('"closed":') || "no clients wait for their answers",
   ],
   [
