@@ -1,5 +1,5 @@
 import { rerunsOf } from "../result/ask/reruns-of.ts";
-import { findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { listText } from "../result/listed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
@@ -44,14 +44,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       (one) => one.kind === "ofRun" && one.finding.kind === "cause" && one.finding.missed.includes(goal),
     );
   // The search with one seed may have found causes without which other seeds still miss a goal.
-  const unconfirmed = causes.flatMap(({ goal, ways: [way] }) => {
+  const unconfirmed = causes.flatMap(({ goal, ways: [way] }): AnswerFinding[] => {
     const run = way && found.without.find((one) => sameGroup(one.suspects, way));
     const isNamed = ofRun.some(
       (one) => one.kind === "ofRun" && "goals" in one.finding && one.finding.goals.includes(goal),
     );
-    return run?.outcome.stateOf(goal) === "edge" && !isNamed
-      ? [{ kind: "sometimesAnyway", all: [goal], tried: wordsOf(suspects, run.suspects) } as const]
-      : [];
+    if (run?.outcome.stateOf(goal) !== "edge" || isNamed) return [];
+    // A change that spares nobody has met the goal by chance.
+    return reducedHarms(own, run.outcome).length === 0
+      ? [{ kind: "unexplained", all: [goal] } as const]
+      : [{ kind: "mayMissAnyway", all: [goal], tried: wordsOf(suspects, run.suspects) } as const];
   });
   return {
     tone: "bad",

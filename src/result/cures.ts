@@ -52,7 +52,7 @@ export const cureSchema = z.strictObject({
   degraded: z.number().nonnegative().optional(),
   /** Number of messages that are still late; absent if none are late in either run. */
   late: z.number().nonnegative().optional(),
-  /** The same by queue; absent with a single queue, and in older results. */
+  /** Late messages by queue; absent with a single queue, and in older results. */
   lateBy: peopleSchema.shape.late.optional(),
   /** Number of messages in `late` that never arrive. */
   missing: z.number().nonnegative().optional(),

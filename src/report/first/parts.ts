@@ -20,6 +20,7 @@ import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
 import { html, type Markup } from "../markup.ts";
 import { rooms } from "../sections/capacity.ts";
 import { sentence } from "../sentence.ts";
@@ -139,13 +140,15 @@ const isLate = (result: Result, name: string): boolean =>
 
 /**
  * Whether the headroom of a queue that keeps up would mislead: its messages were late for another reason, or its consumers call a part, which
- * may be full first.
+ * may be full first. Outside the gala, the run may end before a larger backlog would be late.
  */
 const showsPeak = (result: Result, { full, load }: Headroom): boolean =>
   load.kind.mayLag !== undefined &&
   full.value < FULL &&
   !isGrowing(result, { load }) &&
-  (isLate(result, load.name) || scenarioValue(result, "queues", load.name, "calls") !== undefined);
+  (!hasPackets(result) ||
+    isLate(result, load.name) ||
+    scenarioValue(result, "queues", load.name, "calls") !== undefined);
 
 /** The load in a part's busiest window. */
 const peakOf = (result: Result, { load: { kind, part, metric, full } }: Headroom): SourcedNumber =>

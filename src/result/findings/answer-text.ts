@@ -98,7 +98,7 @@ const LISTED = {
   /** Goals on which seeds disagree without the causes that were found. */
   perhapsAnyway: (all) => `Without the cause, chance may decide ${goals(all)}.`,
   /** Goals on which seeds disagree without all their suspects. */
-  sometimesAnyway: (all, change) => `Even ${change}, ${goals(all)} may be missed.`,
+  mayMissAnyway: (all, change) => `Even ${change}, ${goals(all)} may be missed.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */

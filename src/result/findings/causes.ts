@@ -100,7 +100,9 @@ export function causes(result: Result): Finding[] {
     ),
   );
   const hasOthers = changes.length + sizes.length > 1;
-  const ofChanges = causesOf(result, changes, tried, hasOthers).map((cause) => besideSizes(cause, sizes));
+  const ofChanges = causesOf(result, changes, tried, hasOthers)
+    .filter((cause, at, all) => !all.slice(0, at).some((other) => areAlikeGuesses(cause, other)))
+    .map((cause) => besideSizes(cause, sizes));
   const proven = [...withContext(result, ofChanges), ...sizes];
   const unblamed = groups.filter((group) => !blamed.includes(group));
   // If harm is left without each cause, other faults may have done it. A little is enough to miss a goal.
@@ -128,6 +130,14 @@ export function causes(result: Result): Finding[] {
       .flatMap((group) => during(result, group)),
   ];
 }
+
+/** Two lists of changes that overlap, and of which any member may be the cause, say nothing more than one of them. */
+const areAlikeGuesses = (cause: FindingOf<"cause">, other: FindingOf<"cause">): boolean =>
+  cause.isAmbiguous &&
+  other.isAmbiguous &&
+  cause.goals.length === 0 &&
+  ALIKE * cause.weight <= other.weight &&
+  cause.without.set.some((change) => other.without.set.includes(change));
 
 /** A change that was left out together with larger sizes weighs only the harm that these sizes leave, if they are a cause of their own. */
 function besideSizes(cause: FindingOf<"cause">, sizes: readonly FindingOf<"tooSmall">[]): FindingOf<"cause"> {

@@ -233,7 +233,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     without,
     goals,
   } = finding;
-  const named = msg`${isAmbiguous ? "one or more of " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ". Each of them does this harm by itself" : ""}`;
+  const named = msg`${isAmbiguous ? "one or more of these: " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ". Each of them does this harm by itself" : ""}`;
   const then = outcomeAndGoals(result, without, goals, finding.whole ? "And" : "But");
   if (shortage?.isMain) return msg`Second cause: ${what}. Without that, and with ${shortage.more}, ${then}`;
   if (shortage !== undefined)
@@ -316,17 +316,19 @@ const hasSeedWithOutage = ({ doubt, before, measure }: Comparison): boolean =>
 
 /** The effect with another seed that did not confirm it; no sentence if there is none. */
 export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sentence[] {
-  const { doubt } = comparison;
+  const { doubt, measure, only } = comparison;
   if (doubt === undefined) return [];
   const { before, after } = doubt;
+  const isOfSome = only !== undefined && measure === "unanswered";
+  const counted = msg`${inNumber(before, [COUNTED[measure]])}${isOfSome ? ` of ${only.length > 1 ? "those kinds" : "that kind"}` : ""}`;
   if (hasSeedWithoutHarm(comparison))
     return [
-      msg`The harm depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${inNumber(before, [COUNTED[comparison.measure]])}.`,
+      msg`The problem itself depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${counted}.`,
     ];
   const [is, was] = pairOf(after, before);
   const [unchanged, changed] =
     of === "cause" ? ["with this cause", "without it"] : ["without this change", "with it"];
-  const harm = msg`${was} ${inNumber(before, [COUNTED[comparison.measure]])}`;
+  const harm = msg`${was} ${counted}`;
   return [
     msg`A run with other random numbers had ${harm} ${unchanged}, and ${after.value === before.value ? "as many" : is} ${changed}.`,
   ];
@@ -393,6 +395,7 @@ const warningOfChange = (result: Result, caveat: string): Sentence =>
 export function conditionsText(
   result: Result,
   {
+    what,
     cost,
     changed,
     isForThisOnly,
@@ -442,7 +445,7 @@ export function conditionsText(
       ? [["The command raises the limits of the scaling rule, too."]]
       : []),
     ...whyTimeoutText(result, changed.set),
-    ...smallerPoolsText(result, changed.set),
+    ...(plainText(what).includes("a pool of") ? [] : smallerPoolsText(result, changed.set)),
     ...smallerStockText(result, changed.set),
     ...doneTwiceText(result, changed.set),
     ...(smaller !== undefined &&

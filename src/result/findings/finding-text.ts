@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { figureText } from "../figure-text.ts";
+import { budgetOf } from "../first/goal-words.ts";
 import { missingFeatureText } from "../first/left-out.ts";
 import { lowerCountText, numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
@@ -85,7 +86,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
         ? ["never handled"]
         : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return capitaliseSentence(
-        msg`${late} ${messages(result, finding.queue)} ${wasWere(finding.count)} ${how}.${missingText(result, finding)}`,
+        msg`${late} ${messages(result, finding.queue)} ${wasWere(finding.count)} ${how}.${missingText(result, finding)}${otherLimitText(result, finding)}`,
       );
     }
     case "twice":
@@ -181,6 +182,17 @@ function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sen
   if (missing === undefined) return [];
   const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
   return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}.`;
+}
+
+/** Beside a goal that counts late messages, a queue keeps its default limit, even if a goal on their age allows far more. */
+function otherLimitText(result: Result, { queue, limitMs, isNeverHandled }: FindingOf<"late">): Sentence {
+  const goal = result.goals?.find(
+    (one) =>
+      one.figure === "queueAge" && budgetOf(result, one)?.queue === queue && (one.max ?? 0) > limitMs.value,
+  );
+  return goal === undefined || isNeverHandled || hasPackets(result)
+    ? []
+    : msg` That time is ${{ name: `\`queues.${queue}.allowedLag\`` }}, not the longer limit of ${{ name: goalsText([goal.id]) }}.`;
 }
 
 /** Changes may contain commas. */

@@ -462,6 +462,14 @@ export const COUNTS: readonly Form<Json>[] = [
     "But the scaling rule of (.+) will stop servers after the end of the run, so a longer run may miss goals",
     ({ scenario }, name) => "scaling" in Object(scenario.resolved.services?.[name]) || "it has no rule",
   ],
+  [
+    "That time is `queues\\.(\\S+)\\.allowedLag`, not the longer limit of the goal “(.+)”",
+    ({ goals = [], findings = [] }, queue, id) => {
+      const told = findings.map(({ text }) => text.split(` in the queue ${queue} `)[1]?.split(". ")[0]);
+      const [, time = ""] = /not handled within (.+)/.exec(told.join("\n")) ?? [];
+      return (goals.find((goal) => goal.id === id)?.max ?? 0) > msIn(time) || "the goal allows no more";
+    },
+  ],
   // These sentences repeat members of the result, or tell what was tried.
   [
     "(?:At the end, .+ (?:were still owe|too much was in wallet)|The simulation assumes |A database needs that much |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",
