@@ -14,6 +14,7 @@ import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import { segmentOf } from "../suspects.ts";
 import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-edge.ts";
+import { mayStayDown } from "./recovery-limit.ts";
 import { staysDownMs } from "./stays-down.ts";
 import { type Disturbance, peakRateOf } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
@@ -62,7 +63,10 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
   const sets = proposed !== undefined && trials.isValid(proposed) ? proposed : undefined;
   const all = mergeOverrides(trials.setup.sets, sets ?? []).flatMap((set) => ["--set", set]);
   const check = sets === undefined ? null : aboutFile(commandOf([]), "check", commandText(all));
-  const findings = findingsOf(found, scenario, await missedByOthers(found));
+  const findings = findingsOf(found, scenario, [
+    ...(await missedByOthers(found)),
+    ...(await otherFaults(found)),
+  ]);
   const hasSteps = curvesOf(scenario.traffic).some(([, { background }]) => background.length > 1);
   if (found.isAssumed && hasSteps) findings.push({ kind: "fixedBurst" });
   return {
@@ -192,7 +196,6 @@ function findingsOf(
           { kind: "tried", all: changes } as const,
         ]),
     ...byOthers,
-    ...otherFaults(found),
     ...(isAlone(found) ? [{ kind: "oneAtATime" } as const] : []),
   ];
 }
@@ -230,20 +233,25 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
 }
 
 /** The other faults: first the shortest duration of each that was too long, then the faults that the system always recovered from. */
-function otherFaults({ others }: EdgeFound): AnswerFinding[] {
+async function otherFaults({ others }: EdgeFound): Promise<AnswerFinding[]> {
   const [weak, harmless] = [true, false].map((isWeak) =>
     others.filter(({ tried }) => tried.down.length > 0 === isWeak),
   ) as [TroubleRuns[], TroubleRuns[]];
-  const found = (some: readonly TroubleRuns[], lastsMs: number, isBack: boolean): AnswerFinding => ({
+  const found = (some: readonly TroubleRuns[], lastsMs: number, isBack: boolean | null): AnswerFinding => ({
     kind: "recovery",
     ...(some.length === 1 && some[0]
       ? { lasts: some[0].words.lasts }
       : { lasts: "one of these faults lasts", faults: some.map(({ words }) => words.one) }),
     tried: [{ lastsMs, isBack }],
   });
+  const longest = ({ tried }: TroubleRuns) => Math.max(...tried.back);
+  const unsure: TroubleRuns[] = [];
+  for (const one of harmless) if (await mayStayDown(one, longest(one))) unsure.push(one);
+  const sure = harmless.filter((one) => !unsure.includes(one));
   return [
     ...groups(weak, ({ tried }) => Math.min(...tried.down)).map(([ms, some]) => found(some, ms, false)),
-    ...groups(harmless, ({ tried }) => Math.max(...tried.back)).map(([ms, some]) => found(some, ms, true)),
+    ...unsure.map((one) => found([one], longest(one), null)),
+    ...groups(sure, longest).map(([ms, some]) => found(some, ms, true)),
   ];
 }
 

@@ -1,5 +1,6 @@
 import { range } from "d3-array";
 import type { Recovery } from "../../result/figures/figure.ts";
+import { mayRetryUnderStress } from "../../result/findings/caveat.ts";
 import { SEEDS_MAX } from "../base-run.ts";
 import { type Edge, halve, twoDigits } from "../limit/edge.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
@@ -84,11 +85,16 @@ async function checkedSide(
     const lastsMs = twoDigits(Math.min(longest, Math.max(shortest, factor * (endMs ?? 0))));
     const outcomes = await Promise.all(CHECK_SEEDS.map((seed) => runs.checked(1, lastsMs, [], seed)));
     found = { lastsMs, outcomes, isSure: outcomes.every((outcome) => outcome.how === how) };
-    if (found.isSure && factor < 1) found.isSure = await alwaysRecovers(runs, lastsMs);
+    if (found.isSure && how === "back")
+      found.isSure = factor < 1 ? await alwaysRecovers(runs, lastsMs) : !(await mayStayDown(runs, lastsMs));
     if (found.isSure) break;
   }
   return found;
 }
+
+/** With retries, a system that has recovered from the longest trouble in some runs may stay down in others. */
+export const mayStayDown = async (runs: TroubleRuns, lastsMs: number): Promise<boolean> =>
+  mayRetryUnderStress(await runs.trials.result()) && !(await alwaysRecovers(runs, lastsMs));
 
 /** Tries further seeds with the short runs of the search, if the system is small. */
 async function alwaysRecovers(runs: TroubleRuns, lastsMs: number): Promise<boolean> {

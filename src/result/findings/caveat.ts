@@ -179,7 +179,8 @@ export function mayRetryUnderStress(result: Result): boolean {
     ["retries", "timeout"].every(
       (key) => Number(scenarioValue(result, "services", from, "calls", to, key)) > 0,
     );
-  const areCallsRetried = names.some((from) => names.some((to) => isRetried(from, to)));
+  const callees = [...names, ...Object.keys(result.series.parts.partners ?? {})];
+  const areCallsRetried = names.some((from) => callees.some((to) => isRetried(from, to)));
   if (areCallsRetried && result.incidents?.length) return true;
   const doUsersRetry = coreStepsOf(result).some(
     (step) =>

@@ -107,7 +107,9 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
     unsure === ""
       ? ""
       : `Chance decides whether the system recovers if ${back + down === "" ? lasts : "that lasts"} ${unsure}.`,
-    finding.isWide ? "Chance decides somewhere in between." : "",
+    finding.isWide
+      ? "Chance decides in between, and a rare run may stay down even after the shorter time."
+      : "",
     // A queue that throws its backlog away recovers soon.
     afterMs === undefined || (lostMessages && afterMs <= SOON_MS)
       ? ""

@@ -75,7 +75,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
 `);
   expect(all).toContainEqual(
     matching(
-      /^Cause: bank failed\. Without that, all requests would have been answered\. But more messages would have been late/,
+      /^Cause: bank failed\. Without that, all requests would have been answered\. This would have met the goal “up”\. But more messages would have been late/,
     ),
   );
 });

@@ -82,12 +82,7 @@ const SURGE_MS = 60_000;
 export function retries(result: Result, windows: readonly Window[]): Moment[] {
   const ratio = ({ offered, attempts }: Window) => attempts / offered;
   const busy = busyWindows(windows);
-  const many = busy.findIndex((window) => ratio(window) >= RETRIES_MIN);
-  // Retries may have been nearly as frequent for a long time before.
-  const calm = busy
-    .slice(0, Math.max(0, many))
-    .findLastIndex((window) => ratio(window) < (1 + RETRIES_MIN) / 2);
-  const first = many < 0 ? undefined : busy[calm + 1];
+  const first = busy.find((window) => ratio(window) >= RETRIES_MIN);
   if (first === undefined) return [];
   const most = greatest(busy, ratio) ?? first;
   const highest = dividedBy(requests(result, most.span, "attempts"), requests(result, most.span, "offered"));
@@ -100,12 +95,12 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   );
   const triesMax = 1 + Math.max(...allowed);
   // When few requests begin, the attempts of earlier ones exceed what each request may make, which would read as a fault.
-  const detail =
+  const many =
     !hasPackets(result) && triesMax > 1 && load.value > triesMax
       ? msg`each request makes up to ${withText(constant(triesMax), String)} attempts`
       : msg`up to ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
   const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
-  return [moment(result, at, "broke", [`${who} retry`], detail)];
+  return [moment(result, at, "broke", [`${who} retry`], many)];
 }
 
 /** The service whose retries put most load on another service, and may keep it down. */
