@@ -68,7 +68,10 @@ export function headline(result: Result): Sentence {
         ? goalsMet(result, goals)
         : (nearlyAll(result, findings) ?? happenedIn(result, first));
   const explained = isMet ? [] : causesOf(result, findings, first);
-  const ofCauses = isOnlyPartOfHarm(result, findings, first) ? happened.slice(-1) : happened.slice(0, 2);
+  // Behind "after" and a fault, a duration would read as that of the fault.
+  const isAfterFault = findings.some((one) => one.kind === "cause" && one.afterMs !== undefined);
+  const ofCauses =
+    isAfterFault || isOnlyPartOfHarm(result, findings, first) ? happened.slice(-1) : happened.slice(0, 2);
   const versions = [
     ...explained.flatMap((cause) => ofCauses.map((what) => msg`${cause}${what}`)),
     ...happened,

@@ -248,7 +248,9 @@ budgets: [{id: up, figure: availability, min: 99.9%}]`);
       ),
     }),
   );
-  expect(plainText(headline(result))).toMatch(/^After the queue mail stood still, /);
+  expect(plainText(headline(result))).toMatch(
+    /^After the queue mail stood still, \d+ requests went unanswered$/,
+  );
 });
 
 test("A service that only retries overload is not said to lack capacity.", async () => {
