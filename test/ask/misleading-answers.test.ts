@@ -78,7 +78,7 @@ budgets: [{id: close, figure: availability, min: 94.5%}, {id: half, figure: avai
     "settings",
   );
   expect(all).toContainEqual(matching(/^Keep \S+ at .+ \(now /));
-  expect(all).toContainEqual(matching(/^Left out .*: the goal “close”\.$/));
+  expect(all).toContainEqual(matching(/^Left out, .*: the goal “close”\.$/));
   expect(all.join()).not.toMatch(/All goals|any goal/);
 });
 

@@ -36,7 +36,7 @@ test("a scenario has a size parameter for each number that enlarges a part, unle
     "access.servers": [10, "access servers"],
     "sets.count": [4, "databases"],
     "lines.ab.bandwidth": [1e10, "bandwidth of ab"],
-    "items.stock.count": [2, "rows that share the stock of stock"],
+    "items.stock.count": [2, "rows of stock"],
     "partners.provider.connections": [90, "connections to provider"],
     "partners.stamps.limit": [5, "rate limit of stamps"],
     "services.web.calls.db.pool": [7, "connections from each server of web to db"],
