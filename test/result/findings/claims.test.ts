@@ -38,6 +38,15 @@ test.each(["w/88", "w/292", "w/412", "w/416", "w/469", "z/12"])(
   PATIENCE_MS,
 );
 
+test(
+  "A fix that leaves a queue growing in its only run is not said to probably miss goals that are within their limits.",
+  async () => {
+    const read = (set: readonly string[]) => scenarioOf(variedSystem("y/320"), set);
+    expect(await refuted(await explained(read, true), read)).toEqual([]);
+  },
+  PATIENCE_MS,
+);
+
 const SHOP = `
 version: 1
 name: a slow provider, and a delay that hardly matters
