@@ -96,7 +96,9 @@ test("A wrong sum, a swapped cause, an early recovery, a harmless fault in a cau
     ),
     ...(finding.text.startsWith("Cause") && { set: ["faults.0.off=true", "faults.1.off=true"] }),
   }));
-  expect(both).toEqual([expect.stringMatching(/Each of them does .* is not enough\)$/)]);
+  expect(both).toEqual([
+    expect.stringMatching(/^Cause: provider and shop\. Each of them does .* is not enough\)$/),
+  ]);
   const missing = await wrongWith(({ set: _, ...finding }) => finding);
   expect(missing).toContainEqual(expect.stringMatching(/^Cause: .*\(no run proves it\)$/));
 });
