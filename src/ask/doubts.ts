@@ -88,11 +88,18 @@ export async function withUnluckySeed(
     (one) => !others.some((other) => other.seed === one),
   );
   const unchanged = await trials.on([], unlucky).runIfAffordable({ sets: [], k, seeds: unlucky.length });
+  const alsoUnchanged =
+    unchanged &&
+    missedByChanceIn(
+      unchanged,
+      goals.filter((goal) => stillKept.includes(goal)),
+    )?.goals;
   return {
     outcome,
     cure: {
       ...cure,
       missedByChance,
+      ...(alsoUnchanged && { alsoUnchanged }),
       goals: cure.goals.filter((goal) => !goals.includes(goal)),
       unconfirmedGoals: wanted.filter((goal) => unconfirmedGoals.includes(goal) || goals.includes(goal)),
       others: [...others, ...(unchanged ? outcome.beside(unchanged) : [])],

@@ -34,6 +34,8 @@ export const cureSchema = z.strictObject({
   /** Ids of goals that it misses with all seeds that were tried, but too narrowly for one run to be sure. */
   probablyMissed: z.array(z.string()).optional(),
   missedByChance: missedByChanceSchema.optional(),
+  /** Ids of goals in `missedByChance` that this run meets, and that the unchanged system misses with an unlucky seed, too. */
+  alsoUnchanged: z.array(z.string()).optional(),
   /** Why a longer run with it would fare worse: "messages of jobs wait longer and longer, ...". */
   unsettled: z.string().optional(),
   /** Why the goals that it meets say less than they seem to: "at the end, web was saturated, ...". */

@@ -75,6 +75,7 @@ export async function simulate(
           overload ??
           (isGood ? waits.threadsRunOut(budget) : undefined) ??
           (isGood ? queueOverload(queueBehind(budget), scenario, worldOptions) : undefined) ??
+          (isGood ? waits.overloadAtEnd(budget) : undefined) ??
           (isGood ? caughtUpWithoutTraffic(budget, collected) : undefined) ??
           whyOpen(budget, figure, collected, scenario) ??
           lastingLosses(budget, figure, { world, result: collected });

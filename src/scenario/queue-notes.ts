@@ -2,10 +2,10 @@ import { compileDistribution } from "../kernel/compile-distribution.ts";
 import { countText, durationText } from "../result/number-text.ts";
 import { estimateLoad, inPlaces } from "./flow/flow.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "./notes/kind-of-note.ts";
-import { isBuiltIn, queueCount, queuesByName } from "./parts/queues.ts";
+import { ALLOWED_LAG, isBuiltIn, queueCount, queuesByName } from "./parts/queues.ts";
 import type { Scenario } from "./scenario.ts";
 import { callsOfService, serverCount } from "./services/work.ts";
-import { NO_LIMIT } from "./units/unit.ts";
+import { duration, NO_LIMIT } from "./units/unit.ts";
 
 /**
  * Notes on consumers, by kind. One gives their total number, because `consumers` is per set, but dashboards show totals. Another counts
@@ -35,6 +35,21 @@ export function notesOnQueues(scenario: Scenario): KindOfNote[] {
     return isPlain || batchMs <= allowedLag ? [] : [{ text, weight: batchMs / allowedLag }];
   });
   return [inSets, withoutPartition, longBatches].map(worstFirst);
+}
+
+/** Messages are often late without any wait if their mean time of handling is this share of the allowed lag. */
+const SLOW = 0.5;
+
+/** Notes on queues whose messages take so long to handle that the default of `allowedLag` says nothing about their backlog. */
+export function notesOnSlowMessages(scenario: Scenario): string[] {
+  const lagMs = duration.parse(ALLOWED_LAG);
+  return [...queuesByName(scenario.queues)].flatMap(([name, { allowedLag, batch }]) => {
+    if (allowedLag !== lagMs || batch.size > 1) return [];
+    const heldMs = estimateLoad(scenario).queues.get(name)?.loads[0]?.heldMs ?? 0;
+    return heldMs < SLOW * allowedLag
+      ? []
+      : `queues.${name}: a message takes ${durationText(heldMs, 2)} on average without any wait, and is late after ${durationText(allowedLag)}. Set queues.${name}.allowedLag to the delay that you accept`;
+  });
 }
 
 /** Notes on partitions that any consumer reads, which is better than Kafka. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { notesOnConsumersApart, notesOnQueues } from "../../src/scenario/queue-notes.ts";
+import { notesOnConsumersApart, notesOnQueues, notesOnSlowMessages } from "../../src/scenario/queue-notes.ts";
+import { steady, system } from "../ask/small-system.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { load, SMALL, small } from "./small.ts";
 
@@ -41,4 +42,22 @@ queues: {bills: {consumers: 20, serviceTime: 100ms}}
   ]);
   expect(notes("services.db.cores=16")).toEqual([]);
   expect(notes("queues.bills.calls=db")).toEqual([]);
+});
+
+test("A note names messages that are late without any wait, unless the file says what delay it accepts.", () => {
+  const notes = (...set: string[]) =>
+    notesOnSlowMessages(
+      scenarioOf(
+        system(`traffic: {upload: ${steady(1)}}
+requests: {upload: {does: [publish: videos]}}
+services: {encoder: {threads: 20, cores: 20, does: [logic: 6s]}}
+queues: {videos: {consumers: 20, calls: encoder}}`),
+        set,
+      ),
+    );
+  expect(notes()).toEqual([
+    expect.stringMatching(/^queues\.videos: a message takes 6 s .+ late after 5 s\./),
+  ]);
+  expect(notes("queues.videos.allowedLag=1min")).toEqual([]);
+  expect(notes("services.encoder.does=[logic: 200ms]")).toEqual([]);
 });

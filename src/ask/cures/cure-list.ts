@@ -216,10 +216,10 @@ export function cureRecord(
   ];
   const others = outcome.beside(own).filter(({ seed }) => seed !== outcome.replications[0]?.seed);
   // A queue that grows in a single run may have nothing to do with a goal.
-  const isGuess = unsettled !== undefined && others.length === 0;
+  const isOnlyGrowing = unsettled !== undefined && others.length === 0;
   const probablyMissed = outcome
     .goalsThatAre("missed")
-    .filter((goal) => !isGuess && !outcome.missedInRun.includes(goal));
+    .filter((goal) => !isOnlyGrowing && !outcome.missedInRun.includes(goal));
   const cure: Cure = {
     ...(probablyMissed.length > 0 && { probablyMissed }),
     ...(others.length > 0 && { others }),

@@ -18,7 +18,7 @@ import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { type Overrides, pathOf } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
-import { spoiledGoals } from "../setting-changes/regression.ts";
+import { trulyBrokenGoals } from "../setting-changes/regression.ts";
 import type { Trials } from "../trials.ts";
 import {
   type CheckedLimit,
@@ -256,6 +256,6 @@ async function helpfulRemedies(
 async function isHarmful(trials: Trials, { sets }: Remedy): Promise<boolean> {
   const { k } = trials.setup.window;
   const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
-  if (before !== undefined && after !== undefined && spoiledGoals(before, after).length > 0) return true;
+  if (before !== undefined && after !== undefined && trulyBrokenGoals(before, after).length > 0) return true;
   return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, sets, k);
 }

@@ -101,7 +101,7 @@ export function causes(result: Result): Finding[] {
   );
   const hasOthers = changes.length + sizes.length > 1;
   const ofChanges = causesOf(result, changes, tried, hasOthers)
-    .filter((cause, at, all) => !all.slice(0, at).some((other) => areAlikeGuesses(cause, other)))
+    .filter((cause, at, all) => !all.slice(0, at).some((other) => areOverlappingLists(cause, other)))
     .map((cause) => besideSizes(cause, sizes));
   const proven = [...withContext(result, ofChanges), ...sizes];
   const unblamed = groups.filter((group) => !blamed.includes(group));
@@ -132,7 +132,7 @@ export function causes(result: Result): Finding[] {
 }
 
 /** Two lists of changes that overlap, and of which any member may be the cause, say nothing more than one of them. */
-const areAlikeGuesses = (cause: FindingOf<"cause">, other: FindingOf<"cause">): boolean =>
+const areOverlappingLists = (cause: FindingOf<"cause">, other: FindingOf<"cause">): boolean =>
   cause.isAmbiguous &&
   other.isAmbiguous &&
   cause.goals.length === 0 &&
@@ -341,7 +341,10 @@ function withAllGoals(all: readonly Tried[]): Tried[] {
   return changes;
 }
 
-const isSingle = ({ groups, rerun }: Tried): boolean => groups.length <= 1 && !rerun.what?.includes(" and ");
+/** Whether the words of a rerun list several changes. The name of a fault, and the list of its parts, may have an "and" of their own. */
+const listsChanges = (what = ""): boolean => what.replace(/“[^”]*”|"[^"]*"|\([^)]*\)/g, "").includes(" and ");
+
+const isSingle = ({ groups, rerun }: Tried): boolean => groups.length <= 1 && !listsChanges(rerun.what);
 
 /** Whether a run only puts one of several changes back, which does harm. Such runs overlap, so they are no causes of their own. */
 function isPutBack(one: Tried, all: readonly Tried[]): boolean {
@@ -405,7 +408,7 @@ function causeOf(
     const isOfRequests = budgetFigure(goal && figureOfGoal(result, goal))?.tells !== undefined;
     return !hasOthers || isOfRequests !== isOfMessages(comparison);
   };
-  const isList = rerun.what === undefined ? groups.length > 1 : left.includes(" and ");
+  const isList = rerun.what === undefined ? groups.length > 1 : listsChanges(left);
   const isByChance =
     comparison.effect === "none" && goals.every((goal) => comparison.closeGoals.includes(goal));
   const isHarmBack = (part: Tried) =>

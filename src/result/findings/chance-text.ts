@@ -20,13 +20,18 @@ export function chanceText(result: Result): Sentence {
 
 /** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */
 export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["chance"] {
-  const { missedByChance: { goals } = {}, unconfirmedGoals = [] } = result.cures?.[at] ?? {};
+  const { missedByChance: { goals } = {}, unconfirmedGoals = [], alsoUnchanged } = result.cures?.[at] ?? {};
   if (goals === undefined) return undefined;
   const which = { name: goalsText(goals, undefined, "or") };
   // The sentence before it would seem to be about the same goal.
   const isSecond = unconfirmedGoals.some((goal) => !goals.includes(goal));
+  // Without this sentence, the change would seem to endanger a goal that the run shows as met.
+  const unchanged =
+    alsoUnchanged === undefined
+      ? []
+      : msg` The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`;
   return {
     goals,
-    text: msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${which}.`,
+    text: msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${which}.${unchanged}`,
   };
 }

@@ -170,9 +170,8 @@ function harmlessLabel(result: Result, { missed, without }: FindingOf<"harmless"
 function confirmedText(finding: FindingOf<"certainty">): string {
   const { isOfCause, isOfSeveral, isOfFirst, isOnlyFix, hasOpenGoal } = finding;
   if (isOfCause) return isOfFirst ? "the first cause" : isOfSeveral ? "the causes" : "the cause";
-  const fixes = isOfSeveral ? "these fixes" : isOnlyFix ? "the fix" : "the first fix";
-  if (isOfFirst || isOfSeveral) return hasOpenGoal ? `the gain from ${fixes}` : fixes;
-  return hasOpenGoal ? "the gain" : "this";
+  const fixes = isOfSeveral ? "these fixes" : isOfFirst && !isOnlyFix ? "the first fix" : "the fix";
+  return hasOpenGoal ? `the gain from ${fixes}` : fixes;
 }
 
 export const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");

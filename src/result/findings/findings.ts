@@ -1,4 +1,4 @@
-import { min } from "d3-array";
+import { group, min } from "d3-array";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { causes, goalsLeft } from "./causes.ts";
@@ -26,9 +26,14 @@ export const findingsOf = (result: Result, questions: readonly Question[] = QUES
 
 /** "Leaving out only" is about the line before it, so each part of a cause follows that cause. */
 function withPartsInPlace(all: readonly Finding[]): Finding[] {
+  const runs = new Set(all.map(comparisonOf));
   const wholeOf = (part: Finding) =>
-    all.find((one) => part.kind === "cause" && one.kind === "cause" && one.without === part.whole?.without);
-  return all.flatMap((one) => (wholeOf(one) ? [] : [one, ...all.filter((part) => wholeOf(part) === one)]));
+    part.kind === "cause" && runs.has(part.whole?.without) ? part.whole?.without : undefined;
+  const parts = group(all, wholeOf);
+  return (parts.get(undefined) ?? []).flatMap((one) => [
+    one,
+    ...((one.kind === "cause" && parts.get(one.without)) || []),
+  ]);
 }
 
 /** The findings on the course of the run, in order of time. */

@@ -33,7 +33,7 @@ import { caveatText } from "./caveat.ts";
 import { areManyRequests, NAMED_MAX, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { timesOf, unanswered } from "./outage.ts";
-import { saturatedAtEndText, stuckInTimeText } from "./saturated-at-end.ts";
+import { growingQueueText, saturatedAtEndText } from "./saturated-at-end.ts";
 import { slowAnswers } from "./slow-answers.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -152,7 +152,7 @@ function blockedThreads(result: Result): Finding[] {
 function saturatedAtEnd(result: Result): Finding[] {
   const { tone, doubt } = judgementOf(result);
   const what =
-    doubt === undefined ? (tone === "bad" ? stuckInTimeText : saturatedAtEndText)(result) : undefined;
+    doubt === undefined ? (tone === "bad" ? growingQueueText : saturatedAtEndText)(result) : undefined;
   return what === undefined ? [] : [{ question: "what", kind: "unfinished", what, weight: BEFORE_GOOD_NEWS }];
 }
 

@@ -53,6 +53,13 @@ export function steadySpan(
     : { fromMs: toMs - whole * repeatsMs, toMs, repeatsMs };
 }
 
+/** The time since the last change of traffic, whatever happened to the parts; undefined if that time is short. */
+export function steadyTrafficSpan({ params }: Pick<WorldSnapshot, "params">): Span | undefined {
+  const { fromMs, toMs } = params;
+  const since = Math.max(fromMs, ...trafficSteadySince({ params }));
+  return toMs - since >= STEADY_MIN * (toMs - fromMs) ? { fromMs: since, toMs } : undefined;
+}
+
 const curvesOf = ({ shakes, sends, own }: WorldSnapshot["params"]): Curve[] =>
   [shakes, sends, ...(own?.curves ?? [])].flatMap((curve) => curve ?? []);
 

@@ -3,6 +3,7 @@ import type { LatencyWindows } from "../../model/measure/latencies.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { highestLevel, queueAgeOf } from "../../result/figures/part-levels.ts";
+import { lastPartWindow } from "../../result/last-window.ts";
 import type { Result } from "../../result/result.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
 import { callsOf } from "../../scenario/flow/operations.ts";
@@ -14,7 +15,8 @@ import { LogBinSum } from "../../stats/log-bins.ts";
 import { outcomesIn, type Steps, stepNumbers } from "../observe/request-outcomes.ts";
 import { backlogGrowth } from "./backlog-growth.ts";
 import { threadsRunOut } from "./lost-threads.ts";
-import { steadySpan } from "./steady-span.ts";
+import { queueOverload } from "./overload.ts";
+import { steadySpan, steadyTrafficSpan } from "./steady-span.ts";
 
 type Wait = NonNullable<Figure["waits"]>[number];
 
@@ -56,6 +58,20 @@ export class Waits {
       ...this.requestsOf(budget).map((step) => this.once(`${step} requests`, () => this.ofRequest(step))),
       this.once(`messages in the queue ${queue}`, () => this.ofQueue(queue)),
     ].flatMap((wait) => wait ?? []);
+  }
+
+  /**
+   * Why the queue behind a budget grows under the traffic with which the run ends. A fault near the end may leave too little time to measure
+   * that growth.
+   */
+  overloadAtEnd(budget: Budget): string | undefined {
+    const queue = queueBehind(budget);
+    const steady = steadyTrafficSpan(this.world);
+    const { depth = [] } = this.result.series.parts.queues?.[queue] ?? {};
+    // Without a backlog, something has held messages back, such as a stock that is sold out.
+    return steady !== undefined && Number(depth[lastPartWindow(this.result)]) > 0
+      ? queueOverload(queue, this.world.params.scenario, steady)
+      : undefined;
   }
 
   /** When calls without an answer will have blocked all threads of a service that a budget's requests need. */

@@ -8,7 +8,12 @@ import { notesOnDefaults } from "../inherited.ts";
 import type { ScenarioSource } from "../load.ts";
 import { notesOnAssumedCache } from "../omitted-keys.ts";
 import { notesOnOpenLimits } from "../open-limits.ts";
-import { notesOnConsumersApart, notesOnPartitions, notesOnQueues } from "../queue-notes.ts";
+import {
+  notesOnConsumersApart,
+  notesOnPartitions,
+  notesOnQueues,
+  notesOnSlowMessages,
+} from "../queue-notes.ts";
 import { notesOnScale } from "../scale-notes.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { notesOnCallsToShards } from "../services/calls-to-shards.ts";
@@ -62,6 +67,7 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnClosedClients) },
   { notes: notesOnQueues, alsoIn: ["check"] },
   { notes: oneKind(notesOnConsumersApart), alsoIn: ["check"] },
+  { notes: oneKind(notesOnSlowMessages), alsoIn: ["run", "check"] },
   { notes: oneKind(notesOnPartitions), alsoIn: ["summary", "check"] },
   { notes: ownKinds((scenario) => notesOnScale(scenario)) },
   { notes: oneKind(notesOnConnections), alsoIn: ["summary", "check"] },

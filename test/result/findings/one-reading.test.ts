@@ -204,15 +204,13 @@ test("A queue that falls behind at the end has a warning, although another goal 
 traffic: {order: {background: [{from: "08:00", to: "08:01", rate: 10/s}, {from: "08:01", to: "08:04", rate: 24/s}]}}
 requests: {order: {does: [call: maps, publish: dispatch]}}
 partners: {maps: {serviceTime: 20ms}}
-queues: {dispatch: {consumers: {all: 4}, serviceTime: 180ms}}
+queues: {dispatch: {consumers: {all: 4}, serviceTime: 180ms, allowedLag: 60s}}
 faults: [{kind: grayPartner, partner: maps, failures: 100%, at: "08:02:20", for: 20s}]
-budgets:
-  - {id: up, figure: availability, min: 99.5%}
-  - {id: soon, figure: queueAge, queue: dispatch, max: 60s}`),
+budgets: [{id: up, figure: availability, min: 99.5%}]`),
     ),
   );
   const all = findingRecords(result).map(({ text }) => text);
-  expect(all).toContain("Goal missed: up (1 of 2).");
+  expect(all).toContain("Goal missed: up.");
   expect(all).toContainEqual(matching(/^At the end, the consumers of dispatch were saturated, /));
 });
 
@@ -313,4 +311,30 @@ budgets: [{id: up, figure: availability, min: 99%}]`),
   const answer = await ask("why");
   expect(answer.told).toContainEqual(matching(/^Possible cause: the fault “drain” .+ and 0 without it\. /));
   expect(await refuted(answer)).toEqual([]);
+});
+
+test("A queue that the last traffic overloads gets no verdict, even if a late fault hides its growth.", async () => {
+  const goalsAt = async (rate: number) => {
+    const text = longer(`client: {retries: 0}
+traffic: {order: {background: [{from: "08:00", to: "08:01", rate: 5/s}, {from: "08:01", to: "08:04", rate: ${rate}/s}]}}
+requests: {order: {does: [publish: dispatch]}}
+queues: {dispatch: {consumers: {all: 4}, serviceTime: 200ms}}
+faults: [{kind: stopConsumers, queue: dispatch, at: "08:03:20", for: 1s}]
+budgets: [{id: soon, figure: queueAge, queue: dispatch, max: 2min}]`);
+    return (await run(scenarioOf(text))).goals;
+  };
+  expect(await goalsAt(23)).toMatchObject([
+    { isKept: null, unsettled: matching(/^dispatch receives 23\/s and can serve 20\/s/) },
+  ]);
+  expect(await goalsAt(17)).toMatchObject([{ isKept: true }]);
+});
+
+test("A fault whose name has an “and” is a single cause.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {page: ${steady(40)}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, threads: 4, queue: 10, does: [wait: 100ms]}}
+actions: [{name: drain and patch, at: 20s, set: services.web.servers, to: 1}]
+budgets: [{id: up, figure: availability, min: 99.9%}]`);
+  expect(all).toContainEqual(matching(/^Cause: .*drain and patch.*\. Without that, /));
 });

@@ -320,6 +320,17 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    "The unchanged system can miss the goals? (.+), too",
+    async ({ own, simulate }, list) => {
+      const open = new Set(idsIn(list));
+      for (let n = 2; n <= 20 && open.size > 0; n++) {
+        const { goals = [] } = await simulate([], { seed: `${own.seed}/${n}`, k: own.scale.k });
+        for (const { id, isKept } of goals) if (isKept === false) open.delete(id);
+      }
+      return open.size === 0 || "20 runs of the unchanged system do not miss it";
+    },
+  ],
+  [
     "Minor cause: (.+)",
     (compared, what) => {
       const count = measureIn(compared);

@@ -480,7 +480,7 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
   [
-    "Other random numbers (?:confirm (?:this|the gain|(?:the gain from )?these fixes|the causes?) in (?:one|two|three) more runs?|were not tried)",
+    "Other random numbers (?:confirm (?:(?:the gain from )?(?:the fix|these fixes)|the causes?) in (?:one|two|three) more runs?|were not tried)",
     () => true,
   ],
 ];
