@@ -2,7 +2,7 @@ import type { Executor } from "../execute/executor.ts";
 import type { Window } from "../execute/task.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
-import { mayBeLuckyRun } from "../result/findings/caveat.ts";
+import { hasRetries, mayBeLuckyRun } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { firstFindings } from "../result/findings/findings.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
@@ -54,7 +54,7 @@ const OTHER_SEEDS = [
 
 /** Number of other seeds for the fix of an outage that lasts to the end. Chance often decides whether a system collapses. */
 const AFTER_COLLAPSE = 3;
-/** Number of other seeds for a fix that meets a goal which chance decides without the cause, too. */
+/** Number of other seeds for the cause of a collapse, and for a fix that meets a goal which chance decides without the cause, too. */
 const IN_DOUBT = 6;
 /** Budget of events to try a run that meets its goals with other seeds: about two seconds of work. */
 const CHANCE_EVENTS = 3e6;
@@ -103,8 +103,12 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     const others = (before && after?.beside(before)) ?? [];
     return others.length === 0 ? one : { ...one, others };
   };
-  const reruns = own.reruns && (await Promise.all(own.reruns.map((rerun) => tried(rerun, usual, rerun.k))));
   const hasCollapsed = hasLastingOutage(own);
+  // A fault may only have set off a collapse that retries also bring about by themselves.
+  const forCauses =
+    hasCollapsed && hasRetries(own) ? Math.max(usual, Math.min(IN_DOUBT, seedsForChance(own))) : usual;
+  const reruns =
+    own.reruns && (await Promise.all(own.reruns.map((rerun) => tried(rerun, forCauses, rerun.k))));
   const shaky = (reruns ?? []).flatMap(({ missed, others = [] }) =>
     others.flatMap((other) => other.missed ?? []).filter((goal) => !missed.includes(goal)),
   );
@@ -124,15 +128,14 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };
 }
 
-/** Tries other seeds after a run that misses no goal, if retries or a warning suggest that the run was lucky. */
+/** Tries the goals that a run does not miss with other seeds, if retries, a warning or a saturated part suggest that the run was lucky. */
 export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick<Result, "missedByChance">> {
   const { goals = [], scale } = own;
   const seeds = seedsForChance(own);
-  const isMet = goals.length > 0 && goals.every(({ isKept }) => isKept !== false);
-  if (seeds < 2 || !isMet || judgementOf(own).doubt !== undefined || !mayBeLuckyRun(own)) return {};
+  const ids = goals.flatMap(({ id, isKept, unsettled }) => (isKept === false || unsettled ? [] : id));
+  if (seeds < 2 || ids.length === 0 || judgementOf(own).doubt !== undefined || !mayBeLuckyRun(own)) return {};
   const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + seeds).slice(1));
   const others = await trials.runIfAffordable({ sets: [], k: scale.k, seeds });
-  const ids = goals.map(({ id }) => id);
   const found = others && missedByChanceIn(others, ids);
   if (found === undefined) return {};
   const isOwnBeyond = goals.some((goal) => found.goals.includes(goal.id) && isBeyond(goal));

@@ -80,9 +80,16 @@ export async function withUnluckySeed(
   const { others = [], unconfirmedGoals = [] } = cure;
   const wanted = [...cure.goals, ...unconfirmedGoals];
   const stillKept = kept.filter((goal) => !cure.missed?.includes(goal));
-  const missedByChance = outcome && missedByChanceIn(outcome, [...new Set([...wanted, ...stillKept])]);
-  if (outcome === undefined || missedByChance === undefined) return undefined;
-  const { goals } = missedByChance;
+  if (outcome === undefined) return undefined;
+  const { replications: runs } = outcome;
+  // A size is fitted to the first seed, which may have been a lucky one.
+  const mostly = wanted.filter(
+    (goal) => 2 * runs.filter((_, run) => outcome.goalsMissedIn(run).includes(goal)).length > runs.length,
+  );
+  const rest = [...new Set([...wanted, ...stillKept])].filter((goal) => !mostly.includes(goal));
+  const missedByChance = missedByChanceIn(outcome, rest);
+  const goals = [...mostly, ...(missedByChance?.goals ?? [])];
+  if (goals.length === 0) return undefined;
   // Each goal needs a seed with which a reader can see it missed.
   const unlucky = [...new Set(goals.flatMap((goal) => missedByChanceIn(outcome, [goal])?.seed ?? []))].filter(
     (one) => !others.some((other) => other.seed === one),
@@ -98,7 +105,8 @@ export async function withUnluckySeed(
     outcome,
     cure: {
       ...cure,
-      missedByChance,
+      ...(mostly.length > 0 && { mostlyMissed: { goals: mostly, of: runs.length } }),
+      ...(missedByChance && { missedByChance }),
       ...(alsoUnchanged && { alsoUnchanged }),
       goals: cure.goals.filter((goal) => !goals.includes(goal)),
       unconfirmedGoals: wanted.filter((goal) => unconfirmedGoals.includes(goal) || goals.includes(goal)),

@@ -82,6 +82,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
     /^queues\.([^.]+)\.visibilityTimeout$/,
     (amount, name) => `a visibility time-out of ${amount} for the queue ${name}`,
   ],
+  [/^network\.callTimeout$/, (amount) => `a time-out of ${amount} for calls to databases`],
   [/^client\.retryPause$/, (amount) => `a pause of ${amount} before clients retry`],
   [/^client\.retries$/, (amount) => `${amount} retries by clients`],
   [/^client\.timeout\.(\w+)$/, (amount, name) => `a time-out of ${amount} of clients on ${name}`],

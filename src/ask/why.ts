@@ -1,5 +1,7 @@
+import { groups } from "d3-array";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { comparisonOf } from "../result/findings/finding.ts";
 import { listText } from "../result/listed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
@@ -36,37 +38,42 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     (one) => one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind),
   );
   const isOnlyOpen = hasCause && open.length === causes.length;
-  const close = isOnlyOpen
-    ? open.filter((goal) => found.without.some(({ outcome }) => outcome.stateOf(goal) === "edge"))
-    : [];
+  // A cause of the slow answers by which a goal is missed is a cause for that goal, even if it leaves too many of them.
+  const hasPartialCause = (goal: string) =>
+    isOnlyOpen || ofRun.some((one) => one.kind === "ofRun" && comparisonOf(one.finding)?.limit?.id === goal);
+  const provable = open.filter((goal) => !own.isUnprovable(goal));
+  const close = open.filter(
+    (goal) => hasPartialCause(goal) && found.without.some(({ outcome }) => outcome.stateOf(goal) === "edge"),
+  );
   const isTold = (goal: string) =>
     ofRun.some(
       (one) => one.kind === "ofRun" && one.finding.kind === "cause" && one.finding.missed.includes(goal),
     );
   // The search with one seed may have found causes without which other seeds still miss a goal.
-  const unconfirmed = causes.flatMap(({ goal, ways: [way] }): AnswerFinding[] => {
+  const unconfirmed = causes.flatMap(({ goal, ways: [way] }) => {
     const run = way && found.without.find((one) => sameGroup(one.suspects, way));
     const isNamed = ofRun.some(
       (one) => one.kind === "ofRun" && "goals" in one.finding && one.finding.goals.includes(goal),
     );
     if (run?.outcome.stateOf(goal) !== "edge" || isNamed) return [];
     // A change that spares nobody has met the goal by chance.
-    return reducedHarms(own, run.outcome).length === 0
-      ? [{ kind: "unexplained", all: [goal] } as const]
-      : [{ kind: "mayMissAnyway", all: [goal], tried: wordsOf(suspects, run.suspects) } as const];
+    const isByChance = reducedHarms(own, run.outcome).length === 0 && !hasPartialCause(goal);
+    return { goal, tried: isByChance ? undefined : wordsOf(suspects, run.suspects) };
   });
   return {
     tone: "bad",
     findings: [
       ...ofRun,
       {
-        kind: isOnlyOpen ? "anyway" : "unexplained",
-        all: open.filter(
-          (goal) => !own.isUnprovable(goal) && !close.includes(goal) && (!isOnlyOpen || !isTold(goal)),
-        ),
+        kind: "anyway",
+        all: provable.filter((goal) => hasPartialCause(goal) && !close.includes(goal) && !isTold(goal)),
       },
+      { kind: "unexplained", all: provable.filter((goal) => !hasPartialCause(goal)) },
       { kind: "perhapsAnyway", all: close.filter((goal) => !isTold(goal)) },
-      ...unconfirmed,
+      ...groups(unconfirmed, ({ tried }) => tried).map(([tried, same]): AnswerFinding => {
+        const all = same.map(({ goal }) => goal);
+        return tried === undefined ? { kind: "unexplained", all } : { kind: "mayMissAnyway", all, tried };
+      }),
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       growingIn(result, own.goalsThatAre("missed")),
       ...edge,

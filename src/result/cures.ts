@@ -33,6 +33,9 @@ export const cureSchema = z.strictObject({
   unconfirmedGoals: z.array(z.string()).optional(),
   /** Ids of goals that it misses with all seeds that were tried, but too narrowly for one run to be sure. */
   probablyMissed: z.array(z.string()).optional(),
+  /** The unconfirmed goals that are beyond their limits in most of many runs, and the number of all these runs. */
+  mostlyMissed: z.strictObject({ goals: z.array(z.string()), of: z.number() }).optional(),
+  /** The goals that fewer of these runs miss. */
   missedByChance: missedByChanceSchema.optional(),
   /** Ids of goals in `missedByChance` that this run meets, and that the unchanged system misses with an unlucky seed, too. */
   alsoUnchanged: z.array(z.string()).optional(),

@@ -117,7 +117,8 @@ function nextLines(result: Result): string[] {
   const findings = findingsOf(result, ["why"]);
   const remedies = firstFindings(result, ["help"]).filter((finding) => finding.kind === "remedy");
   const commands = remedies.map(({ command }, i) => `${i === 0 ? "Try it" : "Or try"}: ${command}`);
-  const isLeft = remedies[0]?.missed.some((goal) => remedies.every(({ missed }) => missed.includes(goal)));
+  const left = remedies.map(({ missed, chance }) => [...missed, ...(chance?.mostly ?? [])]);
+  const isLeft = left[0]?.some((goal) => left.every((goals) => goals.includes(goal)));
   const isExplained = findings.some(({ kind }) => kind === "cause" || kind === "tooSmall");
   if (isLeft === true) return [...commands, `To search longer: ${askCommand(result, "cure")}`];
   if (commands.length > 0)

@@ -199,7 +199,11 @@ async function addCheapest(
     if (least === undefined) continue;
     const { levers, factor, tooFew, outcome } = await size.trimmed(least, isQuick ? QUICK : THOROUGH);
     const way = { ...untrimmed, levers };
-    if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
+    if (!isUnpaid(way) && !isWorthBuying(outcome)) {
+      for (const lever of levers)
+        list.noteOnTried(triedSizeText(scenario, lever, triedFactor), "helps, but meets no goal");
+      continue;
+    }
     if (levers.some((lever) => size.mayHarm(lever)) && (await harmsQuietDay(search, outcome.trial.sets, k)))
       continue;
     const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));

@@ -66,7 +66,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     worthOf(b) - worthOf(a) || losesMore(a) - losesMore(b) || lostBy(a) - lostBy(b);
   const placeOf = placesOf(found);
   const cures = found
-    .filter((one) => !found.some((other) => replacesServers(other, one)))
+    .filter((one) => !found.some((other) => replacesServers(other, one) || isBetterValue(other, one)))
     // Beside a fix, nobody needs a change that costs more goals than it meets.
     .filter((one) => worthOf(one) >= 0 || !found.some((other) => worthOf(other) > 0))
     .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b))
@@ -82,6 +82,15 @@ const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
   cure.set.map(pathOf).join() === earlier.cure.set.map(pathOf).join() &&
   cure.goals.every((goal) => earlier.cure.goals.includes(goal)) &&
   reducedHarms(earlier.outcome, outcome).length === 0;
+
+/** Whether a cure gives the settings of another one values that do more. A reader would take the two for different settings. */
+const isBetterValue = (better: Found, { cure, way }: Found): boolean =>
+  way === undefined &&
+  better.way === undefined &&
+  better.cure.condition === cure.condition &&
+  better.cure.set.map(pathOf).join() === cure.set.map(pathOf).join() &&
+  cure.goals.every((goal) => better.cure.goals.includes(goal)) &&
+  better.cure.unanswered < cure.unanswered;
 
 /** Whether a setting without a condition does all that more servers do. */
 const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean =>

@@ -184,12 +184,11 @@ function harmMarkup(
     return (result.incidents ?? []).every((one) => one.harm === undefined)
       ? null
       : html`<span class="muted">${isHarmUncounted(result) ? "no more requests lost than usual" : unansweredRequests(result).value > 0 ? "hardly any request lost" : blockedThreadsText(result) ? "no request lost so far" : "no request lost"}</span>`;
+  // A count in bold would be taken for the fault's own harm.
+  if (fault && isAlikeWithout(result, fault, harm))
+    return html`<span class="muted">about as many ${harm.harm.kind === "late" ? "messages are late" : "requests are lost"} without it</span>`;
   const what = msg`${harmText(result, harm.harm, harm.count)} at this time${aftermathText(harm)}${othersText(harm)}`;
-  const note =
-    fault && isAlikeWithout(result, fault, harm)
-      ? html`<small>about as many in a run without it</small>`
-      : null;
-  return html`${harm.harm.kind === "slow" ? "at least " : null}<b class="${lookOf(harm)}">${sentence([withText(harm.count, harm.harm.kind === "slow" ? lowerCountText : roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}${note}`;
+  return html`${harm.harm.kind === "slow" ? "at least " : null}<b class="${lookOf(harm)}">${sentence([withText(harm.count, harm.harm.kind === "slow" ? lowerCountText : roundedCountText)])}</b> ${sentence(what, TEXT_MAX)}`;
 }
 
 /** Whether a run without only this fault saves hardly any of the harm of its time. Another fault may be enough for it, so the fault is not called harmless. */

@@ -181,7 +181,7 @@ function busy(result: Result, room: Headroom): Sentence {
       : msg`at ${share} of the load at which messages become late${spilled}`;
   // A single server may be full and reject requests.
   const hasServers = Number(scenarioValue(result, "services", load.name, "servers")) > 1;
-  const ofAll = !isFull && lost > 0 && hasServers ? " and all servers" : "";
+  const ofAll = isFull || lost === 0 ? "" : hasServers ? " and all servers" : ", but full for moments";
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
   // A part that is full for half of a window rejects requests in it.
   const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));

@@ -70,7 +70,7 @@ interface Row {
   /** Goals that are missed only with it. */
   readonly broken?: readonly string[];
   /** Goals that some other seeds miss with it. */
-  readonly byChance?: readonly string[] | undefined;
+  readonly chance?: FindingOf<"remedy">["chance"];
   /** Whether a wait still grows at the end of its run, which leaves a goal without a verdict. */
   readonly isUnsettled?: boolean;
 }
@@ -216,7 +216,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             goals: finding.goals,
             missed: finding.missed,
             broken: finding.broken,
-            byChance: finding.chance?.goals,
+            chance: finding.chance,
             isUnsettled: finding.unsettled !== undefined,
           },
         };
@@ -248,7 +248,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
 
   /** A goal that is not met may be undecided. */
   function stillMissed(row: Row): Sentence {
-    const { comparison, goals, missed: known, broken = [], byChance = [], isUnsettled = false } = row;
+    const { comparison, goals, missed: known, broken = [], chance, isUnsettled = false } = row;
     const rerun = known === undefined ? rerunOf(comparison) : undefined;
     const { unconfirmedGoals = [] } = comparison;
     const met = (rerun ? metIn(rerun) : (result.goals ?? []).filter(({ id }) => goals.includes(id))).filter(
@@ -270,13 +270,17 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
           : !known.includes(id)),
     );
     const endangered =
-      byChance.filter((id) => !missedIds.includes(id) && !broken.includes(id)).length +
+      (chance?.goals ?? []).filter((id) => !missedIds.includes(id) && !broken.includes(id)).length +
       (beyond.length - spoiled.length || Number(isUnsettled && left.value === 0));
     if (endangered > 0)
       return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(plus(left, constant(endangered)), countText)}`;
     if (open.length === 0 || (goals.length === 0 && comparison.effect === "none"))
       return msg`${met.some(({ id }) => comparison.closeGoals.includes(id)) ? "probably " : ""}${withText(left, goalsText)}`;
-    const likely = [...(rerun?.missed ?? []), ...(comparison.probablyMissed ?? [])];
+    const likely = [
+      ...(rerun?.missed ?? []),
+      ...(comparison.probablyMissed ?? []),
+      ...(chance?.mostly ?? []),
+    ];
     if (open.every((id) => likely.includes(id))) return msg`probably ${withText(left, countText)}`;
     return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(left, countText)}`;
   }

@@ -125,10 +125,20 @@ export function causes(result: Result): Finding[] {
     ...(proven.length > 0 || runs.value === 0 || result.cures?.some(({ standby }) => standby === undefined)
       ? []
       : [{ question: "why", kind: "notFound", weight: 0, runs } as const]),
-    ...groups
-      .filter((group) => !tried.some((run) => run.groups.includes(group)))
+    ...unblamed
+      .filter((group) => isUndecided(result, group, tried))
       .flatMap((group) => during(result, group)),
   ];
+}
+
+/** Whether no run has left a fault out, or its own run saves about the harm at its time, which is too little to prove a cause. */
+function isUndecided(result: Result, group: FaultGroup, tried: readonly Tried[]): boolean {
+  const runs = tried.filter(({ groups }) => groups.includes(group));
+  const isSaving = (run: Tried) =>
+    isSingle(run) &&
+    run.comparison.effect === "none" &&
+    isSavedAtItsTime(result, [group], savedBy(run.comparison));
+  return runs.length === 0 || runs.some(isSaving);
 }
 
 /** Two lists of changes that overlap, and of which any member may be the cause, say nothing more than one of them. */

@@ -104,7 +104,7 @@ function lenientCheckText(result: Result): Sentence | undefined {
   );
   return (
     found &&
-    msg`this assumes that the health checks of ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
+    msg`the simulation assumes that the health checks of ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
   );
 }
 
@@ -123,7 +123,7 @@ function recognisedText(result: Result): Sentence | undefined {
   );
   return queue === undefined
     ? undefined
-    : msg`this assumes that ${{ name: calledBy(queue) }} recognises ${count(copiesIn(queue))} repeated messages from the queue ${{ name: queue }}`;
+    : msg`the simulation assumes that ${{ name: calledBy(queue) }} recognises ${count(copiesIn(queue))} repeated messages from the queue ${{ name: queue }}`;
 }
 
 /** Many messages of one of the scenario's own queues that were handled twice. */
@@ -168,8 +168,15 @@ export function mostlyDegradedText(result: Result): Sentence | undefined {
 export const hasRetries = ({ services = {}, scale }: Result): boolean =>
   Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
 
-/** Whether retries or a warning suggest that a run with other random numbers may fare far worse. */
-export const mayBeLuckyRun = (result: Result): boolean => hasRetries(result) || caveatsOf(result).length > 0;
+/** Whether a service was saturated in some window. */
+const hasSaturatedService = (result: Result): boolean =>
+  partLoads(result).some(
+    ({ kind, full }) => kind.family === "services" && full.some((share) => (share ?? 0) > FULL),
+  );
+
+/** Whether retries, a saturated service or a warning suggest that a run with other random numbers may fare far worse. */
+export const mayBeLuckyRun = (result: Result): boolean =>
+  hasRetries(result) || hasSaturatedService(result) || caveatsOf(result).length > 0;
 
 /** Whether a fault or a saturated service may make services or users repeat calls that have timed out. */
 export function mayRetryUnderStress(result: Result): boolean {
@@ -188,10 +195,5 @@ export function mayRetryUnderStress(result: Result): boolean {
         scenarioValue(result, "requests", step, "retries") ?? scenarioValue(result, "client", "retries"),
       ) > 0,
   );
-  return (
-    (areCallsRetried || doUsersRetry) &&
-    partLoads(result).some(
-      ({ kind, full }) => kind.family === "services" && full.some((share) => (share ?? 0) > FULL),
-    )
-  );
+  return (areCallsRetried || doUsersRetry) && hasSaturatedService(result);
 }

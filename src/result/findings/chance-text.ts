@@ -1,4 +1,4 @@
-import { type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
+import { joined, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
 import type { FindingOf } from "./finding.ts";
 import { goalsText } from "./verdict-text.ts";
@@ -15,23 +15,33 @@ export function chanceText(result: Result): Sentence {
   const which = { name: goalsText(goals, undefined, "or") };
   if (runs === of)
     return msg`More runs give a verdict: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use ${{ name: `--seed=${seed}` }}.`;
-  return msg`Chance decides: the scenario misses ${which} in ${unluckyRunsText(result)}. To see such a run and its causes, use ${{ name: `--seed=${seed}` }}.`;
+  const isSecond = result.goals?.some(({ isKept }) => isKept === false);
+  return msg`Chance decides${isSecond ? " another goal" : ""}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see such a run and its causes, use ${{ name: `--seed=${seed}` }}.`;
 }
 
 /** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */
 export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["chance"] {
-  const { missedByChance: { goals } = {}, unconfirmedGoals = [], alsoUnchanged } = result.cures?.[at] ?? {};
-  if (goals === undefined) return undefined;
-  const which = { name: goalsText(goals, undefined, "or") };
+  const { mostlyMissed, missedByChance, unconfirmedGoals = [], alsoUnchanged } = result.cures?.[at] ?? {};
+  const [mostly, sometimes] = [mostlyMissed?.goals ?? [], missedByChance?.goals ?? []];
+  const goals = [...mostly, ...sometimes];
+  if (goals.length === 0) return undefined;
+  const runs = withText(sumAt(result, "cures", at, "mostlyMissed", "of"), String);
   // The sentence before it would seem to be about the same goal.
-  const isSecond = unconfirmedGoals.some((goal) => !goals.includes(goal));
-  // Without this sentence, the change would seem to endanger a goal that the run shows as met.
-  const unchanged =
-    alsoUnchanged === undefined
-      ? []
-      : msg` The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`;
+  const isSecond = unconfirmedGoals.some((goal) => !sometimes.includes(goal));
+  const sentences = [
+    mostlyMissed &&
+      msg`But with this change, most of ${runs} runs still missed ${{ name: goalsText(mostly) }}.`,
+    missedByChance &&
+      msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${{ name: goalsText(sometimes, undefined, "or") }}.`,
+    // Without this sentence, the change would seem to endanger a goal that the run shows as met.
+    alsoUnchanged && msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`,
+  ];
   return {
     goals,
-    text: msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${which}.${unchanged}`,
+    mostly,
+    text: joined(
+      sentences.filter((one) => one !== undefined),
+      " ",
+    ),
   };
 }

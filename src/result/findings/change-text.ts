@@ -205,7 +205,7 @@ export function outcomeAndGoals(
     (measure === "unanswered"
       ? lateQueues(result).length === 0
       : unansweredRequests(result).value < REPORTED_MIN);
-  const meets = isObvious ? [] : verdict(met);
+  const meets = isObvious || isOnlyTrigger(comparison) ? [] : verdict(met);
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
@@ -314,6 +314,12 @@ const hasSeedWithoutHarm = (comparison: Comparison): boolean =>
 const hasSeedWithOutage = ({ doubt, before, measure }: Comparison): boolean =>
   doubt !== undefined && measure !== "answered" && 2 * doubt.after.value > before.value;
 
+/** Whether hardly any request is lost without a cause in this run, but most of them are with another seed. */
+const isOnlyTrigger = (comparison: Comparison): boolean =>
+  comparison.measure === "unanswered" &&
+  comparison.after.value <= TENTH * comparison.before.value &&
+  hasSeedWithOutage(comparison);
+
 /** The effect with another seed that did not confirm it; no sentence if there is none. */
 export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sentence[] {
   const { doubt, measure, only } = comparison;
@@ -324,6 +330,11 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   if (hasSeedWithoutHarm(comparison))
     return [
       msg`The problem itself depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${counted}.`,
+    ];
+  // Two counts would leave it to the reader to see that the cause is only a trigger.
+  if (of === "cause" && isOnlyTrigger(comparison))
+    return [
+      msg`But the system can also fail without it: a run with other random numbers still had ${count(after)} ${counted}.`,
     ];
   const [is, was] = pairOf(after, before);
   const [unchanged, changed] =

@@ -306,12 +306,18 @@ function compare(
     .flatMap((limit) => isOf(limit.count, after.tooSlow(limit.id), "slow").map((one) => ({ ...one, limit })))
     .filter(({ effect }) => effect === "better");
   const lostOrLate = Math.max(unanswered.before.value, before.late?.value ?? 0);
+  // A change that ends most losses, and hardly any slow answers, would seem to be no cause if these were counted.
+  const isMainlyOfLosses =
+    requests.effect === "better" &&
+    2 * unanswered.after.value < unanswered.before.value &&
+    faster.every((one) => savedBy(one) < MINOR * one.before.value);
   const isSlowFirst =
+    !isMainlyOfLosses &&
     (faster[0]?.limit.weight ?? 0) >
-    Math.max(
-      lossWeight(result) * unanswered.before.value,
-      isLatenessAllowed(result) ? 0 : (before.late?.value ?? 0),
-    );
+      Math.max(
+        lossWeight(result) * unanswered.before.value,
+        isLatenessAllowed(result) ? 0 : (before.late?.value ?? 0),
+      );
   const gainsIn = (measure: "twice" | "degraded") =>
     isOf(before[measure], after[measure], measure).filter(
       ({ effect }) => effect === "better" && requests.effect !== "worse",

@@ -250,8 +250,10 @@ export type Finding = {
       readonly unsettled?: string;
       /** Why the goals that it meets say less than they seem to. */
       readonly caveat?: string;
-      /** How many runs miss goals that it meets in this run. */
-      readonly chance?: { readonly goals: readonly string[]; readonly text: Sentence } | undefined;
+      /** Goals that it meets in this run and misses in others, those of them that it misses in most runs, and how many runs miss them. */
+      readonly chance?:
+        | { readonly goals: readonly string[]; readonly mostly: readonly string[]; readonly text: Sentence }
+        | undefined;
       /** Additional cost by the scenario's prices. */
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */

@@ -44,12 +44,12 @@ const SOURCES: Readonly<Record<Question, (result: Result) => Finding[]>> = {
   what: harms,
   why: causes,
   help: remedies,
-  sure: certainty,
+  sure: (result) => [...otherSeeds(result), ...certainty(result)],
   when: moments,
 };
 
 /** Maximum number of harms, and of causes, that every medium begins with. */
-const FIRST_MAX = { what: 2, why: 3, sure: 1, when: Number.POSITIVE_INFINITY };
+const FIRST_MAX = { what: 2, why: 3, sure: 2, when: Number.POSITIVE_INFINITY };
 
 /** Kinds that come after proven causes, whatever their count. */
 const UNPROVEN: readonly Finding["kind"][] = ["during", "harmless"];
@@ -137,9 +137,11 @@ function firstRemedies(all: readonly Finding[]): Finding[] {
   return all.filter((finding) => finding.kind !== "remedy" || shown.includes(finding));
 }
 
+const otherSeeds = ({ missedByChance }: Result): Finding[] =>
+  missedByChance === undefined ? [] : [{ question: "sure", kind: "otherSeeds", weight: 0 }];
+
 /** Whether other seeds confirm the causes and remedies that a reader sees first. Those that they do not confirm say so themselves. */
 function certainty(result: Result): Finding[] {
-  if (result.missedByChance !== undefined) return [{ question: "sure", kind: "otherSeeds", weight: 0 }];
   const first = firstFindings(result, ["why", "help"]);
   const fixes = first.filter(({ kind }) => kind === "remedy").length;
   const isOfCause = fixes === 0;

@@ -135,7 +135,9 @@ function stillFailing(result: Result, { askedBy = {}, unansweredBy = {}, unanswe
 const isTold = ({ goals = [] }: Result, doubt: string): boolean =>
   goals.some(
     ({ id, isKept, unsettled }) => isKept === null && unsettled !== undefined && doubt.startsWith(`“${id}”`),
-  );
+  ) ||
+  (goals.some(({ unsettled }) => unsettled === doubt) &&
+    goals.every(({ isKept, unsettled }) => unsettled !== doubt || isKept === null));
 
 /** A change that operators should not make. Undefined if it does no harm in the run with the first seed. */
 export function harmful(result: Result, cure: Cure, hint?: string): FindingOf<"harmful"> | undefined {

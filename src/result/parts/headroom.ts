@@ -1,3 +1,4 @@
+import { mean as meanOf } from "d3-array";
 import { lastPartWindow } from "../last-window.ts";
 import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
@@ -143,9 +144,21 @@ function busiest(
       }
   }
   if (best === undefined) return undefined;
-  const { span } = best;
+  const saturated = saturatedSpan(full, stretches);
+  const isDiluted = saturated !== undefined && Number(meanOf(full.slice(...best.span))) < FULL;
+  const span = isDiluted ? saturated : best.span;
   const sum = sumAt(result, "series", "parts", kind.family, part, metric, span);
   return { span, full: dividedBy(sum, constant(span[1] - span[0])) };
+}
+
+/** A part that is busy all the time in this many windows in a row is not so by chance. */
+const SATURATED_WINDOWS = 3;
+
+/** The first windows in a row that show that a part was saturated. A longer stretch would also count the windows in which its load rose. */
+function saturatedSpan(full: PartLoad["full"], stretches: readonly Span[]): Span | undefined {
+  return stretches
+    .flatMap(([from, to]) => stretchesOf(full, (at) => from <= at && at < to && (full[at] ?? 0) >= FULL))
+    .find(([from, to]) => to - from >= SATURATED_WINDOWS);
 }
 
 /** How far chance lifts the busiest of these windows above the mean, estimated from differences between neighbours. */

@@ -12,7 +12,7 @@ partners: {customer: {serviceTime: 100ms, timeout: 10s}}
 faults: [{kind: grayPartner, partner: customer, delay: 4s, at: 10s, for: 15s}]
 budgets: [{id: once, figure: wrongRecords, of: hooks, max: 0}]`);
   expect(first).toMatch(
-    /^The goal was met in this run, .+ But this assumes that customer recognises \d+ repeated messages from the queue hooks\.$/,
+    /^The goal was met in this run, .+ But the simulation assumes that customer recognises \d+ repeated messages from the queue hooks\.$/,
   );
 });
 

@@ -320,9 +320,21 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    "But with this change, most of (\\d+) runs still missed the goals? (.+)",
+    async ({ own, set, simulate }, of, list) => {
+      const missed: string[] = [];
+      for (let n = 2; n <= Number(of); n++) {
+        const { goals = [] } = await simulate(set, { seed: `${own.seed}/${n}`, k: own.scale.k });
+        missed.push(...goals.flatMap((goal) => (isWithin(goal) ? [] : goal.id)));
+      }
+      const isMostly = (id: string) => 2 * missed.filter((one) => one === id).length >= Number(of) - 1;
+      return idsIn(list).ids.every(isMostly) || `they missed ${missed}`;
+    },
+  ],
+  [
     "The unchanged system can miss the goals? (.+), too",
     async ({ own, simulate }, list) => {
-      const open = new Set(idsIn(list));
+      const open = new Set(idsIn(list).ids);
       for (let n = 2; n <= 20 && open.size > 0; n++) {
         const { goals = [] } = await simulate([], { seed: `${own.seed}/${n}`, k: own.scale.k });
         for (const { id, isKept } of goals) if (isKept === false) open.delete(id);
@@ -409,6 +421,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
         (lostOf(changed, kindsIn(changed, who)) > answered && (many === "All") === (answered === 0)) ||
         `${answered} are answered`
       );
+    },
+  ],
+  [
+    `But the system can also fail without it: a run with other random numbers still had ${COUNT} unanswered .+`,
+    async (compared, now) => {
+      const all = await withOtherSeeds(compared);
+      return all.some(({ after }) => isNear(now, after)) || JSON.stringify(all);
     },
   ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],

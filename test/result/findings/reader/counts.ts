@@ -234,14 +234,14 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`But this assumes that the health checks of (\S+) go on without (\S+), as its requests do`,
+    String.raw`But the simulation assumes that the health checks of (\S+) go on without (\S+), as its requests do`,
     ({ series }, from, to) =>
       Object.entries(series.parts.calls ?? {}).some(
         ([call, { failShare = [] }]) => call.startsWith(`${from} > ${to}`) && failShare.some(Boolean),
       ) || "no such call fails",
   ],
   [
-    String.raw`But this assumes that \S+ recognises ${COUNT} repeated messages from the queue (\S+)`,
+    String.raw`But the simulation assumes that \S+ recognises ${COUNT} repeated messages from the queue (\S+)`,
     ({ books }, count, queue) => isNear(count, books?.[queue]?.duplicatesStopped ?? 0) || "another count",
   ],
   [`In the whole run: ${PART} requests(?: of all kinds)?`, isPartOfAll],
