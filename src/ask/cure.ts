@@ -2,6 +2,7 @@ import { cross, greatest, least, sum } from "d3-array";
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { plainText } from "../result/message.ts";
+import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
 import type { NumberParameter } from "../scenario/dials.ts";
@@ -112,9 +113,19 @@ export function remedyOf(
   { cure, others = [] }: Pick<Found, "cure" | "others">,
 ): AnswerFinding[] {
   const found = findingsOn("help", { ...result, cures: [cure] });
-  const all = (cure.goals.length === 0 ? [] : others).map((way) => `about ${moreText(way)}`);
+  const all = (cure.goals.length === 0 ? [] : others).map(
+    (way) => `about ${moreText(way)}${minimumText(result, way)}`,
+  );
   return found.length === 0 ? [] : [...found, { kind: "alike", all }];
 }
+
+/** A scaling rule would stop the added servers again. */
+const minimumText = (result: Result, { levers }: ResizeFix): string =>
+  levers.some(
+    ({ key, name = "" }) => key.endsWith(".servers") && scenarioValue(result, "services", name, "scaling"),
+  )
+    ? " (as the autoscaler’s minimum)"
+    : "";
 
 const wordsOf = ({ what, more }: Pick<Cure, "what" | "more">): string => what ?? plainText(sizesText(more));
 
@@ -305,15 +316,21 @@ async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {
 
 /** If goals are left, searches again on top of a change, because two troubles may need two fixes. */
 async function addOnTop(search: CureSearch, first: Change): Promise<void> {
-  const { trials, list } = search;
+  const { list } = search;
   // If all fixes of a goal have a condition, two changes without one are news.
-  const isPlain = (change: Change) => change.condition === undefined;
   const onlyIf = list.missed.filter(
     (goal) => !list.found.some(({ cure }) => isPlain(cure) && cure.goals.includes(goal)),
   );
   const left = list.left.length === 0 && isPlain(first) ? onlyIf : list.left;
+  if (left.length > 0) await addFor(search, first, left);
+}
+
+const isPlain = (change: Change): boolean => change.condition === undefined;
+
+/** Adds a change together with a second one for these goals, which a quick search finds on top of the first one. */
+async function addFor(search: CureSearch, first: Change, left: readonly string[]): Promise<void> {
+  const { trials, list } = search;
   const isLeft = (goal: string) => left.includes(goal);
-  if (left.length === 0) return;
   const cures = (await quickCures(trials.on(first.set))).filter(
     ({ cure }) => list.left.length > 0 || isPlain(cure),
   );
@@ -369,7 +386,13 @@ async function addBoth(search: CureSearch): Promise<void> {
     [cures, found.map(({ cure }) => cure)]
       .flatMap((seconds) => cross(cures, seconds))
       .find(([a, b]) => !areAll(b.goals) && areAll([...a.goals, ...b.goals])) ?? [];
-  if (first !== undefined && second !== undefined) await addTogether(search, first, second, areAll);
+  if (first === undefined || second === undefined) return;
+  const before = found.length;
+  await addTogether(search, first, second, areAll);
+  // A change that answers more requests also publishes more messages, for which the other change was too small.
+  const answering = least([first, second], ({ unanswered }) => unanswered) ?? first;
+  const left = missed.filter((goal) => !answering.goals.includes(goal));
+  if (found.length === before) await addFor(search, answering, left);
 }
 
 type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;

@@ -24,6 +24,7 @@ import {
   partsUnderSuspicion,
   rulesUnderSuspicion,
   type Suspect,
+  shortQueuesUnderSuspicion,
   shortTimesUnderSuspicion,
   timeoutsUnderSuspicion,
 } from "./suspects.ts";
@@ -347,6 +348,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...hedgesUnderSuspicion(scenario, result),
       ...messagesUnderSuspicion(scenario, result),
       ...shortTimesUnderSuspicion(scenario, result),
+      ...shortQueuesUnderSuspicion(scenario, result),
     ],
     [
       ...trafficUnderSuspicion(scenario, result),

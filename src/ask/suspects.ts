@@ -22,6 +22,7 @@ import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
 import { cappedServices, partsScaled } from "./setting-changes/scaling-and-health.ts";
+import { shortQueues } from "./setting-changes/short-queues.ts";
 import { slowReturnMs } from "./slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */
@@ -174,7 +175,8 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     const name = `the rule that will stop servers of ${part}`;
     return { faults: [], incidents: [], name, sets: [`services.${part}.scaling=null`] };
   });
-  return [...stopped, ...stopping, ...capped, ...late];
+  const isNew = ({ sets }: Suspect) => !stopped.some((other) => other.sets.join() === sets.join());
+  return [...stopped, ...stopping.filter(isNew), ...capped, ...late];
 }
 
 /** Timeouts that end calls which would have been answered. */
@@ -233,6 +235,13 @@ export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Su
       sets: [`items.${item}.hold=null`],
     })),
   ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
+
+/** Queues before services that were too short for bursts of calls. */
+export const shortQueuesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  shortQueues(scenario, result).map(({ name, queue, longer }) => ({
+    ...{ faults: [], incidents: [], sets: [`services.${name}.queue=${longer}`] },
+    name: `the limit of ${wholeText(queue)} waiting calls at each server of ${name}`,
+  }));
 
 /** Hedged calls that added to the load. */
 export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>

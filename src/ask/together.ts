@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { MINOR } from "../result/findings/comparison.ts";
 import { EXPLAINED } from "../result/losses.ts";
 import { isClearlyMore } from "../result/significance.ts";
 import type { TrialOutcome } from "./outcome.ts";
@@ -27,7 +28,7 @@ export function explainHarm(as: TrialOutcome, alone: readonly TrialOutcome[]): b
 }
 
 /**
- * Whether a goal has no cause yet, while a fault seems to do no harm. Beside one that did most of the harm, it may be enough to miss that goal.
+ * Whether a goal has no cause yet, while a fault seems to do little harm. Beside one that did most of the harm, it may be enough to miss that goal.
  *
  * @param faults the runs without each fault
  * @param all the runs without each suspect
@@ -43,7 +44,10 @@ export function hidesSecondFault(
     run.totalOf("missing"),
   ];
   const isCause = (run: TrialOutcome) =>
-    harmsOf(as).some((harm, at) => isClearlyMore(harm, harmsOf(run)[at] ?? harm, as.trial.k));
+    harmsOf(as).some((harm, at) => {
+      const left = harmsOf(run)[at] ?? harm;
+      return isClearlyMore(harm, left, as.trial.k) && harm - left >= MINOR * harm;
+    });
   return (
     !faults.every(isCause) &&
     as.goalsThatAre("missed").some((goal) => all.every((run) => run.stateOf(goal) === "missed"))

@@ -13,7 +13,7 @@ import type { Suspect } from "./suspects.ts";
 const SHORT = 0.5;
 const NOTHING = "[{after: 0s, rate: 0/s}, {after: 1s, rate: 0/s}]";
 
-/** Traffic as suspects: bursts, and kinds of requests that the system does not exist for, however long they last. Other users are never to blame. */
+/** Traffic as suspects: bursts, kinds of requests that come only for a while, and kinds that the system does not exist for. Other users are never to blame. */
 export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Result): Suspect[] {
   const { run, requests = {} } = scenario;
   const { fromMs, toMs } = clock;
@@ -27,9 +27,15 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
     const pathsOf = ({ path }: TrafficPart) => `traffic.${name}.${path}`;
     const all = withoutTraffic(name, curve, parts);
     const isAside = requests[name]?.core === false && curves.length > 1 && all.length > 0;
+    // Bots and campaigns come for a while, beside the usual traffic. A round is a rush of people.
+    const isExtra =
+      parts.length > 0 &&
+      curve.closed === undefined &&
+      !parts.some((part) => isUsual(part) || part.called !== undefined || isLongIn(clock)(part)) &&
+      curves.some(([, other]) => other.closed !== undefined || trafficPartsOf(other).some(isUsual));
     const bursts = usual === 0 ? [] : parts.filter((part) => !isUsual(part));
     return [
-      ...(isAside ? [suspectOf(`the “${name}” requests`, all)] : []),
+      ...(isAside || isExtra ? [{ ...suspectOf(`the “${name}” requests`, all), isBurst: !isAside }] : []),
       ...withRepeats(bursts).flatMap(([part, ...repeats]) => {
         const which = part.called ?? `from ${timeOfDay(run.from, part.fromMs)} on`;
         const below = usualAt(part.fromMs);

@@ -15,6 +15,7 @@ import { badServerChanges, lostCallChanges, warmUpChanges } from "./partial-fail
 import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
 import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
 import { scalingAndHealthChanges } from "./scaling-and-health.ts";
+import { longerQueues } from "./short-queues.ts";
 import { outlastsItsCause } from "./trouble.ts";
 
 /**
@@ -39,6 +40,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...withoutHedges(scenario, result),
     ...cpuLimitChanges(scenario, result),
     ...fewerThreads(scenario, result),
+    ...longerQueues(scenario, result),
     // Losses that go on after their cause come from queues and retries, not from the calls that were slow at first.
     ...(outlastsItsCause(result) ? [...queues, ...calls] : [...calls, ...queues]),
     ...hedges(scenario, result),

@@ -20,7 +20,7 @@ export interface SettingFix {
 /** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
 export interface PartialFix extends Pick<SettingChange, "what" | "sets" | "condition" | "isFeltByUsers"> {
   readonly distance: number;
-  /** Whether it meets a goal or halves the harm, with one seed. */
+  /** Whether it meets a goal or halves the harm or the missing messages, with one seed. */
   readonly isHelpful: boolean;
 }
 
@@ -82,8 +82,8 @@ export async function settingFixes(
     const isHarmless = isUnconditional && !isWorse;
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
-    if (!isWorse)
-      partial.push({ ...change, isHelpful: kept.length > 0, distance: distanceOf(outcome) / distanceOf(as) });
+    const isHelpful = kept.length > 0 || 2 * outcome.totalOf("missing") < as.totalOf("missing");
+    if (!isWorse) partial.push({ ...change, isHelpful, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
     if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);

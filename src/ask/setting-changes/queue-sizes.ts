@@ -27,27 +27,40 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
     const { threads = "none", queue = 0 } = scenario.services?.[name] ?? {};
     const eachMs = turnMs(scenario, name);
     if (threads === "none" || eachMs === 0) return [];
-    const sizeFor = (ms: number) => Math.max(1, Math.floor((WAITED * ms) / eachMs));
-    const textOf = (size: number) =>
-      `a queue of ${wholeText(size)} before each server of ${name} instead of ${wholeText(queue)}`;
-    const setOf = (size: number) => `services.${name}.queue=${size}`;
+    const sizeFor = (ms: number) => placesWithin(ms, eachMs);
     const [least = queue, ...others] = new Set(timeoutsOfCallers(scenario, name).map(sizeFor));
     const sizes = [least, ...others.filter((size) => size >= APART * least)].filter((size) => size < queue);
     const limits = callsTo(scenario, name).map((call) => ({ ...call, ...timeoutFor(scenario, call) }));
     const shorter = limits.filter(({ sets }) => sets.length > 0);
     const together = sizeFor(Math.min(...limits.map(({ ms }) => ms)));
+    const { what, sets } = queueChange(scenario, name, together);
     return [
-      ...(full.has(name) ? sizes : []).map((size) => ({ what: textOf(size), sets: [setOf(size)] })),
+      ...(full.has(name) ? sizes : []).map((size) => queueChange(scenario, name, size)),
       ...(shorter.length === 0 || together >= queue
         ? []
         : [
             {
-              what: `a time-out of ${shorter[0]?.text} for calls from ${listText(shorter.map(({ from }) => from))} to ${name}, and ${textOf(together)}`,
-              sets: [...shorter.flatMap(({ sets }) => sets), setOf(together)],
+              what: `a time-out of ${shorter[0]?.text} for calls from ${listText(shorter.map(({ from }) => from))} to ${name}, and ${what}`,
+              sets: [...shorter.flatMap((limit) => limit.sets), ...sets],
             },
           ]),
     ];
   });
+}
+
+export const queueChange = ({ services }: Scenario, name: string, size: number): SettingChange => ({
+  what: `a queue of ${wholeText(size)} before each server of ${name} instead of ${wholeText(services?.[name]?.queue ?? 0)}`,
+  sets: [`services.${name}.queue=${size}`],
+});
+
+const placesWithin = (timeoutMs: number, eachMs: number): number =>
+  Math.max(1, Math.floor((WAITED * timeoutMs) / eachMs));
+
+/** The longest queue before a service with which its least patient caller gets an answer in time; 0 if the service needs no queue. */
+export function longestQueue(scenario: Scenario, name: string): number {
+  const eachMs = turnMs(scenario, name);
+  const [timeoutMs = Number.POSITIVE_INFINITY] = timeoutsOfCallers(scenario, name);
+  return eachMs === 0 ? 0 : placesWithin(timeoutMs, eachMs);
 }
 
 /** The mean time after which a busy server takes the next request from its queue [ms]; 0 without requests. */

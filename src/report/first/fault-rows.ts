@@ -204,8 +204,13 @@ function isAlikeWithout(result: Result, { places }: FaultGroup, { harm, count }:
         ? sumOf(account.unanswered, stepsOf(result))
         : undefined,
   );
+  // A few missing messages weigh more than many late ones.
+  const isAsMissing = 2 * (without?.missing?.value ?? 0) >= (ownAccount(result).missing?.value ?? 0);
   return (
-    before !== undefined && after !== undefined && Math.abs(before.value - after.value) < SMALL * count.value
+    (harm.kind !== "late" || isAsMissing) &&
+    before !== undefined &&
+    after !== undefined &&
+    Math.abs(before.value - after.value) < SMALL * count.value
   );
 }
 

@@ -266,7 +266,10 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
   const decisive = causes
     .filter(({ without }) => without.effect === "better" && leavesLittle(without))
     .sort((a, b) => b.weight - a.weight);
-  const complete = smallestOf(decisive.filter(explainsAll));
+  // Without a kind of requests, only the other kinds are counted.
+  const isOfTraffic = ({ without }: FindingOf<"cause">) =>
+    without.set.every((set) => set.startsWith("traffic."));
+  const complete = smallestOf(decisive.filter((cause) => explainsAll(cause) || isOfTraffic(cause)));
   const places = complete.flatMap(({ faults }) => faults);
   const last = greatest(places, (place) => endOfFault(result, place)?.value ?? Number.POSITIVE_INFINITY);
   const sinceMs = min(places, (place) => result.incidents?.[place]?.atMs) ?? 0;

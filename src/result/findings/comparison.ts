@@ -452,7 +452,7 @@ export const isUselessWithOtherSeed = ({ doubt, ...own }: Comparison): boolean =
   savedBy({ ...own, ...doubt }) <= COMPARABLE * savedBy(own);
 
 /** A cause is minor if it did less than this share of the harm. */
-const MINOR = 1 / 4;
+export const MINOR = 1 / 4;
 
 /** Whether a change meets no goal, and leaves most of the harm, and of the unanswered requests of every kind. */
 export const isMinor = (comparison: Comparison, goals: readonly string[]): boolean =>

@@ -18,6 +18,8 @@ export function serversWanted(
   return Math.max(scaling.min, Math.ceil(busy / each / scaling.target)) + shards * regions.length - 1;
 }
 
+const JUST_BEFORE_MS = 60_000;
+
 /**
  * Services whose scaling rule has yet to stop servers, and will then leave too few threads for the traffic of the run's end. Waiting threads use
  * no cores, so a rule that measures cores does not see them.
@@ -32,7 +34,10 @@ export function harmfulScaleDowns(scenario: Scenario, { clock, timeline }: Resul
     if (load === undefined) return [];
     const kept = serversWanted(scenario, service, busyCores(load));
     const needed = Math.ceil(busyPlaces(load) / threads);
-    const running = serverCount(service, scenario) + serversAdded(timeline, name);
+    // Requests have had no time to pile up behind a server that was stopped just before the end.
+    const earlier = timeline.filter(({ atMs }) => atMs < clock.toMs - JUST_BEFORE_MS);
+    const added = Math.max(serversAdded(timeline, name), serversAdded(earlier, name));
+    const running = serverCount(service, scenario) + added;
     return kept < needed && needed <= running ? [{ name, kept, needed }] : [];
   });
 }

@@ -90,7 +90,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency
     "why",
   );
   expect(all).toContainEqual(
-    matching(/^Cause: the servers of users were restarted\..+ with this cause, and /),
+    matching(/^Cause: the servers of users were restarted\..+ can also fail without it: /),
   );
   expect(all).toContainEqual(matching(/^Cause: the retries by gw\./));
 });

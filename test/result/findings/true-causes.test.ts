@@ -1,0 +1,123 @@
+import { expect, test } from "vitest";
+import { run } from "../../../src/run/run.ts";
+import { scenarioOf } from "../../laws/small-night.ts";
+import { matching, sentencesOf } from "./claims-of.ts";
+
+test("Requests that come only for a while are the cause, not the cores that they overload.", async () => {
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 2}
+traffic:
+  call: {background: [{from: 0s, to: 3min, rate: 50/s}]}
+  bot: {background: [{from: 60s, to: 2min, rate: 150/s}]}
+requests:
+  call: {does: [call: gw]}
+  bot: {does: [call: gw]}
+services:
+  gw: {servers: 2, threads: none, cores: 1, does: [logic: 1ms, call: core], calls: {core: {timeout: 2s}}}
+  core: {servers: 2, threads: 16, cores: 1, queue: 500, does: [logic: {exponential: 15ms}]}
+budgets:
+  - {id: customers, figure: availability, steps: [call], min: 99.5%}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(
+    matching(/^Cause: the “bot” requests\. .+ The rush ended at 12:02:00, but the system had not recovered /),
+  );
+  expect(all).not.toContainEqual(matching(/too few cores/));
+});
+
+test("A queue that is too short for batches is the cause and the fix, instead of more servers.", async () => {
+  const text = `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic:
+  img: {batch: 20, background: [{from: 0s, to: 3min, rate: 100/s}]}
+requests:
+  img: {does: [call: resize]}
+services:
+  resize: {servers: 2, threads: 4, cores: 2, queue: 10, does: [logic: {exponential: 20ms}]}
+budgets:
+  - {id: up, figure: availability, min: 99.5%}`;
+  const all = await sentencesOf(text, "to: 3min");
+  expect(all).toContainEqual(matching(/^Cause: the limit of 10 waiting calls at each server of resize\. /));
+  expect(all.filter((one) => one.startsWith("What would help"))).toEqual([
+    matching(/: a queue of 100 before /),
+  ]);
+  // Before a busy service, a longer queue would only prolong an overload.
+  const busy = await sentencesOf(text.replace("100/s", "220/s"), "to: 3min");
+  expect(busy).not.toContainEqual(matching(/a queue of \d\d+ before|waiting calls/));
+});
+
+test("A server that the scaling rule stops as the run ends leaves the goals undecided.", async () => {
+  const text = `version: 1
+name: scaled
+defaults: neutral
+run: {from: 2026-11-27 10:00, to: 5min}
+client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic:
+  page: {background: [{from: 0s, to: 1min, rate: 30/s}, {from: 1min, to: 5min, rate: 70/s}]}
+requests:
+  page: {does: [call: php]}
+services:
+  php:
+    servers: 2
+    threads: 8
+    cores: 2
+    scaling: {min: 2, max: 8, target: 70%}
+    start: {takes: 20s}
+    does: [logic: 10ms, call: crm]
+    calls: {crm: {timeout: 3s}}
+partners: {crm: {serviceTime: 260ms}}
+budgets:
+  - {id: up, figure: availability, min: 99%}
+  - {id: fast, figure: latency, step: page, max: 1500ms}`;
+  const verdictsWith = async (...set: string[]) =>
+    (await run(scenarioOf(text, ["services.php.servers=3", ...set]))).goals?.map(({ isKept }) => isKept);
+  expect(await verdictsWith()).toEqual([null, null]);
+  expect(await verdictsWith("services.php.scaling.min=3")).toEqual([true, true]);
+});
+
+test("A fault that misses the goal by itself is no minor cause.", async () => {
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic:
+  cart: {background: [{from: 0s, to: 3min, rate: 60/s}]}
+requests:
+  cart: {does: [call: front]}
+services:
+  front: {servers: 2, threads: 40, cores: 2, does: [logic: 3ms, call: cart, call: tax], calls: {cart: {timeout: 1s}, tax: {timeout: 1s, cache: {hit: 80%, entries: 500}}}}
+  cart: {servers: 3, threads: 20, cores: 1, does: [logic: 10ms, write: 1]}
+partners: {tax: {serviceTime: 120ms}}
+faults:
+  - {name: canary, kind: grayService, service: cart, servers: 1, failures: 30%, at: 20s}
+  - {name: tax outage, kind: grayPartner, partner: tax, failures: 100%, at: 90s, for: 30s}
+budgets:
+  - {id: up, figure: availability, min: 99%}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/^Second cause: tax failed\. Without both faults, all requests /));
+});
+
+test("If two fixes fail together, because one adds to the load of the other, the second one is enlarged.", async () => {
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 4s, cellular: 4s}, retries: 0}
+traffic:
+  bet:
+    background: [{from: 0s, to: 4min, rate: 30/s}]
+    rounds:
+      - {name: kickoff, at: 40s, frames: [{after: 0s, rate: 70/s}, {after: 20s, rate: 0/s}]}
+      - {name: goal, at: 150s, frames: [{after: 0s, rate: 200/s}, {after: 15s, rate: 0/s}]}
+requests:
+  bet: {does: [call: book]}
+services:
+  book: {servers: 2, threads: 10, cores: 1, does: [logic: 20ms, call: odds, publish: settle], calls: {odds: {timeout: 1s}}}
+partners: {odds: {serviceTime: 80ms}}
+queues: {settle: {consumers: 2, serviceTime: 50ms, failure: 0%}}
+faults:
+  - {name: odds feed slow, kind: grayPartner, partner: odds, delay: 400ms, at: 35s, for: 30s}
+budgets:
+  - {id: up, figure: availability, min: 99%}
+  - {id: settled, figure: queueAge, queue: settle, max: 15s}`,
+    "to: 4min",
+  );
+  expect(all.find((one) => one.startsWith("What would help"))).toMatch(
+    / servers of book .+ consumers of settle .+ This meets the goals “up” and “settled”\./,
+  );
+});
