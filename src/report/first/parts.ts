@@ -186,7 +186,7 @@ function busy(result: Result, room: Headroom): Sentence {
   // A part that is full for half of a window rejects requests in it.
   const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));
   if (isFull && saturated > windows && load.late === undefined)
-    return msg`${share} ${load.kind.how === "full" ? "full" : "busy"} for at least ${timeOf(windows)}; lost attempts for about ${timeOf(saturated)}`;
+    return msg`${share} ${load.kind.how === "full" ? "full" : "busy"} for at least ${timeOf(windows)}; lost attempts for up to ${timeOf(saturated)}`;
   const lasts = timeOf(windows);
   return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
 }

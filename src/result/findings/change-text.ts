@@ -329,7 +329,7 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   const counted = msg`${inNumber(before, [COUNTED[measure]])}${isOfSome ? ` of ${only.length > 1 ? "those kinds" : "that kind"}` : ""}`;
   if (hasSeedWithoutHarm(comparison))
     return [
-      msg`The problem itself depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${counted}.`,
+      msg`${before.value === 0 ? "The problem itself" : "How bad it gets"} depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${counted}.`,
     ];
   // Two counts would leave it to the reader to see that the cause is only a trigger.
   if (of === "cause" && isOnlyTrigger(comparison))

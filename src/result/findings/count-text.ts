@@ -106,6 +106,12 @@ export function exactPartOf(part: Part): Sentence {
   return msg`${some} of ${all}`;
 }
 
+/** "nearly all" or "all", if only more digits than other sentences have could tell a part from the whole. */
+export const nearlyAllText = (part: Part): string | undefined =>
+  part.count.value < NEARLY_ALL * part.of.value || count(part.count).text !== count(part.of).text
+    ? undefined
+    : `${part.count.value < part.of.value ? "nearly " : ""}all`;
+
 /** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
 export function partOf(result: Result, part: Part): Sentence {
   const some = roughCount(result, part);

@@ -48,7 +48,7 @@ import {
   kinds,
   lateWords,
   NAMED_MAX,
-  pairOf,
+  nearlyAllText,
   partOf,
   perSecond,
   SHARE_MIN,
@@ -73,9 +73,10 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return unanswered(result, finding);
     case "slow": {
       const isClosed = hasClosedClients(result, finding.step);
-      const [slow, all] = pairOf(finding.count, finding.of);
+      const all = nearlyAllText(finding);
+      const slow = all === undefined ? exactPartOf(finding) : msg`${capitalised(all)} ${count(finding.of)}`;
       const answered = unansweredRequests(result, finding.step).value > 0 ? "answered " : "";
-      return msg`${slow} of ${all} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;
+      return msg`${slow} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;
     }
     case "reduced":
       return msg`${exactPartOf(finding)} ${kinds(result, finding.steps)} were answered ${missingFeatureText(result, finding.step)}.`;

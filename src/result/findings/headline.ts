@@ -29,7 +29,17 @@ import { clauseOf, smallestOf } from "./causes.ts";
 import { stillDegradedText } from "./caveat.ts";
 import { unluckyRunsText } from "./chance-text.ts";
 import { type Comparison, harmIn, type Measure, savedBy } from "./comparison.ts";
-import { count, inNumber, kinds, lateWords, pairOf, SHARE_MIN, several, shareText } from "./count-text.ts";
+import {
+  count,
+  inNumber,
+  kinds,
+  lateWords,
+  nearlyAllText,
+  pairOf,
+  SHARE_MIN,
+  several,
+  shareText,
+} from "./count-text.ts";
 import { unfinishedUpdateText } from "./cut-off.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { areAlike, metText, wasWere } from "./finding-text.ts";
@@ -183,7 +193,7 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       return [msg`${count(finding.count)} messages were handled twice`];
     case "slow": {
       const took = msg`took over ${withText(finding.limitMs, (ms) => durationText(ms))}`;
-      const [slow] = pairOf(finding.count, finding.of);
+      const slow = nearlyAllText(finding) ?? pairOf(finding.count, finding.of)[0];
       return [msg`${slow} ${requestNoun(result, finding.step)} ${took}`, msg`${slow} requests ${took}`];
     }
     case "answered":

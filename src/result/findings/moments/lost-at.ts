@@ -51,15 +51,22 @@ export function failingCall(
 ): Sentence | undefined {
   const { fromMs, partWindowMs, parts } = series;
   const windows = [atMs, toMs].map((ms) => Math.ceil((ms - fromMs) / partWindowMs));
-  const failing = Object.entries(parts.calls ?? {}).flatMap(([call, { failShare = [] }]) => {
-    const share = Math.max(0, ...failShare.slice(...windows).map((value) => value ?? 0));
+  const highest = (shares: readonly (number | null)[] = []) =>
+    Math.max(0, ...shares.slice(...windows).map((value) => value ?? 0));
+  const failing = Object.entries(parts.calls ?? {}).flatMap(([call, { failShare, poolRefusedShare }]) => {
+    const share = highest(failShare);
     const [from = "", to = ""] = endsOf(call);
-    return share > LOSS_SHARES.some ? [{ from, to, share }] : [];
+    return share > LOSS_SHARES.some
+      ? [{ from, to, share, isOfPool: 2 * highest(poolRefusedShare) > share }]
+      : [];
   });
   const [first] = failing
     .filter(({ to }) => failing.every(({ from }) => from !== to))
     .sort((a, b) => b.share - a.share);
-  return first && msg`Calls from ${{ name: first.from }} to ${{ name: first.to }} fail`;
+  return (
+    first &&
+    msg`Calls from ${{ name: first.from }} to ${{ name: first.to }} fail${first.isOfPool ? " when their pool is full" : ""}`
+  );
 }
 
 function reasonsOf(result: Result, step: Step): { reason: string; count: SourcedNumber }[] {

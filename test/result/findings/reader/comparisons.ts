@@ -442,7 +442,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["(?:This|It) ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
-    `The problem itself depends on chance: another run of the unchanged system had (?:no|only ${COUNT}) .+`,
+    `(?:The problem itself|How bad it gets) depends on chance: another run of the unchanged system had (?:no|only ${COUNT}) .+`,
     async (compared, few) => {
       const all = await withOtherSeeds(compared);
       return (

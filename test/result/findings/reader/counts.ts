@@ -276,6 +276,15 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, all) => (lostOf(own) === 0 && isNear(all, offeredOf(own))) || `${lostOf(own)} were not`,
   ],
   [
+    `(?:Nearly all|All) ${COUNT} (?:answered )?(.+) took over ${DURATION}( at the servers)?`,
+    (own, all, who, limit, atServers) => {
+      const kinds = kindsIn(own, who);
+      const count = slowOf(own, msIn(limit), kinds, atServers === "" ? "client" : "service");
+      const answered = answeredOf(own, kinds);
+      return (count >= 0.95 * answered && isNear(all, answered)) || `${count} of ${answered}`;
+    },
+  ],
+  [
     `${COUNT} of ${COUNT} (?:answered )?(.+) took over ${DURATION}( at the servers)?`,
     (own, slow, all, who, limit, atServers) => {
       const kinds = kindsIn(own, who);
