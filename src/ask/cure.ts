@@ -237,7 +237,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
     untried,
     tried:
       isHelpless || (left.length > 0 && !isQuick)
-        ? triedBeside(list, cures)
+        ? await triedBeside(search, cures)
         : isQuick
           ? []
           : rejectedParts(list, cures),
@@ -263,13 +263,22 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
 }
 
 /** The changes that were tried and are not advised. Without a note, a reader would take a change that helps for useless. */
-function triedBeside({ tried, partial }: CureList, cures: readonly Found[]): string[] {
+async function triedBeside(
+  { trials, list, isQuick }: CureSearch,
+  cures: readonly Found[],
+): Promise<string[]> {
+  const { tried, partial, sizesTried, own, missed } = list;
   const isAdvised = (what: string) =>
     cures.some(({ cure }) => cure.what === what || cure.more.some((size) => what.endsWith(` ${size.what}`)));
-  const isHelpful = (what: string) => partial.some((change) => change.what === what && change.isHelpful);
-  return [...tried]
-    .filter((what) => !isAdvised(what))
-    .map((what) => (cures.length > 0 && isHelpful(what) ? `${what} (helps, too)` : what));
+  const all = [...tried].filter((what) => !isAdvised(what));
+  const helpful = new Set(partial.flatMap(({ what, isHelpful }) => (isHelpful ? what : [])));
+  for (const [what, sets] of sizesTried) {
+    if (isQuick || !trials.hasRunsToSpare || !all.includes(what)) continue;
+    const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 });
+    if (outcome && [...missed, MOST_ANSWERED_GOAL].some((goal) => list.isKept(outcome, goal)))
+      helpful.add(what);
+  }
+  return all.map((what) => (cures.length > 0 && helpful.has(what) ? `${what} (helps, too)` : what));
 }
 
 /** Changes that are advised only together with another one, with the harm that they do alone. The other change would seem needless. */
@@ -338,7 +347,17 @@ async function addFor(search: CureSearch, first: Change, left: readonly string[]
     cures.filter(({ cure }) => cure.goals.some(isLeft)),
     ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),
   );
-  if (second !== undefined) await addTogether(search, first, second.cure, (kept) => kept.some(isLeft));
+  if (second === undefined || sharesKey(first, second.cure)) return;
+  // The first change may be needless then, and do harm of its own.
+  const { own, missed } = list;
+  const alone = await trials.runIfAffordable({
+    sets: second.cure.set,
+    k: own.trial.k,
+    seeds: own.seedsAtLimit,
+  });
+  const isEnough = alone !== undefined && missed.every((goal) => list.isKept(alone, goal));
+  if (isEnough && list.add(alone, second.cure, second.way && { way: second.way })) return;
+  await addTogether(search, first, second.cure, (kept) => kept.some(isLeft));
 }
 
 /** Number of settings that are tried with fewer servers. */
@@ -382,10 +401,16 @@ async function addBoth(search: CureSearch): Promise<void> {
   const areAll = (goals: readonly string[]) => missed.every((goal) => goals.includes(goal));
   const cures = found.map(({ cure }) => cure).filter(({ condition }) => condition === undefined);
   if (cures.some(({ goals }) => areAll(goals))) return;
+  // Together, two changes may also meet a goal that one of them meets only with some seeds.
+  const goalsOf = ({ goals, closeGoals = [], unconfirmedGoals = [] }: Cure) => [
+    ...goals,
+    ...closeGoals,
+    ...unconfirmedGoals,
+  ];
   const [first, second] =
     [cures, found.map(({ cure }) => cure)]
       .flatMap((seconds) => cross(cures, seconds))
-      .find(([a, b]) => !areAll(b.goals) && areAll([...a.goals, ...b.goals])) ?? [];
+      .find(([a, b]) => ![a, b].some((one) => areAll(goalsOf(one))) && areAll([a, b].flatMap(goalsOf))) ?? [];
   if (first === undefined || second === undefined) return;
   const before = found.length;
   await addTogether(search, first, second, areAll);
@@ -397,6 +422,10 @@ async function addBoth(search: CureSearch): Promise<void> {
 
 type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;
 
+/** A second change of the same key would need other words. */
+const sharesKey = (first: Change, second: Change): boolean =>
+  second.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)));
+
 /** Adds two changes as one, if the goals that they meet together are worth it. */
 async function addTogether(
   search: CureSearch,
@@ -405,8 +434,7 @@ async function addTogether(
   isWorthIt: (kept: readonly string[]) => boolean,
 ): Promise<void> {
   const { trials, list, coarse, isQuick } = search;
-  // A second change of the same key would need other words.
-  if (second.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)))) return;
+  if (sharesKey(first, second)) return;
   const sets = mergeOverrides(first.set, second.set);
   if (!trials.isValid(sets)) return;
   const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;

@@ -20,6 +20,7 @@ import {
   cpuLimitsUnderSuspicion,
   faultsUnderSuspicion,
   hedgesUnderSuspicion,
+  idleRulesUnderSuspicion,
   messagesUnderSuspicion,
   partsUnderSuspicion,
   rulesUnderSuspicion,
@@ -29,7 +30,7 @@ import {
   timeoutsUnderSuspicion,
 } from "./suspects.ts";
 import { explainHarm, hidesSecondFault, smallestGroup, type Together } from "./together.ts";
-import { trafficUnderSuspicion } from "./traffic-suspects.ts";
+import { longRequestsUnderSuspicion, trafficUnderSuspicion } from "./traffic-suspects.ts";
 import type { Trials } from "./trials.ts";
 
 /** If a finding is not confirmed, the search is repeated at a scale this many times as fine. */
@@ -333,6 +334,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
   const lostUntilMs = windowsWithLosses(result).at(-1)?.toMs ?? Number.POSITIVE_INFINITY;
   const early = { ...result, timeline: result.timeline.filter(({ atMs }) => atMs < lostUntilMs) };
   const rules = rulesUnderSuspicion(scenario, early);
+  const traffic = trafficUnderSuspicion(scenario, result);
   return [
     [
       ...faultsUnderSuspicion(scenario, fromMs, toMs, result.clock.endedMs),
@@ -348,16 +350,19 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...hedgesUnderSuspicion(scenario, result),
       ...messagesUnderSuspicion(scenario, result),
       ...shortTimesUnderSuspicion(scenario, result),
-      ...shortQueuesUnderSuspicion(scenario, result),
     ],
     [
-      ...trafficUnderSuspicion(scenario, result),
+      ...traffic,
+      ...idleRulesUnderSuspicion(scenario, result),
       ...timeoutsUnderSuspicion(scenario, result),
+      // A short burst overloads a service that seems idle on average.
+      ...(traffic.some(isBurst) ? [] : shortQueuesUnderSuspicion(scenario, result)),
       ...retriesUnderSuspicion(scenario, result),
       ...partsUnderSuspicion(scenario, result),
     ],
     [
       ...rulesUnderSuspicion(scenario, result),
+      ...longRequestsUnderSuspicion(scenario, result),
       // Saturated parts that waited for others, and those that were nearly saturated.
       ...partsUnderSuspicion(
         scenario,

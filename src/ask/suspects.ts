@@ -21,7 +21,7 @@ import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
-import { cappedServices, partsScaled } from "./setting-changes/scaling-and-health.ts";
+import { cappedServices, idleScalingRules, partsScaled } from "./setting-changes/scaling-and-health.ts";
 import { shortQueues } from "./setting-changes/short-queues.ts";
 import { slowReturnMs } from "./slow-return.ts";
 
@@ -235,6 +235,13 @@ export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Su
       sets: [`items.${item}.hold=null`],
     })),
   ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
+
+/** Scaling rules that did not see an overload, because waiting threads use no cores. */
+export const idleRulesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  idleScalingRules(scenario, result).map((name) => ({
+    ...{ faults: [], incidents: [], sets: [`services.${name}.scaling.by=threads`] },
+    name: `the scaling of ${name} by its cores instead of its threads`,
+  }));
 
 /** Queues before services that were too short for bursts of calls. */
 export const shortQueuesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>

@@ -16,7 +16,7 @@ export interface Together {
 /** A suspect hardly matters if this share of the effect remains when it is put back. */
 const NEARLY_ALL = 0.95;
 
-const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
+export const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
   as.goalsThatAre("missed").filter((goal) => outcome.stateOf(goal) === "kept");
 
 /** Whether runs without single suspects spare most of the losses in all; without losses, whether one of them meets a goal. */

@@ -1,8 +1,10 @@
 import { groups, sum } from "d3-array";
 import { timeOfDay } from "../result/clock-text.ts";
+import { slowAnswers } from "../result/findings/slow-answers.ts";
 import { roundedCountText } from "../result/first/people-text.ts";
 import { factorText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
+import { meanMs, timesNeeded } from "../scenario/flow/times.ts";
 import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
@@ -55,6 +57,22 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
         return { ...suspectOf(burst, without), isBurst: true };
       }),
     ];
+  });
+}
+
+/** A kind of requests may hold up another one that is this many times as frequent. */
+const RARE = 10;
+
+/** Rare requests that usually take longer than a missed goal on the latency of frequent ones allows. These may have waited for the same core. */
+export function longRequestsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const { totals } = result;
+  return curvesSeen(scenario, totals).flatMap(([name, curve]) => {
+    const workMs = timesNeeded(scenario, meanMs).ofWork(scenario.requests?.[name]?.does ?? []);
+    const isInTheWay = slowAnswers(result).some(
+      ({ step, limitMs }) =>
+        workMs > limitMs.value && totals[step].offered > RARE * (totals[name]?.offered ?? 0),
+    );
+    return isInTheWay ? suspectOf(`the “${name}” requests`, withoutTraffic(name, curve)) : [];
   });
 }
 

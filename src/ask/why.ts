@@ -1,16 +1,20 @@
-import { groups } from "d3-array";
+import { flatGroup } from "d3-array";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
-import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { listText } from "../result/listed.ts";
+import type { Result } from "../result/result.ts";
+import { isClearlyMore } from "../result/significance.ts";
+import { stepsOf } from "../result/steps.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
 import { sameGroup } from "./causes.ts";
 import { undecidedIn } from "./doubts.ts";
 import { type Why, type Without, why } from "./find-causes.ts";
-import { reducedHarms } from "./outcome.ts";
+import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Suspect } from "./suspects.ts";
+import { goalsMetIn } from "./together.ts";
 import { type Trials, unlessRunLimit } from "./trials.ts";
 
 /** The causes among the run's findings, then goals that none of them explains. */
@@ -41,7 +45,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   // A cause of the slow answers by which a goal is missed is a cause for that goal, even if it leaves too many of them.
   const hasPartialCause = (goal: string) =>
     isOnlyOpen || ofRun.some((one) => one.kind === "ofRun" && comparisonOf(one.finding)?.limit?.id === goal);
-  const provable = open.filter((goal) => !own.isUnprovable(goal));
+  const isNamed = (goal: string) =>
+    ofRun.some((one) => one.kind === "ofRun" && "goals" in one.finding && one.finding.goals.includes(goal));
+  const provable = open.filter((goal) => !own.isUnprovable(goal) && !isNamed(goal));
   const close = open.filter(
     (goal) => hasPartialCause(goal) && found.without.some(({ outcome }) => outcome.stateOf(goal) === "edge"),
   );
@@ -52,13 +58,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   // The search with one seed may have found causes without which other seeds still miss a goal.
   const unconfirmed = causes.flatMap(({ goal, ways: [way] }) => {
     const run = way && found.without.find((one) => sameGroup(one.suspects, way));
-    const isNamed = ofRun.some(
-      (one) => one.kind === "ofRun" && "goals" in one.finding && one.finding.goals.includes(goal),
-    );
-    if (run?.outcome.stateOf(goal) !== "edge" || isNamed) return [];
+    if (run?.outcome.stateOf(goal) !== "edge" || isNamed(goal)) return [];
+    const tried = wordsOf(suspects, run.suspects);
+    if (reducedHarms(own, run.outcome).length > 0 || hasPartialCause(goal))
+      return { kind: "mayMissAnyway", goal, tried } as const;
     // A change that spares nobody has met the goal by chance.
-    const isByChance = reducedHarms(own, run.outcome).length === 0 && !hasPartialCause(goal);
-    return { goal, tried: isByChance ? undefined : wordsOf(suspects, run.suspects) };
+    return sparesOneKind(result, own, run.outcome)
+      ? ({ kind: "metInSome", goal, tried } as const)
+      : ({ kind: "unexplained", goal, tried: "" } as const);
   });
   return {
     tone: "bad",
@@ -70,10 +77,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       },
       { kind: "unexplained", all: provable.filter((goal) => !hasPartialCause(goal)) },
       { kind: "perhapsAnyway", all: close.filter((goal) => !isTold(goal)) },
-      ...groups(unconfirmed, ({ tried }) => tried).map(([tried, same]): AnswerFinding => {
-        const all = same.map(({ goal }) => goal);
-        return tried === undefined ? { kind: "unexplained", all } : { kind: "mayMissAnyway", all, tried };
-      }),
+      ...flatGroup(
+        unconfirmed,
+        ({ kind }) => kind,
+        ({ tried }) => tried,
+      ).map(([kind, tried, same]) => ({ kind, tried, all: same.map(({ goal }) => goal) })),
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       growingIn(result, own.goalsThatAre("missed")),
       ...edge,
@@ -88,6 +96,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     },
   };
 }
+
+/** Whether a change ends most losses of some kind of requests, which may be too rare to count among all losses. */
+const sparesOneKind = (result: Result, before: TrialOutcome, after: TrialOutcome): boolean =>
+  stepsOf(result).some((step) => {
+    const [was, is] = [before.people("unanswered", step), after.people("unanswered", step)];
+    return 2 * is < was && isClearlyMore(was, is, before.trial.k);
+  });
 
 /** The unchanged run, then those without suspects. */
 export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetails["tries"] => [
@@ -113,11 +128,11 @@ async function otherTriesOfRun(
   const tries = [];
   for (const attempt of quick === undefined ? [] : triesOf({ ...quick, without: singleChanges(quick) })) {
     const { sets } = attempt.outcome.trial;
-    if (
-      sets.every((set) => known.has(set)) ||
-      reducedHarms(quick?.own ?? found.own, attempt.outcome).length === 0
-    )
-      continue;
+    const before = quick?.own ?? found.own;
+    // A goal on a rare kind of requests may depend on a small part of the harm.
+    const isHelping =
+      reducedHarms(before, attempt.outcome).length > 0 || goalsMetIn(before, attempt.outcome).length > 0;
+    if (sets.every((set) => known.has(set)) || !isHelping) continue;
     const outcome = await trials.runIfAffordable({ sets, k: found.own.trial.k, seeds: SEEDS });
     if (outcome !== undefined) tries.push({ ...attempt, outcome });
   }

@@ -60,6 +60,8 @@ export class CureList {
   maybe: readonly ResizeFix[] = [];
   /** The changes that were tried, in words. */
   readonly tried = new Set<string>();
+  /** The overrides of the larger sizes in `tried`, which may have been run only together. */
+  readonly sizesTried = new Map<string, Overrides>();
   /** The entries of `tried` that have a note, by their words without it. */
   readonly rejected = new Map<string, string>();
   readonly isKept: IsKept = keptOrSpared((k) => this.unchanged.get(k));

@@ -95,7 +95,11 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       if (all === last && list.left.length === 0) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers)
-        if (size.isPossible(lever, factor)) list.tried.add(triedSizeText(scenario, lever, factor));
+        if (size.isPossible(lever, factor)) {
+          const what = triedSizeText(scenario, lever, factor);
+          list.tried.add(what);
+          list.sizesTried.set(what, size.setsOf([lever], factor));
+        }
       for (const ways of alternatives(list.maybe)) {
         if (ways.some((way) => way.goals.some((goal) => list.open.includes(goal))))
           await addCheapest(search, size, ways, k);
@@ -199,11 +203,7 @@ async function addCheapest(
     if (least === undefined) continue;
     const { levers, factor, tooFew, outcome } = await size.trimmed(least, isQuick ? QUICK : THOROUGH);
     const way = { ...untrimmed, levers };
-    if (!isUnpaid(way) && !isWorthBuying(outcome)) {
-      for (const lever of levers)
-        list.noteOnTried(triedSizeText(scenario, lever, triedFactor), "helps, but meets no goal");
-      continue;
-    }
+    if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
     if (levers.some((lever) => size.mayHarm(lever)) && (await harmsQuietDay(search, outcome.trial.sets, k)))
       continue;
     const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));

@@ -7,6 +7,7 @@ import { callsOf } from "../../scenario/flow/operations.ts";
 import { quantileMs } from "../../scenario/flow/times.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { timeoutOf, usersTimeout, usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -31,6 +32,17 @@ export function enoughFor(scenario: Scenario, to: string): number {
   return twoDigits(Math.min(Math.max(PATIENCE * usual, slowMs), usual + LONGER_MAX_MS));
 }
 
+/** A longer timeout need not outlast the most patient user, unless consumers of queues call services, or the timeout does so already. */
+function withinPatience(scenario: Scenario, ms: number, timeout = 0): number {
+  const { requests = {}, services = {}, queues } = scenario;
+  const waits = Object.keys(requests).flatMap((step) => Object.values(timeoutOf(scenario, step)));
+  const hasConsumers = [...queuesByName(queues).values()].some(
+    ({ calls = "" }) => serviceOf(calls) in services,
+  );
+  const longest = Math.max(0, ...waits);
+  return hasConsumers || longest <= timeout ? ms : Math.min(ms, twoDigits(longest));
+}
+
 const longerTimeout = (from: string, to: string, timeout: number, enoughMs: number) => ({
   ...{ from, to, timeout, enoughMs },
   set: `services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`,
@@ -42,7 +54,7 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
   const full = partsWithoutHeadroom(result, "services");
   return Object.entries(services).flatMap(([from, { calls }]) =>
     Object.entries(calls).flatMap(([to, { timeout, retries = 0 } = {}]) => {
-      const enoughMs = enoughFor(scenario, to);
+      const enoughMs = withinPatience(scenario, enoughFor(scenario, to), timeout);
       const failed = maxAt(result, "series", "parts", "calls", `${from} > ${to}`, "failShare").value;
       // The retries of calls that time out may be why their callee is saturated.
       const shortMs = (retries > 0 ? 2 : 1) * TOO_SHORT * usualMs(scenario, to);

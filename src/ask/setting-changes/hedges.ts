@@ -22,8 +22,9 @@ export const costlyHedges = ({ services = {} }: Scenario, { services: called = {
 export const withoutHedges = (scenario: Scenario, result: Result): SettingChange[] =>
   costlyHedges(scenario, result).map(({ name, sets }) => ({ what: `no ${name}`, sets }));
 
-/** A call is hedged after this quantile of its time, if the quantile of the slowest calls is `LONG_TAIL` times as long. */
-const [HEDGED, SLOWEST, LONG_TAIL] = [0.98, 0.999, 5];
+/** A call is hedged after the first of these quantiles of its time for which the quantile of the slowest calls is `LONG_TAIL` times as long. */
+const HEDGED = [0.98, 0.95, 0.9];
+const [SLOWEST, LONG_TAIL] = [0.999, 5];
 
 /** Hedged calls to services with rare slow answers, for a missed goal on latency (Dean and Barroso, "The Tail at Scale", 2013). */
 export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChange[] {
@@ -35,9 +36,10 @@ export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChang
       const called = services[to];
       if (called === undefined || !Array.isArray(called.does) || caller.calls[to]?.hedge !== undefined)
         return [];
-      const afterMs = Math.ceil(twoDigits(timeAt(HEDGED, to)));
-      if (serverCount(called, scenario) <= called.shards || timeAt(SLOWEST, to) <= LONG_TAIL * afterMs)
-        return [];
+      const afterMs = HEDGED.map((share) => Math.ceil(twoDigits(timeAt(share, to)))).find(
+        (ms) => timeAt(SLOWEST, to) > LONG_TAIL * ms,
+      );
+      if (serverCount(called, scenario) <= called.shards || afterMs === undefined) return [];
       return [
         {
           what: `hedged calls from ${from} to ${to}, sent to a second server after ${durationText(afterMs)}`,

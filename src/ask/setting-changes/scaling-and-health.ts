@@ -115,13 +115,26 @@ const higherMaximums = (scenario: Scenario): SettingChange[] =>
     sets: [`services.${name}.scaling.max=${needed}`],
   }));
 
+/** Services whose rule measures cores and added no server, although traffic alone needs more threads than they have. */
+export function idleScalingRules(scenario: Scenario, result: Result): string[] {
+  const started = partsScaled(scenario, result, "starts");
+  return [...partsWithoutHeadroom(result, "services")].filter((name) => {
+    const service = scenario.services?.[name];
+    if (service?.scaling?.by !== "cores" || started.includes(name)) return false;
+    const load = estimateLoad(scenario).services.get(name);
+    const hasRoom = service.scaling.max > serverCount(service, scenario);
+    return hasRoom && load !== undefined && busyPlaces(load) > load.places;
+  });
+}
+
 /** Minimum numbers of servers where a rule stopped too many or started them too late, or a fault took some, and rules that measure something else. */
 function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const stopping = harmfulScaleDowns(scenario, result).map(({ name }) => name);
   const stopped = [...partsScaled(scenario, result, "stops"), ...stopping];
   const started = partsScaled(scenario, result, "starts");
   const losing = Object.keys(scenario.services ?? {}).filter((name) => lostServers(scenario, name) > 0);
-  return [...new Set([...stopped, ...started, ...losing])].flatMap((name): SettingChange[] => {
+  const blind = idleScalingRules(scenario, result);
+  return [...new Set([...stopped, ...started, ...losing, ...blind])].flatMap((name): SettingChange[] => {
     const service = scenario.services?.[name];
     if (service?.scaling === undefined) return [];
     const { min, max, by } = service.scaling;
@@ -145,7 +158,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     );
     return [
       ...(most > min ? [{ ...withMin(most), less: { from: min, to: most, at: withMin } }] : []),
-      ...(stopped.includes(name)
+      ...(stopped.includes(name) || blind.includes(name)
         ? [
             {
               what: `a scaling of ${name} by its ${other} instead of its ${by}`,

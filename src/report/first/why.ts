@@ -209,7 +209,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             msg`${finding.what}${ifText(finding)}`,
             // The number of unlucky runs says more than "not in every run".
             finding.chance ? { ...finding.changed, unconfirmedGoals: [] } : finding.changed,
-            conditionsText(result, finding as FindingOf<"remedy">),
+            [...uncountedMissText(finding), ...conditionsText(result, finding)],
           ),
           ...{
             comparison: finding.changed,
@@ -223,6 +223,12 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
       default:
         return undefined;
     }
+  }
+
+  /** The column of missed goals leaves out those that the run leaves undecided. */
+  function uncountedMissText({ missed, broken }: FindingOf<"remedy">): Sentence[] {
+    const ids = [...missed, ...broken].filter((id) => undecidedIds.includes(id));
+    return ids.length === 0 ? [] : [msg`This misses ${{ name: namedGoals(ids) }}.`];
   }
 
   function rerunOf({ set }: Comparison): Rerun | undefined {
@@ -289,19 +295,20 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     what: Sentence,
     comparison: Comparison,
     more: readonly Sentence[],
-    hit: readonly FaultGroup[] = [],
+    /** The faults that the row of a cause leaves out. */
+    hit?: readonly FaultGroup[],
   ): Row["name"] {
     const { unconfirmedGoals: unconfirmed = [] } = comparison;
     const notes = [
       ...more,
       ...worseText(result, comparison),
-      ...doubtText(comparison, "remedy"),
+      ...doubtText(comparison, hit === undefined ? "remedy" : "cause"),
       ...(unconfirmed.length === 0 || comparison.effect === "none"
         ? []
         : [msg`This ${{ name: verdictText("remedy", comparison, unconfirmed) }}.`]),
     ];
     return (first) =>
-      html`${badges(faults, hit)}${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${first.length + notes.length === 0 ? null : html`<small>${sentence(joined([...first, ...notes], " "), TEXT_MAX)}</small>`}`;
+      html`${badges(faults, hit ?? [])}${sentence(capitaliseSentence(what), TEXT_MAX)}${tryIt(comparison.set)}${first.length + notes.length === 0 ? null : html`<small>${sentence(joined([...first, ...notes], " "), TEXT_MAX)}</small>`}`;
   }
 
   /** The count of a row, in the unit of the column. */

@@ -99,6 +99,8 @@ const LISTED = {
   perhapsAnyway: (all) => `Without the cause, chance may decide ${goals(all)}.`,
   /** Goals on which seeds disagree without all their suspects. */
   mayMissAnyway: (all, change) => `Even ${change}, ${goals(all)} may be missed.`,
+  /** Goals that have no proven cause, but are met with some seeds without a suspect. */
+  metInSome: (all, change = "") => `${capitalised(change)}, some runs would have met ${goals(all)}.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */

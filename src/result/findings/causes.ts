@@ -24,6 +24,7 @@ import {
   harmIn,
   isMinor,
   isRefuted,
+  isUselessWithOtherSeed,
   savedBy,
   savedLike,
   weightOf,
@@ -80,6 +81,7 @@ export function causes(result: Result): Finding[] {
     (one) =>
       isHelping(one) &&
       !isDueToChance(one.comparison) &&
+      !isWithinNoise(one) &&
       !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
   );
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));
@@ -95,7 +97,9 @@ export function causes(result: Result): Finding[] {
   const sizes = [false, true].flatMap((areMessages) =>
     tooSmall(
       result,
-      helping.filter((size) => size.isSize && isOfMessages(size.comparison) === areMessages),
+      helping.filter(
+        (size) => size.isSize && isOfMessages(size.comparison) === areMessages && !isOutdone(result, size),
+      ),
       changes.filter((change) => mainSizeOf(change) === undefined),
     ),
   );
@@ -221,6 +225,10 @@ function isDueToChance(comparison: Comparison): boolean {
   return isRefuted(comparison) && !(leavesLittle(comparison) && ALIKE * after.value <= before.value);
 }
 
+/** A small effect shows nothing if another seed lacks it. Slow answers come in bunches, so their count varies far more than that of losses. */
+const isWithinNoise = ({ comparison, goals }: Tried): boolean =>
+  isMinor(comparison, goals) && (comparison.measure === "slow" || isUselessWithOtherSeed(comparison));
+
 /** Whether hardly any harm is left without a cause, in all kinds of requests. */
 function explainsAll(cause: Finding): boolean {
   const run = comparisonOf(cause);
@@ -251,6 +259,18 @@ function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried
   const shortage = shortageOf(result, rerun, rerun.what ?? "");
   return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
 }
+
+/** Ten times a size that leaves much harm and meets no goal is not what was lacking, if a fix meets the goals with other sizes alone. */
+const isOutdone = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried): boolean =>
+  goals.length === 0 &&
+  !leavesLittle(comparison) &&
+  cures.some(
+    (cure) =>
+      cure.more.length > 0 &&
+      cure.goals.length > 0 &&
+      cure.missed?.length === 0 &&
+      !cure.set.some((set) => rerun.set.some((other) => other.split("=")[0] === set.split("=")[0])),
+  );
 
 /** A reader cannot guess that a burst ran into the quota of a partner, so the quota is a cause, too. */
 const isQuota = ({ set }: Comparison): boolean => set.every((change) => /^partners\..+\.limit=/.test(change));
@@ -634,7 +654,7 @@ function isSavedAtItsTime(result: Result, groups: readonly FaultGroup[], saved: 
     const { harm, count } = harmAtTimeOf(result, group) ?? {};
     return harm?.kind === "unanswered" ? count?.value : 0;
   });
-  return lost >= Math.max(REPORTED_MIN, LEFT * unansweredRequests(result).value) && 2 * saved >= lost;
+  return lost >= REPORTED_MIN * result.scale.k && 2 * saved >= lost;
 }
 
 function during(result: Result, group: FaultGroup): Finding[] {

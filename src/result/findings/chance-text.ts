@@ -15,8 +15,10 @@ export function chanceText(result: Result): Sentence {
   const which = { name: goalsText(goals, undefined, "or") };
   if (runs === of)
     return msg`More runs give a verdict: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use ${{ name: `--seed=${seed}` }}.`;
-  const isSecond = result.goals?.some(({ isKept }) => isKept === false);
-  return msg`Chance decides${isSecond ? " another goal" : ""}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see such a run and its causes, use ${{ name: `--seed=${seed}` }}.`;
+  // The line of the goals has named those that this run leaves undecided.
+  const isNamed = result.goals?.some(({ id, isKept }) => isKept === null && goals.includes(id));
+  const isSecond = !isNamed && result.goals?.some(({ isKept }) => isKept === false);
+  return msg`Chance decides${isSecond ? " another goal" : ""}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see ${isNamed ? "a clear miss" : "such a run"} and its causes, use ${{ name: `--seed=${seed}` }}.`;
 }
 
 /** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */

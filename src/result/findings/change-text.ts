@@ -173,7 +173,7 @@ export function outcomeAndGoals(
   result: Result,
   comparison: Comparison,
   goals: readonly string[],
-  beforeHarm = "But",
+  { beforeHarm = "But", isLarger = false } = {},
 ): Sentence {
   const { effect, measure, after, worse } = comparison;
   const met = verdictText("cause", comparison, goals);
@@ -211,7 +211,7 @@ export function outcomeAndGoals(
       msg`${outcome(result, comparison)}.`,
       ...alsoText(result, comparison, meets),
       ...worseText(result, comparison, beforeHarm),
-      ...doubtText(comparison, "cause"),
+      ...doubtText(comparison, isLarger ? "remedy" : "cause"),
     ],
     " ",
   );
@@ -234,7 +234,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     goals,
   } = finding;
   const named = msg`${isAmbiguous ? "one or more of these: " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ". Each of them does this harm by itself" : ""}`;
-  const then = outcomeAndGoals(result, without, goals, finding.whole ? "And" : "But");
+  const then = outcomeAndGoals(result, without, goals, { beforeHarm: finding.whole ? "And" : "But" });
   if (shortage?.isMain) return msg`Second cause: ${what}. Without that, and with ${shortage.more}, ${then}`;
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
@@ -374,7 +374,10 @@ export function worseText(
     moreLost !== undefined && moreLost.after.value >= (1 - TENTH) * (moreLate?.after.value ?? 0);
   const late = areAllMissing
     ? []
-    : moreLate !== undefined && measure === "missing" && after.value === 0
+    : moreLate !== undefined &&
+        measure === "missing" &&
+        after.value === 0 &&
+        moreLate.before.value === before.value
       ? [msg`${count(moreLate.after)} messages would have been late.`]
       : moreLate !== undefined && measure === "missing"
         ? [

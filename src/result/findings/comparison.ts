@@ -359,10 +359,12 @@ function compare(
     .filter(({ effect }) => effect === "better")
     .toSorted((a, b) => b.before.value - b.after.value - (a.before.value - a.after.value));
   const told = [...measures, ...ofOneKind, ...slow].find(({ effect }) => effect !== "none") ?? requests;
-  // Messages that would have been missing may still come too late.
+  // Messages that would have been missing may still come too late. Others were late anyway.
   const stillLate =
     told.measure === "missing" && told.after.value === 0
-      ? late.find((one) => one.after.value >= REPORTED_MIN * result.scale.k)
+      ? late.find(
+          (one) => one.after.value - (one.before.value - told.before.value) >= REPORTED_MIN * result.scale.k,
+        )
       : undefined;
   const gain = Math.abs(told.after.value - told.before.value);
   const isOfLate = told.measure === "late" && told.effect === "better";

@@ -114,7 +114,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "cause":
       return cause(result, finding);
     case "tooSmall":
-      return msg`Cause: ${finding.what}. With ${moreText(finding)}, ${outcomeAndGoals(result, finding.enlarged, finding.goals)}`;
+      return msg`Cause: ${finding.what}. With ${moreText(finding)}, ${outcomeAndGoals(result, finding.enlarged, finding.goals, { isLarger: true })}`;
     case "during":
       return msg`At the time of ${finding.what}${aftermathText(finding)}, ${finding.harm.kind === "slow" ? msg`at least ${withText(finding.count, lowerCountText)}` : count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
     case "harmless":

@@ -63,6 +63,9 @@ function found(result: Result): Finding[] {
     // What one kind of requests gains, others may lose.
     const savedInAll = unansweredRequests(result).value - cure.unanswered;
     if (met.length === 0 && changed.only?.length === 1 && 2 * savedInAll < savedBy(changed)) return [];
+    // Beside a fix, nobody needs a change that only makes a missed goal on latency worse.
+    const isFixed = result.cures?.some((other) => other.goals.length > 0 && other.missed?.length === 0);
+    if (met.length === 0 && isFixed && changed.worse.some(({ limit }) => limit !== undefined)) return [];
     // A goal that all seeds meet is worth a change whose other effect depends on chance.
     if (
       (isRefuted(changed) || isUselessWithOtherSeed(changed)) &&

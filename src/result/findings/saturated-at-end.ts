@@ -33,7 +33,7 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
     (found && msg`${{ name: found.name }} was${isNearly ? " nearly" : ""}`) ??
     (queue && msg`the consumers of ${{ name: queue }} were`) ??
     (pool && msg`the pool from ${{ name: partLabel(result, pool.name) }} was`) ??
-    (hot && msg`the hot partition of ${{ name: hot }} was nearly`);
+    (hot && msg`the hot partition of ${{ name: hot.queue }} was${hot.busy < FULL ? " nearly" : ""}`);
   return what ? msg`${what} saturated` : undefined;
 }
 
@@ -56,14 +56,14 @@ export function growingQueueText(result: Result): Sentence | undefined {
 /** A single consumer that is busier has long backlogs now and then. */
 const NEARLY_FULL = 0.9;
 
-/** A queue whose largest partition keeps its owner busy, while the other consumers may be idle. */
-function hotQueue(result: Result, last: number): string | undefined {
-  return Object.keys(result.books ?? {}).find((queue) => {
-    const { utilisation = [] } = result.series.parts.queues?.[queue] ?? {};
-    const busy = mean(utilisation.slice(0, last + 1).slice(-LAST_WINDOWS)) ?? 0;
-    return (
-      scenarioValue(result, "queues", queue, "largest") !== undefined &&
-      (consumerSkew(result, queue) ?? 0) * busy > NEARLY_FULL
-    );
-  });
+/** A queue whose largest partition keeps its owner busy, while the other consumers may be idle, and the load of that owner. */
+function hotQueue(result: Result, last: number): { queue: string; busy: number } | undefined {
+  return Object.keys(result.books ?? {})
+    .filter((queue) => scenarioValue(result, "queues", queue, "largest") !== undefined)
+    .map((queue) => {
+      const { utilisation = [] } = result.series.parts.queues?.[queue] ?? {};
+      const ofAll = mean(utilisation.slice(0, last + 1).slice(-LAST_WINDOWS)) ?? 0;
+      return { queue, busy: (consumerSkew(result, queue) ?? 0) * ofAll };
+    })
+    .find(({ busy }) => busy > NEARLY_FULL);
 }

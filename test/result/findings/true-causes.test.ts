@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
+import { answerAbout } from "../../ask/every-question.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { matching, sentencesOf } from "./claims-of.ts";
 
@@ -120,4 +121,135 @@ budgets:
   expect(all.find((one) => one.startsWith("What would help"))).toMatch(
     / servers of book .+ consumers of settle .+ This meets the goals “up” and “settled”\./,
   );
+});
+
+test("A size that leaves much harm is no cause, if a fix shows that another size was lacking.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  upload: {background: [{from: 0s, to: 10min, rate: 5/s}]}
+requests:
+  upload: {does: [call: api]}
+services:
+  api: {servers: 2, threads: 10, cores: 1, does: [logic: 20ms, publish: videos]}
+  encoder: {servers: 2, threads: 8, cores: 4, scaling: {min: 2, max: 6, target: 70%}, start: {takes: 60s}, does: [logic: {lognormal: {median: 1500ms, p99: 9s}}]}
+queues:
+  videos: {consumers: {all: 9}, calls: encoder, visibilityTimeout: 8s}
+budgets:
+  - {id: encoded, figure: queueAge, queue: videos, max: 60s}`,
+    "to: 10min",
+  );
+  expect(all.find((one) => one.startsWith("Cause"))).toMatch(/^Cause: too few consumers of videos\. /);
+  expect(all).not.toContainEqual(matching(/too few servers/));
+});
+
+test("Late messages of another queue are not told as the price of saving missing ones.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 10/s}]}}
+requests: {pay: {does: [publish: hooks, publish: ledger]}}
+partners: {merchant: {serviceTime: 100ms}}
+queues:
+  hooks: {consumers: {all: 5}, calls: merchant, retries: 0, failure: 0%}
+  ledger: {consumers: {all: 2}, serviceTime: 20ms, failure: 0%}
+faults:
+  - {kind: grayPartner, partner: merchant, failures: 100%, at: 5s, for: 6s}
+  - {kind: stopConsumers, queue: ledger, at: 15s, for: 40s}
+budgets:
+  - {id: hooks, figure: queueAge, queue: hooks, max: 20s}
+  - {id: ledger, figure: queueAge, queue: ledger, max: 6s}`);
+  expect(all).toContainEqual(
+    matching(/ missing messages would have arrived\. This would have met the goal “hooks”\.$/),
+  );
+});
+
+test("A size that was found on top of a harmful setting is advised alone, if that is enough.", async () => {
+  const all = await answerAbout(
+    `version: 1
+name: import
+defaults: neutral
+run: {from: 2026-11-27 10:00, to: 3min}
+traffic:
+  order: {background: [{from: 0s, to: 3min, rate: 25/s}]}
+  browse: {background: [{from: 0s, to: 3min, rate: 60/s}]}
+  import: {rounds: [{name: nightly import, at: 1min, frames: [{after: 0s, rate: 60/s}, {after: 60s, rate: 60/s}, {after: 61s, rate: 0/s}]}]}
+client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+requests:
+  order: {does: [call: api/order]}
+  browse: {does: [call: api/browse]}
+  import: {core: false, does: [call: db/bulk]}
+services:
+  api:
+    servers: 2
+    threads: 40
+    cores: 2
+    does:
+      order: [logic: 5ms, call: db/write, call: tax]
+      browse: [logic: 5ms, call: db/read]
+    calls: {db: {pool: 10, whenFull: wait, timeout: 2s}, tax: {timeout: 1s}}
+  db: {threads: 30, cores: 2, does: {read: [logic: 5ms], write: [logic: 12ms], bulk: [logic: 30ms]}}
+partners:
+  tax: {serviceTime: 120ms}
+faults:
+  - {kind: grayPartner, name: tax hiccup, partner: tax, delay: 300ms, at: 70s, for: 40s}
+budgets:
+  - {id: order-fast, figure: latency, step: order, max: 1s}
+  - {id: up, figure: availability, min: 99.9%}`,
+    "cure",
+  );
+  expect(all).toContainEqual(
+    matching(/^What would help: \d cores in each server of db instead of 2\. Then all /),
+  );
+  expect(all).not.toContainEqual(matching(/; and \d cores in each server of db/));
+});
+
+test("A scaling rule that never sees the full threads is named, and scaling by threads is advised.", async () => {
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic: {api: {background: [{from: 0s, to: 30s, rate: 30/s}, {from: 30s, to: 90s, rate: 65/s}, {from: 90s, to: 3min, rate: 110/s}]}}
+requests: {api: {does: [call: app]}}
+services:
+  app: {servers: 2, threads: 8, cores: 2, start: {takes: 5s}, scaling: {min: 2, max: 10, target: 50%}, does: [logic: 10ms, call: erp]}
+partners: {erp: {serviceTime: 200ms}}
+budgets: [{id: up, figure: availability, min: 99.9%}]`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/the scaling of app by its cores instead of its threads/));
+  expect(all).toContainEqual(matching(/^What would help: a scaling of app by its threads /));
+});
+
+test("Rare requests that block the only core are the cause of slow answers to others.", async () => {
+  const all = await sentencesOf(`traffic:
+  cart: {background: [{from: 0s, to: 60s, rate: 60/s}]}
+  report: {background: [{from: 0s, to: 60s, rate: 1/s}]}
+client: {timeout: {wifi: 8s, cellular: 8s}, retries: 0}
+requests:
+  cart: {does: [call: node/cart]}
+  report: {does: [call: node/report]}
+services:
+  node:
+    servers: 2
+    threads: none
+    cores: 1
+    does: {cart: [logic: 4ms, call: redis], report: [logic: 900ms]}
+    calls: {redis: {timeout: 200ms}}
+  redis: {threads: none, cores: 1, does: [logic: 0.3ms]}
+budgets:
+  - {id: cart-p99, figure: latency, step: cart, max: 300ms, clock: service}
+  - {id: up, figure: availability, min: 99.9%}`);
+  expect(all).toContainEqual(matching(/^Cause: the “report” requests\. Without them, no cart requests /));
+});
+
+test("Calls are hedged if one answer in 25 is slow.", async () => {
+  const all = await sentencesOf(`traffic:
+  page: {background: [{from: 0s, to: 60s, rate: 70/s}]}
+client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+requests:
+  page: {does: [call: web]}
+services:
+  web: {servers: 2, threads: 40, cores: 2, does: [logic: 5ms, call: users, call: stock, call: price], calls: {users: {timeout: 1s}, stock: {timeout: 1s}, price: {timeout: 1s}}}
+  users: {servers: 2, threads: 20, cores: 1, does: [logic: 5ms]}
+  stock: {servers: 2, threads: 20, cores: 1, does: [logic: 5ms, wait: {mixture: [{weight: 96%, of: 5ms}, {weight: 4%, of: 600ms}]}]}
+  price: {servers: 2, threads: 20, cores: 1, does: [logic: {exponential: 20ms}]}
+budgets:
+  - {id: p99, figure: latency, step: page, max: 500ms, clock: service}`);
+  expect(all).toContainEqual(matching(/^What would help: hedged calls from web to stock/));
 });

@@ -414,7 +414,7 @@ export const COUNTS: readonly Form<Json>[] = [
       "connections were free",
   ],
   [
-    String.raw`At the end, the hot partition of (\S+) was nearly saturated, so a longer run may (?:miss goals|fare worse)`,
+    String.raw`At the end, the hot partition of (\S+) was (?:nearly )?saturated, so a longer run may (?:miss goals|fare worse)`,
     (own, queue) =>
       lastValues(own, "queues", queue, /^peakAgeMs$/).some((ms) => ms > 0) || "no message waits",
   ],

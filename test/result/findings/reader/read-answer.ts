@@ -173,6 +173,7 @@ const FORMS: readonly Form<Asked>[] = [
       "the run gives another reason",
   ],
   ["No cause was found for missing (.+)", areMissed],
+  ["With(?:out)? .+, some runs would have met (the goals? .+)", areMissed],
   ["With the values in the file, (.+) (?:is|are) missed", areMissed],
   [
     "Even without the cause, (.+) would have been missed",
