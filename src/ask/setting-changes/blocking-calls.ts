@@ -3,6 +3,7 @@ import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
 import { maxAt } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { callsOf } from "../../scenario/flow/operations.ts";
 import { quantileMs } from "../../scenario/flow/times.ts";
 import { isActiveFault } from "../../scenario/names.ts";
@@ -15,7 +16,7 @@ import { callsForRequests, type ServiceSpec, serviceOf } from "../../scenario/se
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { twoDigits } from "../limit/edge.ts";
-import { partsToSpare } from "./trouble.ts";
+import { partsHit, partsToSpare } from "./trouble.ts";
 
 /** A timeout should be this many times the usual response time, but at most this much longer [ms]. */
 const [PATIENCE, LONGER_MAX_MS] = [8, 10_000];
@@ -48,17 +49,29 @@ const longerTimeout = (from: string, to: string, timeout: number, enoughMs: numb
   set: `services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`,
 });
 
+/** No timeout is long enough for the waits at a service with a higher load. */
+const LOAD_MAX = 0.95;
+
 /** Calls that often time out because their timeout is short, not because their callee is saturated, with a sufficient timeout [ms]. */
 export function shortTimeouts(scenario: Scenario, result: Result) {
   const { services = {} } = scenario;
   const full = partsWithoutHeadroom(result, "services");
   return Object.entries(services).flatMap(([from, { calls }]) =>
     Object.entries(calls).flatMap(([to, { timeout, retries = 0 } = {}]) => {
-      const enoughMs = withinPatience(scenario, enoughFor(scenario, to), timeout);
+      // Without a fault, only retries saturate a service that has room for its traffic. Its usual waits are then longer than the timeout.
+      const called = estimateLoad(scenario).services.get(to);
+      const load = called === undefined ? 1 : utilisationOf(called);
+      const isOnlyRetried = retries > 0 && full.has(to) && load < LOAD_MAX && partsHit(scenario).size === 0;
+      const idleMs = enoughFor(scenario, to);
+      const enoughMs = withinPatience(
+        scenario,
+        isOnlyRetried ? twoDigits(idleMs / (1 - load)) : idleMs,
+        timeout,
+      );
       const failed = maxAt(result, "series", "parts", "calls", `${from} > ${to}`, "failShare").value;
       // The retries of calls that time out may be why their callee is saturated.
       const shortMs = (retries > 0 ? 2 : 1) * TOO_SHORT * usualMs(scenario, to);
-      const isBusy = full.has(to) && timeout !== undefined && timeout > shortMs;
+      const isBusy = full.has(to) && !isOnlyRetried && timeout !== undefined && timeout > shortMs;
       return timeout === undefined || timeout >= enoughMs || isBusy || failed <= REPORTED_SHARE_MIN
         ? []
         : longerTimeout(from, to, timeout, enoughMs);

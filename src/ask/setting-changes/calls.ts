@@ -38,7 +38,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
       ...together(blocked, (call) => limitOf(scenario, call)),
       ...shorterTimeouts(scenario, blocked),
       ...together(
-        blocked.filter(({ to }) => isLimited(services[to])),
+        blocked.filter(({ to, terms }) => isLimited(services[to], terms?.pool)),
         (call) => cancelledCalls(scenario, call),
       ),
       ...limitsOfCallee(scenario, calls),
@@ -155,8 +155,9 @@ function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
   return { what: (from) => `a time-out of ${text}${instead} for ${callsText({ from, to: call.to })}`, sets };
 }
 
-const isLimited = (service: ServiceSpec | undefined): boolean =>
-  service !== undefined && service.threads !== "none";
+/** Whether calls that their callers have given up still hold a thread of the service, or a connection to it. */
+const isLimited = (service: ServiceSpec | undefined, pool: number | undefined): boolean =>
+  service !== undefined && (service.threads !== "none" || pool !== undefined);
 
 /** A time-out that ends the work of the called service, too, such as a database's statement time-out. */
 function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {

@@ -85,6 +85,7 @@ export function why(
   faults: readonly FaultGroup[],
   findings: readonly Finding[],
 ): Markup | null {
+  const undecidedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === null ? [id] : []));
   const rows = findings.flatMap((finding) => rowOf(finding) ?? []);
   const [first] = rows;
   if (first === undefined) return null;
@@ -105,7 +106,6 @@ export function why(
     .find(({ text }) => text !== roundedCountText(before.value));
   const missed = countAt(result, ["goals", "*", "isKept"], ["<", 0.5]);
   const missedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === false ? [id] : []));
-  const undecidedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === null ? [id] : []));
   const goalsText = (count: number) => (count > 0 || undecidedIds.length > 0 ? countText(count) : "none");
   const isCoarse = (result.reruns ?? []).some(({ k }) => k > result.scale.k);
   const has = (kind: Finding["kind"]) => findings.some((finding) => finding.kind === kind);

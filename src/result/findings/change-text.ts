@@ -455,7 +455,8 @@ export function conditionsText(
       ? [["The added servers cost money in quiet hours, too."]]
       : []),
     ...(changed.set.some((set) => set.includes(".scaling.max=")) &&
-    changed.set.some((set) => set.includes(".servers="))
+    changed.set.some((set) => set.includes(".servers=")) &&
+    !plainText(what).includes("a maximum of")
       ? [["The command raises the limits of the scaling rule, too."]]
       : []),
     ...whyTimeoutText(result, changed.set),

@@ -280,7 +280,10 @@ function compare(
   const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");
   // A late message is better than a lost one.
   const missing = isOf(before.missing, after.missing, "missing");
-  const moreLost = missing.find((one) => one.effect === "worse" || runs.isNotablyMore(one));
+  // A small count of "late or missing" messages must not hide that advice loses them, and more than before.
+  const isHidden = (one: Change) =>
+    isAdvice && one.after.value > one.before.value && 2 * one.after.value > (after.late?.value ?? 0);
+  const moreLost = missing.find((one) => one.effect === "worse" || runs.isNotablyMore(one) || isHidden(one));
   const stillLost = missing.find(
     (one) =>
       one !== moreLost &&

@@ -8,6 +8,12 @@ import { hasPackets } from "../steps.ts";
 /** A part is blamed for what it lacks if it used at least this share of it. */
 const BUSY = 0.6;
 
+/** Whether a queue has more consumers than partitions, so that further consumers would have nothing to read. */
+function hasIdleConsumers(result: Result, queue: string): boolean {
+  const setting = (...keys: string[]) => scenarioValue(result, "queues", queue, ...keys);
+  return Number(setting("consumers", "all") ?? setting("consumers")) > Number(setting("partitions"));
+}
+
 /** What was too small, by the override that enlarged it: "too few servers of rows", "a saturated shard of store". */
 export function shortageText(result: Result, override: string): string | undefined {
   const [path = ""] = override.split("=");
@@ -15,6 +21,8 @@ export function shortageText(result: Result, override: string): string | undefin
   if (more === undefined) return undefined;
   const { size, name } = more;
   const withPart = (words: string) => withName(words, name, (part) => partLabel(result, part));
+  if (/\.(consumers|partitions)$/.test(path) && hasIdleConsumers(result, name))
+    return `too few partitions of ${partLabel(result, name)}`;
   const what = hasPackets(result)
     ? size.what
     : inOwnWords(size.what, scenarioValue(result, "sets", "count") === 1);

@@ -253,3 +253,54 @@ budgets:
   - {id: p99, figure: latency, step: page, max: 500ms, clock: service}`);
   expect(all).toContainEqual(matching(/^What would help: hedged calls from web to stock/));
 });
+
+test("A time-out that is shorter than the usual waits is the cause of a retry storm without any fault.", async () => {
+  const all = await sentencesOf(`traffic:
+  api: {background: [{from: 0s, to: 60s, rate: 90/s}]}
+client: {timeout: {wifi: 4s, cellular: 4s}, retries: 0}
+requests:
+  api: {does: [call: gw]}
+services:
+  gw: {servers: 2, threads: 100, cores: 2, does: [logic: 1ms, call: svc], calls: {svc: {timeout: 250ms, retries: 2}}}
+  svc: {servers: 3, threads: 10, cores: 1, does: [logic: {exponential: 26ms}]}
+budgets:
+  - {id: up, figure: availability, min: 99.9%}`);
+  expect(all).toContainEqual(matching(/^Cause: the time-out of 250 ms for calls from gw to svc\. /));
+  expect(all).toContainEqual(matching(/^What would help: a time-out of \d+ ms instead of 250 ms .+ meets /));
+});
+
+test("Consumers without a partition make the partitions the cause.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  job: {background: [{from: 0s, to: 2min, rate: 20/s}]}
+client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+requests:
+  job: {does: [publish: work]}
+queues:
+  work: {consumers: {all: 12}, partitions: 3, calls: ocr}
+partners:
+  ocr: {serviceTime: 200ms, connections: 20}
+budgets:
+  - {id: soon, figure: queueAge, queue: work, max: 20s}`,
+    "to: 2min",
+  );
+  expect(all).toContainEqual(matching(/^Cause: too few partitions of work\. /));
+});
+
+test("Advice that leaves only a few messages says so if these are lost, and more than before.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  mail: {background: [{from: 0s, to: 5min, rate: 20/s}]}
+client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+requests:
+  mail: {does: [publish: out]}
+queues:
+  out: {consumers: {all: 6}, partitions: 6, readBy: owner, order: user, poison: 0.2%, retries: 8, retryPause: 5s, serviceTime: 100ms}
+budgets:
+  - {id: late, figure: lateRecords, of: out, max: 1%}`,
+    "to: 5min",
+  );
+  expect(all).toContainEqual(
+    matching(/^What would help: giving up .+ But more messages would have been missing /),
+  );
+});
