@@ -163,7 +163,7 @@ function slimSvg(svg: string): string {
     .replace(/ aria-label="X-axis[^"]*"/g, ' data-axis="x"')
     .replace(/ aria-label="Y-axis[^"]*"/g, "")
     .replace(
-      / (?:pointer-events="none"|opacity="1"|fill-opacity="1"|font-family="inherit"|font-weight="normal"|aria-hidden="true"|role="graphics-[a-z]*"|aria-roledescription="[^"]*")/g,
+      / (?:pointer-events="none"|opacity="1"|fill-opacity="1"|stroke-width="1"|font-family="inherit"|font-weight="normal"|aria-hidden="true"|role="graphics-[a-z]*"|aria-roledescription="[^"]*")/g,
       "",
     )
     .replace(/ (d|transform|x2|y2)="([^"]*)"/g, (_, name: string, value: string) => {
