@@ -163,8 +163,14 @@ const moreText = ({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): str
  * scenario's own scale, the search is repeated there. Out of runs, it reports what it found and what it skipped.
  *
  * @param isQuick whether to find a single fix for each goal, among saturated parts only
+ * @param isOnTop whether the scenario has a fix of another search already. Such a search starts no further one.
  */
-export async function cure(trials: Trials, scenario: Scenario, isQuick = false): Promise<Cures> {
+export async function cure(
+  trials: Trials,
+  scenario: Scenario,
+  isQuick = false,
+  isOnTop = false,
+): Promise<Cures> {
   const { k: asked } = trials.setup.window;
   const result = await trials.result();
   const own = await ownOutcome(trials, scenario);
@@ -216,7 +222,7 @@ export async function cure(trials: Trials, scenario: Scenario, isQuick = false):
   if (!isQuick && own.isShort && untried.length === 0) await addCuresOfRun(search);
   const isHelpless = list.found.length === 0;
   await addUnconditional(search);
-  await addBoth(search);
+  await addBoth(search, isOnTop);
   if (!isQuick && own.isShort && untried.length === 0) {
     for (const first of partialFixes(list)) await addOnTop(search, first);
     await addCheaper(search);
@@ -273,7 +279,7 @@ async function triedBeside(
   const all = [...tried].filter((what) => !isAdvised(what));
   const helpful = new Set(partial.flatMap(({ what, isHelpful }) => (isHelpful ? what : [])));
   for (const [what, sets] of sizesTried) {
-    if (isQuick || !trials.hasRunsToSpare || !all.includes(what)) continue;
+    if (isQuick || cures.length === 0 || !trials.hasRunsToSpare || !all.includes(what)) continue;
     const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 });
     if (outcome && [...missed, MOST_ANSWERED_GOAL].some((goal) => list.isKept(outcome, goal)))
       helpful.add(what);
@@ -304,8 +310,8 @@ const partialFixes = ({ found, partial }: CureList): Change[] =>
   });
 
 /** The cures of a quick search; none if it runs out of runs. */
-const quickCures = async (trials: Trials): Promise<readonly Found[]> =>
-  (await cure(trials, trials.scenarioAt([]) as Scenario, true).catch(unlessRunLimit))?.cures ?? [];
+const quickCures = async (trials: Trials, isOnTop = false): Promise<readonly Found[]> =>
+  (await cure(trials, trials.scenarioAt([]) as Scenario, true, isOnTop).catch(unlessRunLimit))?.cures ?? [];
 
 /** If goals are left, adds the fixes that `hongbao run` finds for them with its one seed. A longer search must not know less. */
 async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {
@@ -340,7 +346,7 @@ const isPlain = (change: Change): boolean => change.condition === undefined;
 async function addFor(search: CureSearch, first: Change, left: readonly string[]): Promise<void> {
   const { trials, list } = search;
   const isLeft = (goal: string) => left.includes(goal);
-  const cures = (await quickCures(trials.on(first.set))).filter(
+  const cures = (await quickCures(trials.on(first.set), true)).filter(
     ({ cure }) => list.left.length > 0 || isPlain(cure),
   );
   const second = greatest(
@@ -396,7 +402,7 @@ async function addCheaper(search: CureSearch): Promise<void> {
 }
 
 /** If no change meets all missed goals, but two share them, tries both together. */
-async function addBoth(search: CureSearch): Promise<void> {
+async function addBoth(search: CureSearch, isOnTop: boolean): Promise<void> {
   const { found, missed } = search.list;
   const areAll = (goals: readonly string[]) => missed.every((goal) => goals.includes(goal));
   const cures = found.map(({ cure }) => cure).filter(({ condition }) => condition === undefined);
@@ -417,7 +423,7 @@ async function addBoth(search: CureSearch): Promise<void> {
   // A change that answers more requests also publishes more messages, for which the other change was too small.
   const answering = least([first, second], ({ unanswered }) => unanswered) ?? first;
   const left = missed.filter((goal) => !answering.goals.includes(goal));
-  if (found.length === before) await addFor(search, answering, left);
+  if (found.length === before && !isOnTop) await addFor(search, answering, left);
 }
 
 type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;

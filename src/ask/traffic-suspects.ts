@@ -2,8 +2,12 @@ import { groups, sum } from "d3-array";
 import { timeOfDay } from "../result/clock-text.ts";
 import { slowAnswers } from "../result/findings/slow-answers.ts";
 import { roundedCountText } from "../result/first/people-text.ts";
+import { lateQueues } from "../result/late-messages.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { factorText } from "../result/number-text.ts";
-import type { Result } from "../result/result.ts";
+import type { Result, Step } from "../result/result.ts";
+import { stepsOf } from "../result/steps.ts";
+import { unansweredRequests } from "../result/unanswered.ts";
 import { meanMs, timesNeeded } from "../scenario/flow/times.ts";
 import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario/scenario.ts";
@@ -16,7 +20,8 @@ const SHORT = 0.5;
 const NOTHING = "[{after: 0s, rate: 0/s}, {after: 1s, rate: 0/s}]";
 
 /** Traffic as suspects: bursts, kinds of requests that come only for a while, and kinds that the system does not exist for. Other users are never to blame. */
-export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Result): Suspect[] {
+export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const { clock, totals } = result;
   const { run, requests = {} } = scenario;
   const { fromMs, toMs } = clock;
   const curves = curvesSeen(scenario, totals);
@@ -34,7 +39,7 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
       parts.length > 0 &&
       curve.closed === undefined &&
       !parts.some((part) => isUsual(part) || part.called !== undefined || isLongIn(clock)(part)) &&
-      curves.some(([, other]) => other.closed !== undefined || trafficPartsOf(other).some(isUsual));
+      hasOtherVictims(result, name, Math.min(...parts.map((part) => part.fromMs)));
     const bursts = usual === 0 ? [] : parts.filter((part) => !isUsual(part));
     return [
       ...(isAside || isExtra ? [{ ...suspectOf(`the “${name}” requests`, all), isBurst: !isAside }] : []),
@@ -58,6 +63,25 @@ export function trafficUnderSuspicion(scenario: Scenario, { clock, totals }: Res
       }),
     ];
   });
+}
+
+/** Whether requests or messages suffered of a kind that was there before these requests began. Requests are no cause of their own failure. */
+function hasOtherVictims(result: Result, name: string, sinceMs: number): boolean {
+  const { series, scale } = result;
+  const beganBefore = (counts: readonly (number | null)[] = [], windowMs: number) =>
+    counts.slice(0, Math.floor((sinceMs - series.fromMs) / windowMs)).some(Boolean);
+  const isHarmed = (step: Step) =>
+    unansweredRequests(result, step).value >= REPORTED_MIN * scale.k ||
+    slowAnswers(result).some((slow) => slow.step === step);
+  return (
+    stepsOf(result).some(
+      (step) =>
+        step !== name && isHarmed(step) && beganBefore(series.steps[step].offered, series.stepWindowMs),
+    ) ||
+    lateQueues(result).some(({ queue }) =>
+      beganBefore(series.parts.queues?.[queue]?.publishedRps, series.partWindowMs),
+    )
+  );
 }
 
 /** A kind of requests may hold up another one that is this many times as frequent. */

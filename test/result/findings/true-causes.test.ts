@@ -304,3 +304,18 @@ budgets:
     matching(/^What would help: giving up .+ But more messages would have been missing /),
   );
 });
+
+test("Requests that come only for a while, and harm no others, are not the cause of their own failure.", async () => {
+  const all = await sentencesOf(`client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic:
+  browse: {background: [{from: 0s, to: 60s, rate: 30/s}]}
+  buy: {background: [{from: 20s, to: 45s, rate: 30/s}]}
+requests: {browse: {does: [call: web]}, buy: {does: [call: shop]}}
+services:
+  web: {servers: 2, threads: 20, cores: 2, does: [logic: 10ms]}
+  shop: {servers: 2, threads: 8, cores: 2, does: [logic: 10ms, wait: 800ms]}
+budgets: [{id: up, figure: availability, min: 99.5%}]`);
+  expect(all.filter((one) => one.startsWith("Cause"))).toEqual([
+    matching(/^Cause: too few threads in each server of shop\. /),
+  ]);
+});
