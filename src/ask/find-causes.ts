@@ -88,7 +88,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       const together = await withoutAlike([isFault, isAction, isBurst, isSize]);
       without.push(...together);
       const helping = together.flatMap(({ suspects: group, helps }) => (helps ? [group] : []));
-      without.push(...(await withEachBack(helping, k)), ...(await withoutBurstsOrActions(k)));
+      without.push(...(await withEachBack(helping, k)), ...(await withoutAmplifiers(k)));
       return { own: as, result, suspects, causes, without, innocent };
     }
     const sparing = await mostHarmfulSuspect();
@@ -118,7 +118,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
   const ofChanges = [...without, ...harmful]
     .map((run) => run.suspects)
     .filter((group) => !group.some((i) => suspects[i]?.isMore));
-  without.push(...(await withEachBack(ofChanges, asked)), ...(await withoutBurstsOrActions(asked)));
+  without.push(...(await withEachBack(ofChanges, asked)), ...(await withoutAmplifiers(asked)));
   for (const { suspects: group } of [...without]) {
     // The sizes of a group may do nearly all by themselves.
     const sizes = group.filter((i) => suspects[i]?.isMore);
@@ -205,11 +205,11 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     return missed.some(isMissed) || (isLate && isMostLeft("late"));
   }
 
-  /** Runs without a burst that leave no losses, or without an operator's change that leave under half, although the faults stay. A fault alone would then be half of the cause. */
-  async function withoutBurstsOrActions(scale: number): Promise<Without[]> {
+  /** Runs without a burst that leave no losses, or without an operator's change or retries that leave under half, although the faults stay. A fault alone would then be half of the cause. */
+  async function withoutAmplifiers(scale: number): Promise<Without[]> {
     const lost = own.people("unanswered");
     if (!own.isShort || lost < REPORTED_MIN * scale || !suspects.some(isFault)) return [];
-    const untried = [isBurst, isAction].flatMap((isOfKind) =>
+    const untried = [isBurst, isAction, isRetries].flatMap((isOfKind) =>
       suspects.some(isOfKind) ? [] : stages.flat().filter((one) => isOfKind(one) && trials.isValid(one.sets)),
     );
     const found: Without[] = [];
@@ -315,6 +315,7 @@ const setsOf = (suspects: readonly Suspect[], group: readonly number[]): string[
 const isSize = ({ isMore }: Suspect): boolean => isMore === true;
 const isFault = ({ faults }: Suspect): boolean => faults.length > 0;
 const isAction = (suspect: Suspect): boolean => suspect.isAction === true;
+const isRetries = (suspect: Suspect): boolean => suspect.isRetries === true;
 const isBurst = (suspect: Suspect): boolean => suspect.isBurst === true;
 
 /** Losses begin at most this long after their cause, and rules act at most this long after losses begin. */

@@ -92,5 +92,7 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
   const hasClientRetries = client.retries > 0 && total("attempts") > RETRIES_MIN * total("offered");
   const all = [...ofServices, ...(hasClientRetries ? [{ from: "clients", set: "client.retries=0" }] : [])];
   const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
-  return all.length === 0 ? [] : [{ faults: [], incidents: [], name, sets: all.map(({ set }) => set) }];
+  return all.length === 0
+    ? []
+    : [{ faults: [], incidents: [], name, sets: all.map(({ set }) => set), isRetries: true }];
 }

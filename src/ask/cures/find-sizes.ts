@@ -50,15 +50,13 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const saturated = [...new Set(undersizedParameters(scenario, result).flat())];
   const lacked = saturated.filter(isOffered);
   const rooms = headroomByPart(result);
-  const crowded = [
-    ...new Set(
-      undersizedParameters(scenario, result, [
-        ...rooms.filter(hasLittleHeadroom),
-        ...shieldedParts(scenario, result),
-      ]).flat(),
-    ),
-  ].filter((lever) => isOffered(lever) && !lacked.some(({ key }) => key === lever.key));
-  const last = saturated
+  const tight = [...rooms.filter(hasLittleHeadroom), ...shieldedParts(scenario, result)];
+  const nearlyLacked = [...new Set(undersizedParameters(scenario, result, tight).flat())].filter(
+    (lever) => !saturated.some(({ key }) => key === lever.key),
+  );
+  const crowded = nearlyLacked.filter(isOffered);
+  // A loop of restarts lets the part behind it rest now and then.
+  const last = [...saturated, ...nearlyLacked]
     .filter(lastResorts(scenario, result))
     // The rate limit of a standby is among the settings, too.
     .filter(({ key }) => !list.found.some(({ cure }) => cure.set.every((set) => set.startsWith(`${key}=`))))

@@ -83,14 +83,15 @@ const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
   cure.goals.every((goal) => earlier.cure.goals.includes(goal)) &&
   reducedHarms(earlier.outcome, outcome).length === 0;
 
-/** Whether a cure gives the settings of another one values that do more. A reader would take the two for different settings. */
+/** Whether a cure gives the settings of another one values that do more, or as much without a condition. A reader would take the two for different settings. */
 const isBetterValue = (better: Found, { cure, way }: Found): boolean =>
   way === undefined &&
   better.way === undefined &&
-  better.cure.condition === cure.condition &&
+  [undefined, cure.condition].includes(better.cure.condition) &&
   better.cure.set.map(pathOf).join() === cure.set.map(pathOf).join() &&
   cure.goals.every((goal) => better.cure.goals.includes(goal)) &&
-  better.cure.unanswered < cure.unanswered;
+  (better.cure.unanswered < cure.unanswered ||
+    (better.cure.unanswered === cure.unanswered && better.cure.condition !== cure.condition));
 
 /** Whether a setting without a condition does all that more servers do. */
 const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean =>

@@ -58,21 +58,18 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
   const full = partsWithoutHeadroom(result, "services");
   return Object.entries(services).flatMap(([from, { calls }]) =>
     Object.entries(calls).flatMap(([to, { timeout, retries = 0 } = {}]) => {
+      // The retries of calls that time out may be why their callee is saturated.
+      const shortMs = (retries > 0 ? 2 : 1) * TOO_SHORT * usualMs(scenario, to);
+      const isBusy = full.has(to) && timeout !== undefined && timeout > shortMs;
       // Without a fault, only retries saturate a service that has room for its traffic. Its usual waits are then longer than the timeout.
       const called = estimateLoad(scenario).services.get(to);
       const load = called === undefined ? 1 : utilisationOf(called);
-      const isOnlyRetried = retries > 0 && full.has(to) && load < LOAD_MAX && partsHit(scenario).size === 0;
-      const idleMs = enoughFor(scenario, to);
-      const enoughMs = withinPatience(
-        scenario,
-        isOnlyRetried ? twoDigits(idleMs / (1 - load)) : idleMs,
-        timeout,
-      );
+      const isOnlyRetried = isBusy && retries > 0 && load < LOAD_MAX && partsHit(scenario).size === 0;
+      const neededMs = twoDigits(enoughFor(scenario, to) / (isOnlyRetried ? 1 - load : 1));
+      const enoughMs = withinPatience(scenario, neededMs, timeout);
       const failed = maxAt(result, "series", "parts", "calls", `${from} > ${to}`, "failShare").value;
-      // The retries of calls that time out may be why their callee is saturated.
-      const shortMs = (retries > 0 ? 2 : 1) * TOO_SHORT * usualMs(scenario, to);
-      const isBusy = full.has(to) && !isOnlyRetried && timeout !== undefined && timeout > shortMs;
-      return timeout === undefined || timeout >= enoughMs || isBusy || failed <= REPORTED_SHARE_MIN
+      const isOverloaded = isBusy && !isOnlyRetried;
+      return timeout === undefined || timeout >= enoughMs || isOverloaded || failed <= REPORTED_SHARE_MIN
         ? []
         : longerTimeout(from, to, timeout, enoughMs);
     }),

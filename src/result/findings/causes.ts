@@ -246,7 +246,7 @@ function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried
   const sizes = all.filter(
     ({ comparison, goals }) =>
       main.length === 0 ||
-      (goals.length > 0 && isQuota(comparison)) ||
+      (isQuota(comparison) && (goals.length > 0 || savedBy(comparison) > EXPLAINED * harmIn(comparison))) ||
       goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
       (!isMinor(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
   );
@@ -273,7 +273,8 @@ const isOutdone = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried):
   );
 
 /** A reader cannot guess that a burst ran into the quota of a partner, so the quota is a cause, too. */
-const isQuota = ({ set }: Comparison): boolean => set.every((change) => /^partners\..+\.limit=/.test(change));
+const isQuota = ({ set }: Comparison): boolean =>
+  set.every((change) => /^partners\..+\.(limit|connections)=/.test(change));
 
 /** What was too small, by the sizes that a rerun enlarges. */
 function shortageOf(result: Result, { set }: Rerun, more: string): { what: Sentence; more: Sentence } {

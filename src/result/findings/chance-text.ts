@@ -1,5 +1,6 @@
 import { joined, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
+import { TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -11,9 +12,9 @@ export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
 
 /** The goals that other seeds miss, although the run itself does not. */
 export function chanceText(result: Result): Sentence {
-  const { goals = [], seed = "", runs, of } = result.missedByChance ?? {};
+  const { goals = [], seed = "", runs = 0, of = 0 } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
-  if (runs === of)
+  if (runs >= (1 - TENTH) * of)
     return msg`More runs give a verdict: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use ${{ name: `--seed=${seed}` }}.`;
   // The line of the goals has named those that this run leaves undecided.
   const isNamed = result.goals?.some(({ id, isKept }) => isKept === null && goals.includes(id));

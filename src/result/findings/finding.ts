@@ -296,7 +296,7 @@ export type Finding = {
       readonly isOfCause: boolean;
       /** Whether it follows several fixes, or several causes without a fix. */
       readonly isOfSeveral: boolean;
-      /** Whether a fix leaves a goal undecided, so that only its count is confirmed. */
+      /** Whether a fix leaves a goal missed or undecided, so that only its count is confirmed. */
       readonly hasOpenGoal: boolean;
       /** Whether it follows further findings, which it does not cover. */
       readonly isOfFirst?: boolean;

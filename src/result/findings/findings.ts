@@ -154,7 +154,9 @@ function certainty(result: Result): Finding[] {
     return comparison === undefined || comparison.effect === "none" ? [] : [comparison.isConfirmed];
   });
   const [isConfirmed = false] = states;
-  const hasOpenGoal = first.some((finding) => finding.kind === "remedy" && finding.undecided.length > 0);
+  const hasOpenGoal = first.some(
+    (finding) => finding.kind === "remedy" && finding.undecided.length + finding.missed.length > 0,
+  );
   const seeds = min(first, (finding) => comparisonOf(finding)?.otherSeeds) ?? 0;
   return states.length === 0 ||
     states.some((state = false) => state !== isConfirmed) ||

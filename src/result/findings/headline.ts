@@ -274,7 +274,12 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
       !cause.isAmbiguous && cause.shortage === undefined && savedBy(cause.without) >= MINOR * harm(cause),
   );
   // A goal may need a run without two causes that are named already.
-  const main = smallestOf(major);
+  const smallest = smallestOf(major);
+  // Retries only prolong what a fault has begun.
+  const hasTrigger = smallest.some((one) => one.faults.length > 0 && savedBy(one.without) >= ALL * harm(one));
+  const main = smallest.filter(
+    ({ without }) => !hasTrigger || !without.set.every((set) => set.endsWith(".retries=0")),
+  );
   const [first, second, ...others] = main;
   const saved = main.reduce((sum, { without }) => sum + savedBy(without), 0);
   if (first === undefined || others.length > 0 || saved < MOST * harm(first)) return [];

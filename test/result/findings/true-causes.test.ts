@@ -319,3 +319,77 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`);
     matching(/^Cause: too few threads in each server of shop\. /),
   ]);
 });
+
+test("Retries that keep a system down after a short fault are a cause beside that fault.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  track: {background: [{from: 0s, to: 3min, rate: 25/s}]}
+requests:
+  track: {does: [call: gw]}
+services:
+  gw: {servers: 2, threads: 100, cores: 2, does: [logic: 3ms, call: orders], calls: {orders: {timeout: 2s, retries: 2}}}
+  orders: {servers: 3, threads: 20, cores: 2, does: [logic: 6ms, call: db], calls: {db: {timeout: 500ms, retries: 2}}}
+  db: {threads: 8, queue: 500, cores: 2, does: [logic: {exponential: 45ms}]}
+faults:
+  - {kind: grayService, service: db, slower: 4, at: 40s, for: 10s}
+budgets:
+  - {id: up, figure: availability, min: 99%}
+  - {id: back, figure: recovery, fault: grayService, max: 20s}`,
+    "to: 3min",
+  );
+  expect(all.filter((one) => one.startsWith("Cause"))).toEqual([
+    matching(/^Cause: db was slow\. /),
+    matching(/^Cause: the retries by gw, orders and clients\. /),
+  ]);
+});
+
+test("The connections of a partner that a burst runs into are a cause beside that burst.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 1}
+traffic:
+  reserve: {background: [{from: 0s, to: 3min, rate: 2/s}], rounds: [{name: drop, at: 30s, frames: [{after: 0s, rate: 0/s}, {after: 2s, rate: 120/s}, {after: 20s, rate: 0/s}]}]}
+items:
+  shoes: {count: 2, stock: 300, hold: 30s}
+partners: {psp: {serviceTime: 600ms, connections: 5, timeout: 10s}}
+requests:
+  reserve: {does: [call: shop, take: shoes], then: [{request: pay, share: 80%, after: {exponential: 10s}}]}
+  pay: {does: [call: psp, keep: shoes]}
+services:
+  shop: {servers: 2, threads: 20, cores: 2, does: [logic: 15ms]}
+budgets:
+  - {id: pay-ok, figure: availability, steps: [pay], min: 97%}
+  - {id: reserve-ok, figure: availability, steps: [reserve], min: 99%}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/^Cause: too few connections to psp\. /));
+});
+
+test("More cores are advised for a database that only a loop of restarts lets rest.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 0, timeout: {wifi: 5s, cellular: 5s}}
+traffic:
+  item: {background: [{from: 0s, to: 3min, rate: 50/s}]}
+  login: {background: [{from: 0s, to: 3min, rate: 3/s}]}
+requests:
+  item: {does: [call: web/item]}
+  login: {does: [call: web/login]}
+services:
+  web:
+    servers: 3
+    threads: 20
+    cores: 2
+    health: {every: 5s, failures: 2, needs: db, restart: true, whenMore: askNone}
+    start: {takes: 15s}
+    does: {item: [logic: 5ms, call: db], login: [logic: 30ms, call: idp]}
+    calls: {db: {timeout: 2s, cache: {hit: 90%, entries: 1000}}, idp: {timeout: 3s}}
+  db: {threads: 10, cores: 1, does: [logic: {exponential: 40ms}]}
+partners: {idp: {serviceTime: 200ms}}
+faults:
+  - {kind: loseCallCache, service: web, at: 40s, name: redis flush}
+  - {kind: grayPartner, partner: idp, silent: 100%, at: 150s, for: 10s}
+budgets:
+  - {id: up, figure: availability, min: 99%, judge: eachStep}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/^What would help: \d cores in each server of db /));
+});

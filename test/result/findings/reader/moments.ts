@@ -85,7 +85,12 @@ export const MOMENTS: readonly Form<Moment>[] = [
   ],
   [
     String.raw`(?:A minute after the fault, )?(\S+) is (?:still )?saturated.*`,
-    (moment, name) => isAbove(moment, name, /tilisation$/, 0.98),
+    (moment, name) => {
+      const isBusy = isAbove(moment, name, /tilisation$/, 0.98);
+      // A partner that becomes saturated within a window turns calls away, whatever its mean load is.
+      const isPartner = name in (moment.own.series.parts.partners ?? {});
+      return isBusy === true || !isPartner ? isBusy : isAbove(moment, name, /^crowdedOutShare$/, 0.1);
+    },
   ],
   [
     String.raw`(?:A minute after the fault, )?(\S+) is (?:still )?rejecting requests.*`,
