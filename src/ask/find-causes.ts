@@ -13,7 +13,11 @@ import { coarseScale, provingScale } from "./coarse-scale.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides } from "./overrides.ts";
-import { retriesUnderSuspicion, safeguardsUnderSuspicion } from "./safeguard-suspects.ts";
+import {
+  coldCachesUnderSuspicion,
+  retriesUnderSuspicion,
+  safeguardsUnderSuspicion,
+} from "./safeguard-suspects.ts";
 import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL } from "./spared.ts";
 import {
   connectionsUnderSuspicion,
@@ -205,11 +209,11 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     return missed.some(isMissed) || (isLate && isMostLeft("late"));
   }
 
-  /** Runs without a burst that leave no losses, or without an operator's change or retries that leave under half, although the faults stay. A fault alone would then be half of the cause. */
+  /** Runs without a burst that leave no losses, or without an operator's change or retries or cold caches that leave under half, although the faults stay. A fault alone would then be half of the cause. */
   async function withoutAmplifiers(scale: number): Promise<Without[]> {
     const lost = own.people("unanswered");
     if (!own.isShort || lost < REPORTED_MIN * scale || !suspects.some(isFault)) return [];
-    const untried = [isBurst, isAction, isRetries].flatMap((isOfKind) =>
+    const untried = [isBurst, isAction, isAmplifier].flatMap((isOfKind) =>
       suspects.some(isOfKind) ? [] : stages.flat().filter((one) => isOfKind(one) && trials.isValid(one.sets)),
     );
     const found: Without[] = [];
@@ -315,7 +319,7 @@ const setsOf = (suspects: readonly Suspect[], group: readonly number[]): string[
 const isSize = ({ isMore }: Suspect): boolean => isMore === true;
 const isFault = ({ faults }: Suspect): boolean => faults.length > 0;
 const isAction = (suspect: Suspect): boolean => suspect.isAction === true;
-const isRetries = (suspect: Suspect): boolean => suspect.isRetries === true;
+const isAmplifier = (suspect: Suspect): boolean => suspect.isAmplifier === true;
 const isBurst = (suspect: Suspect): boolean => suspect.isBurst === true;
 
 /** Losses begin at most this long after their cause, and rules act at most this long after losses begin. */
@@ -359,6 +363,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       // A short burst overloads a service that seems idle on average.
       ...(traffic.some(isBurst) ? [] : shortQueuesUnderSuspicion(scenario, result)),
       ...retriesUnderSuspicion(scenario, result),
+      ...coldCachesUnderSuspicion(scenario, result),
       ...partsUnderSuspicion(scenario, result),
     ],
     [

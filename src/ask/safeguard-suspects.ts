@@ -8,6 +8,8 @@ import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { serviceOf } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
+import { partsWithoutHeadroom } from "./lacking.ts";
+import { partsHit } from "./setting-changes/trouble.ts";
 import { slowReturnMs } from "./slow-return.ts";
 import type { Suspect } from "./suspects.ts";
 
@@ -94,5 +96,17 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
   const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
   return all.length === 0
     ? []
-    : [{ faults: [], incidents: [], name, sets: all.map(({ set }) => set), isRetries: true }];
+    : [{ faults: [], incidents: [], name, sets: all.map(({ set }) => set), isAmplifier: true }];
+}
+
+/** Caches in the memory of servers that a fault replaced, if the service behind them was saturated. */
+export function coldCachesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const full = partsWithoutHeadroom(result, "services");
+  return [...partsHit(scenario)].flatMap((from) => {
+    const sets = Object.entries(scenario.services?.[from]?.calls ?? {}).flatMap(([to, { cache } = {}]) =>
+      cache?.location === "server" && full.has(to) ? `services.${from}.calls.${to}.cache.location=apart` : [],
+    );
+    const name = `the empty cache of each new server of ${from}`;
+    return sets.length === 0 ? [] : { faults: [], incidents: [], isAmplifier: true, name, sets };
+  });
 }

@@ -45,6 +45,7 @@ function spares(before: TrialOutcome, after: TrialOutcome): boolean {
     return true;
   // A late message is better than a lost one.
   if (harm === "late" && isHalved(before.totalOf("missing"), after.totalOf("missing"))) return true;
+  if (harm === undefined && isHalved(before.totalOf("twice"), after.totalOf("twice"))) return true;
   const countOf = (outcome: TrialOutcome, goal: string) =>
     outcome.isOf("queueAge", goal) ? outcome.people("late") : (outcome.peopleBySeed[0]?.tooSlow?.[goal] ?? 0);
   return (

@@ -37,8 +37,8 @@ export interface Suspect {
   readonly isBurst?: boolean;
   /** Whether it is a change by an operator. */
   readonly isAction?: boolean;
-  /** Whether it is the retries in an outage that lasts to the end. */
-  readonly isRetries?: boolean;
+  /** Whether it multiplies the load during a fault: retries, and caches that start empty. */
+  readonly isAmplifier?: boolean;
   /** Whether it only reacts to some other trouble, as a circuit breaker does. */
   readonly isSafeguard?: boolean;
   readonly sets: Overrides;

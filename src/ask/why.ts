@@ -126,7 +126,9 @@ async function otherTriesOfRun(
     unlessRunLimit,
   );
   const tries = [];
-  for (const attempt of quick === undefined ? [] : triesOf({ ...quick, without: singleChanges(quick) })) {
+  for (const attempt of quick === undefined
+    ? []
+    : triesOf({ ...quick, without: singleChanges(quick, found.without.length === 0) })) {
     const { sets } = attempt.outcome.trial;
     const before = quick?.own ?? found.own;
     // A goal on a rare kind of requests may depend on a small part of the harm.
@@ -139,11 +141,12 @@ async function otherTriesOfRun(
   return tries;
 }
 
-/** A larger size may spare all requests, whatever caused the load, so it counts only if it helps messages alone. */
-const singleChanges = ({ own, without, suspects }: Why): Without[] =>
+/** A larger size may spare all requests, whatever caused the load, so it counts only if it helps messages alone, or nothing else was found. */
+const singleChanges = ({ own, without, suspects }: Why, isHelpless: boolean): Without[] =>
   without.filter(
     ({ suspects: [first = -1, ...more], outcome }) =>
-      more.length === 0 && (!suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
+      more.length === 0 &&
+      (isHelpless || !suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
   );
 
 /** Names of more words need a comma between them. */

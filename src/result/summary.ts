@@ -117,10 +117,11 @@ function nextLines(result: Result): string[] {
   const findings = findingsOf(result, ["why"]);
   const remedies = firstFindings(result, ["help"]).filter((finding) => finding.kind === "remedy");
   const commands = remedies.map(({ command }, i) => `${i === 0 ? "Try it" : "Or try"}: ${command}`);
-  const left = remedies.map(({ missed, chance }) => [...missed, ...(chance?.mostly ?? [])]);
-  const isLeft = left[0]?.some((goal) => left.every((goals) => goals.includes(goal)));
+  const isLeft =
+    remedies.length > 0 &&
+    remedies.every(({ missed, chance }) => missed.length + (chance?.mostly.length ?? 0) > 0);
   const isExplained = findings.some(({ kind }) => kind === "cause" || kind === "tooSmall");
-  if (isLeft === true) return [...commands, `To search longer: ${askCommand(result, "cure")}`];
+  if (isLeft) return [...commands, `To search longer: ${askCommand(result, "cure")}`];
   if (commands.length > 0)
     return isExplained ? commands : [...commands, `${NEXT.why}: ${askCommand(result, "why")}`];
   const question = nextQuestion(result);

@@ -66,7 +66,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     worthOf(b) - worthOf(a) || losesMore(a) - losesMore(b) || lostBy(a) - lostBy(b);
   const placeOf = placesOf(found);
   const cures = found
-    .filter((one) => !found.some((other) => replacesServers(other, one) || isBetterValue(other, one)))
+    .filter((one) => !found.some((other) => REPLACES.some((replaces) => replaces(other, one))))
     // Beside a fix, nobody needs a change that costs more goals than it meets.
     .filter((one) => worthOf(one) >= 0 || !found.some((other) => worthOf(other) > 0))
     .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b))
@@ -104,6 +104,15 @@ const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean
   // Beside a complete fix, its alternatives are worth knowing.
   outcome.goalsThatAre("kept").length < outcome.readings.size &&
   reducedHarms(setting.outcome, outcome).length === 0;
+
+/** Whether a cure only adds a change to another one, which then misses a goal that the other meets, and loses more requests. */
+const isBetterAlone = ({ cure: part }: Found, { cure }: Found): boolean =>
+  isWithin(part, cure) &&
+  part.unanswered < cure.unanswered &&
+  part.goals.some((goal) => cure.missed?.includes(goal));
+
+/** The ways in which a cure makes another one needless. */
+const REPLACES = [replacesServers, isBetterValue, isBetterAlone];
 
 /** Returns the place of a cure in the order in which changes are tried. Larger sizes that cost nothing come before changes that users feel. */
 function placesOf(found: readonly Found[]): (cure: Found) => number {

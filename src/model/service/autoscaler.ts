@@ -30,7 +30,7 @@ const GROWTH_FACTOR = 2;
 /**
  * Keeps utilisation at its target, like Kubernetes' autoscaler: at each check it divides the amount in use by what each server
  * should have in use. It adds servers at once. It removes them only if fewer would have been enough for `calmMs`. Starting
- * servers count, with nothing in use. With `request` it limits the growth, too. With `add` it works in steps, like AWS' simple scaling,
+ * and lost servers count as idle. With `request` it limits the growth, too. With `add` it works in steps, like AWS' simple scaling,
  * and counts only servers that have started.
  */
 export class Autoscaler {

@@ -15,7 +15,7 @@ import type { Rerun } from "../reruns.ts";
 import { scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { accountsOf } from "./accounts.ts";
+import { accountsOf, ownAccount } from "./accounts.ts";
 import { hasRetries } from "./caveat.ts";
 import {
   type Comparison,
@@ -611,7 +611,7 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
       run.goals.length === 0 &&
       unblamed.every((group) => run.groups.includes(group)),
   );
-  if (unblamed.length === 0 || proof === undefined) return [];
+  if (unblamed.length === 0 || proof === undefined || savesFewMessages(result, proof)) return [];
   const { before, after } = proof.comparison;
   const { what } = proof.rerun;
   // Few losses are within chance even if all of them vanish.
@@ -635,6 +635,14 @@ function harmless(result: Result, tried: readonly Tried[], unblamed: readonly Fa
       faults: unblamed.flatMap(({ places }) => places),
     },
   ];
+}
+
+/** Whether a run ends most missing or repeated messages. These may be too few to prove a cause, but they acquit no fault either. */
+function savesFewMessages(result: Result, { at }: Tried): boolean {
+  const [before, after] = [ownAccount(result), accountsOf(result, at)?.after];
+  return (["missing", "twice"] as const).some(
+    (harm) => (after?.[harm]?.value ?? 0) + result.scale.k < TOGETHER * (before[harm]?.value ?? 0),
+  );
 }
 
 /** Retries that begin a lasting outage do so within this time after a fault [ms]. */

@@ -63,6 +63,9 @@ function found(result: Result): Finding[] {
     // What one kind of requests gains, others may lose.
     const savedInAll = unansweredRequests(result).value - cure.unanswered;
     if (met.length === 0 && changed.only?.length === 1 && 2 * savedInAll < savedBy(changed)) return [];
+    // A size with which most runs collapse all the same was only lucky.
+    const isLucky = met.length > 0 && met.every((id) => cure.mostlyMissed?.goals.includes(id));
+    if (isLucky && 2 * (changed.doubt?.after.value ?? 0) > changed.before.value) return [];
     // Beside a fix, nobody needs a change that only makes a missed goal on latency worse.
     const isFixed = result.cures?.some((other) => other.goals.length > 0 && other.missed?.length === 0);
     if (met.length === 0 && isFixed && changed.worse.some(({ limit }) => limit !== undefined)) return [];

@@ -393,3 +393,46 @@ budgets:
   );
   expect(all).toContainEqual(matching(/^What would help: \d cores in each server of db /));
 });
+
+test("Empty caches are named beside a deployment, and a size that was only lucky is not advised.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 0}
+traffic:
+  page: {background: [{from: 0s, to: 3min, rate: 40/s}]}
+requests:
+  page: {does: [call: web]}
+services:
+  web: {servers: 4, threads: 20, cores: 2, start: {takes: 5s}, does: [logic: 5ms, call: cms], calls: {cms: {timeout: 1s, cache: {hit: 95%, entries: 300, location: server}}}}
+  cms: {threads: 8, cores: 1, does: [logic: 60ms]}
+faults:
+  - {kind: restartServers, service: web, maxSurge: 4, maxUnavailable: 0, at: 40s, name: deploy}
+budgets:
+  - {id: up, figure: availability, min: 99.5%}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/This harm also needed the empty cache of each new server of web\./));
+  expect(all).not.toContainEqual(matching(/^What would help: 2 cores/));
+});
+
+test("Faults behind a few lost and repeated messages are not acquitted.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 0}
+traffic:
+  order: {background: [{from: 0s, to: 3min, rate: 10/s}]}
+requests:
+  order: {does: [call: api]}
+services:
+  api: {servers: 2, threads: 10, cores: 2, does: [logic: 10ms, publish: bill]}
+queues:
+  bill: {consumers: 3, calls: stripe, retries: 10, retryPause: 1s, ackLoss: 1%, unrecognised: 100%}
+partners: {stripe: {serviceTime: 200ms, timeout: 2s}}
+faults:
+  - {kind: duplicateMessages, queue: bill, share: 10%, at: 30s, for: 20s}
+  - {kind: loseMessages, queue: bill, share: 5%, at: 100s, for: 20s}
+budgets:
+  - {id: right, figure: wrongRecords, of: bill, max: 0}`,
+    "to: 3min",
+  );
+  expect(all).not.toContainEqual(matching(/^(Even without|Not a cause)/));
+  expect(all).toContainEqual(matching(/^What would help: skipping messages /));
+});
