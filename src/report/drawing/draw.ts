@@ -170,6 +170,7 @@ function slimSvg(svg: string): string {
       return ` ${name}="${name === "d" ? shortPath(value) : rounded(value)}"`;
     })
     .replace(/ transform="translate\(0,0\)"/g, "")
+    .replace(/(translate\([\d.-]+),0\)/g, "$1)")
     .replace(/ [xy]2="0"/g, "");
   return onceClipped(hoisted(plain))
     .replace(/ class="mark-group role-axis"/g, "")
