@@ -45,9 +45,8 @@ queues: {events: {partitions: 6, consumers: {all: 6}, readBy: owner, largest: 35
 ${UP}`;
 
 test("A hot partition has a warning only if it keeps its consumer busy.", async () => {
-  const warning = matching(/the hot partition of events was (nearly )?saturated/);
-  expect(await sentencesOf(hot(18))).toContainEqual(warning);
-  expect(await sentencesOf(hot(12))).not.toContainEqual(warning);
+  expect(await sentencesOf(hot(18))).toContainEqual(matching(/the hot partition of events was saturated/));
+  expect(await sentencesOf(hot(12))).not.toContainEqual(matching(/the hot partition of events was/));
 });
 
 test("The answer on recovery names the queue that is overloaded without any fault.", async () => {
