@@ -3,7 +3,7 @@ import type { Result } from "../result/result.ts";
 import { actionText } from "../scenario/parts/actions.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
-import type { Suspect } from "./suspects.ts";
+import { type Suspect, suspectOf } from "./suspects.ts";
 
 /** What operators changed during the run: "the change at 12:00:30 (web: 1 server)". */
 export function actionsUnderSuspicion(scenario: Scenario, { clock }: Pick<Result, "clock">): Suspect[] {
@@ -22,6 +22,6 @@ export function actionsUnderSuspicion(scenario: Scenario, { clock }: Pick<Result
       thrown < 0 || called === undefined
         ? `the change ${called === undefined ? "" : `“${called}” `}at ${at} (${part}: ${text})`
         : `the switch “${called}” at ${at}`;
-    return [{ faults: [], incidents: [], name, sets, isAction: true, sinceMs: action.at }];
+    return [{ ...suspectOf(name, sets), isAction: true, sinceMs: action.at }];
   });
 }

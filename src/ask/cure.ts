@@ -2,6 +2,7 @@ import { cross, greatest, least, sum } from "d3-array";
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { plainText } from "../result/message.ts";
+import { pathOf } from "../result/override-path.ts";
 import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
@@ -23,7 +24,7 @@ import { undecidedIn } from "./doubts.ts";
 import { resizeOverrides } from "./lacking.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
-import { mergeOverrides, pathOf } from "./overrides.ts";
+import { mergeOverrides } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, settings } from "./setting-ranges.ts";
@@ -220,7 +221,7 @@ export async function cure(
   }
   if (list.unmet.length > 0) await findNeededSizes(search);
   if (!isQuick && own.isShort && untried.length === 0) await addCuresOfRun(search);
-  const isHelpless = list.found.length === 0;
+  const hasNoFix = list.found.length === 0;
   await addUnconditional(search);
   await addBoth(search, isOnTop);
   if (!isQuick && own.isShort && untried.length === 0) {
@@ -230,7 +231,7 @@ export async function cure(
   const cures = await ranked(search);
   const { left } = list;
   // Without a complete search, something may still help.
-  if (isHelpless && untried.length === 0) cures.push(...(await standbysFor(left)));
+  if (hasNoFix && untried.length === 0) cures.push(...(await standbysFor(left)));
   const isOpen = ({ goals }: ResizeFix) => untried.length > 0 && goals.some((goal) => left.includes(goal));
   return {
     own,
@@ -242,7 +243,7 @@ export async function cure(
     left,
     untried,
     tried:
-      isHelpless || (left.length > 0 && !isQuick)
+      hasNoFix || (left.length > 0 && !isQuick)
         ? await triedBeside(search, cures)
         : isQuick
           ? []

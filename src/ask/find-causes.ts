@@ -27,6 +27,7 @@ import {
   idleRulesUnderSuspicion,
   messagesUnderSuspicion,
   partsUnderSuspicion,
+  queueLossesUnderSuspicion,
   rulesUnderSuspicion,
   type Suspect,
   shortQueuesUnderSuspicion,
@@ -36,6 +37,7 @@ import {
 import { explainHarm, hidesSecondFault, smallestGroup, type Together } from "./together.ts";
 import { longRequestsUnderSuspicion, trafficUnderSuspicion } from "./traffic-suspects.ts";
 import type { Trials } from "./trials.ts";
+import { slowCallsUnderSuspicion } from "./work-suspects.ts";
 
 /** If a finding is not confirmed, the search is repeated at a scale this many times as fine. */
 const FINER = 4;
@@ -354,6 +356,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...cpuLimitsUnderSuspicion(scenario, result),
       ...hedgesUnderSuspicion(scenario, result),
       ...messagesUnderSuspicion(scenario, result),
+      ...queueLossesUnderSuspicion(scenario, result),
       ...shortTimesUnderSuspicion(scenario, result),
     ],
     [
@@ -369,6 +372,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
     [
       ...rulesUnderSuspicion(scenario, result),
       ...longRequestsUnderSuspicion(scenario, result),
+      ...slowCallsUnderSuspicion(scenario, result),
       // Saturated parts that waited for others, and those that were nearly saturated.
       ...partsUnderSuspicion(
         scenario,

@@ -1,3 +1,5 @@
+import { pathOf } from "../result/override-path.ts";
+
 /** Overrides of a scenario, each "path=value", as `--set` takes them. */
 export type Overrides = readonly string[];
 
@@ -11,8 +13,4 @@ export function mergeOverrides(before: Overrides, more: Overrides): string[] {
   return all.filter(
     (set, i) => !all.slice(i + 1).some((later) => `${pathOf(set)}.`.startsWith(`${pathOf(later)}.`)),
   );
-}
-
-export function pathOf(set: string): string {
-  return set.slice(0, set.indexOf("="));
 }

@@ -5,13 +5,13 @@ import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { sumAt } from "../result/message.ts";
 import { durationText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
+import { activeFaults } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { serviceOf } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { partsWithoutHeadroom } from "./lacking.ts";
-import { partsHit } from "./setting-changes/trouble.ts";
 import { slowReturnMs } from "./slow-return.ts";
-import type { Suspect } from "./suspects.ts";
+import { type Suspect, suspectOf } from "./suspects.ts";
 
 /** Safeguards that acted during the run, and may have made a fault's harm much larger: circuit breakers, health checks, and parts that return slowly. */
 export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
@@ -21,7 +21,7 @@ export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Su
     ...restarts(scenario, result),
     ...catchingUp(scenario, result),
     ...warmingUp(scenario, result),
-  ].map((suspect) => ({ faults: [], incidents: [], isSafeguard: true, ...suspect }));
+  ].map(({ name, sets, sinceMs }) => ({ ...suspectOf(name, sets), sinceMs, isSafeguard: true }));
 
 const firstMs = ({ timeline }: Result, kind: string, part: string): number | undefined =>
   timeline.find((event) => event.kind === kind && event.part.split(":")[0] === part)?.atMs;
@@ -94,19 +94,23 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
   const hasClientRetries = client.retries > 0 && total("attempts") > RETRIES_MIN * total("offered");
   const all = [...ofServices, ...(hasClientRetries ? [{ from: "clients", set: "client.retries=0" }] : [])];
   const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
-  return all.length === 0
-    ? []
-    : [{ faults: [], incidents: [], name, sets: all.map(({ set }) => set), isAmplifier: true }];
+  const sets = all.map(({ set }) => set);
+  return all.length === 0 ? [] : [{ ...suspectOf(name, sets), isAmplifier: true }];
 }
 
 /** Caches in the memory of servers that a fault replaced, if the service behind them was saturated. */
 export function coldCachesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
   const full = partsWithoutHeadroom(result, "services");
-  return [...partsHit(scenario)].flatMap((from) => {
+  const replaced = activeFaults(scenario).flatMap((fault) =>
+    fault.kind === "restartServers" || (fault.kind === "loseServers" && fault.for !== undefined)
+      ? fault.service
+      : [],
+  );
+  return [...new Set(replaced)].flatMap((from) => {
     const sets = Object.entries(scenario.services?.[from]?.calls ?? {}).flatMap(([to, { cache } = {}]) =>
       cache?.location === "server" && full.has(to) ? `services.${from}.calls.${to}.cache.location=apart` : [],
     );
     const name = `the empty cache of each new server of ${from}`;
-    return sets.length === 0 ? [] : { faults: [], incidents: [], isAmplifier: true, name, sets };
+    return sets.length === 0 ? [] : { ...suspectOf(name, sets), isAmplifier: true };
   });
 }

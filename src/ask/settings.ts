@@ -1,11 +1,11 @@
 import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import { pathOf } from "../result/override-path.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts";
 import { cure, remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
 import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { stressTested } from "./cures/rank.ts";
-import { pathOf } from "./overrides.ts";
 import { rejectionOf } from "./setting-changes/regression.ts";
 import { isRetry, settings } from "./setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "./setting-words.ts";

@@ -1,7 +1,7 @@
 import { timeOfDay } from "../result/clock-text.ts";
 import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
-import { durationText, wholeText } from "../result/number-text.ts";
+import { durationText, percentText, wholeText } from "../result/number-text.ts";
 import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts";
 import { isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
@@ -48,6 +48,14 @@ export interface Suspect {
   readonly faults: readonly number[];
   readonly incidents: readonly number[];
 }
+
+/** A suspect that is no fault. */
+export const suspectOf = (name: string, sets: Overrides): Suspect => ({
+  name,
+  sets,
+  faults: [],
+  incidents: [],
+});
 
 /**
  * Faults that are active within a period. Faults of one kind, or of one name, that begin and end together are one suspect.
@@ -118,7 +126,7 @@ export function partsUnderSuspicion(
     if (second !== undefined) {
       const both = [...sets, ...resizeOverrides(scenario, second, AMPLE * second.count)];
       const name = `${second === partitions ? "consumers" : lever.what} and ${second.what}`;
-      return [{ faults: [], incidents: [], name, isMore: true, sets: both }];
+      return [{ ...suspectOf(name, both), isMore: true }];
     }
     const exceeded = limitsExceededBy(scenario, lever, AMPLE * lever.count);
     const name =
@@ -126,7 +134,7 @@ export function partsUnderSuspicion(
         ? lever.what
         : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
     const limits = exceeded.map((to) => roomyLimit(scenario, to));
-    return [{ faults: [], incidents: [], name, isMore: true, sets: [...sets, ...limits] }];
+    return [{ ...suspectOf(name, [...sets, ...limits]), isMore: true }];
   });
 }
 
@@ -159,23 +167,23 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
       const takes = services[part]?.start.takes ?? 0;
       const name = `the ${durationText(takes)} that new servers of ${part} need to start`;
       const sets = [`services.${part}.start.takes=0s`];
-      return takes === 0 ? [] : [{ faults: [], incidents: [], name, sets, sinceMs: sinceMs(part) }];
+      return takes === 0 ? [] : [{ ...suspectOf(name, sets), sinceMs: sinceMs(part) }];
     },
   );
   const stopped = partsScaled(scenario, result, "stops").map((part) => {
     const name = `the autoscaler’s scale-down of ${part}`;
     // A calm period longer than the run, so that no server is stopped.
     const calm = `services.${part}.scaling.calm=${Math.ceil(scenario.run.to / 3_600_000) + 1}h`;
-    return { faults: [], incidents: [], name, sets: [calm], sinceMs: sinceMs(part) };
+    return { ...suspectOf(name, [calm]), sinceMs: sinceMs(part) };
   });
   const capped = cappedServices(scenario).map(({ name: part, max }) => {
     const name = `the maximum of ${max} servers of ${part}`;
     const sets = [`services.${part}.scaling.max=${AMPLE * max}`];
-    return { faults: [], incidents: [], name, sets, sinceMs: sinceMs(part) };
+    return { ...suspectOf(name, sets), sinceMs: sinceMs(part) };
   });
   const stopping = harmfulScaleDowns(scenario, result).map(({ name: part }) => {
     const name = `the rule that will stop servers of ${part}`;
-    return { faults: [], incidents: [], name, sets: [`services.${part}.scaling=null`] };
+    return suspectOf(name, [`services.${part}.scaling=null`]);
   });
   const isNew = ({ sets }: Suspect) => !stopped.some((other) => other.sets.join() === sets.join());
   return [...stopped, ...stopping.filter(isNew), ...capped, ...late];
@@ -185,12 +193,12 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
 export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
   ...shortTimeouts(scenario, result).map(({ from, to, timeout }) => {
     const name = `the time-out of ${durationText(timeout)} for calls from ${from} to ${to}`;
-    return { faults: [], incidents: [], name, sets: [`services.${from}.calls.${to}.timeout=null`] };
+    return suspectOf(name, [`services.${from}.calls.${to}.timeout=null`]);
   }),
   ...Object.entries(scenario.partners ?? {}).flatMap(([to, { timeout }]) => {
     const name = `the time-out of ${durationText(timeout)} for calls to ${to}`;
     const isShort = timeout <= TOO_SHORT * usualMs(scenario, to);
-    return isShort ? { faults: [], incidents: [], name, sets: [`partners.${to}.timeout=none`] } : [];
+    return isShort ? suspectOf(name, [`partners.${to}.timeout=none`]) : [];
   }),
 ];
 
@@ -199,73 +207,78 @@ export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): S
   connectionRefusers(result).map((to) => {
     const { maxConnections = 0 } = scenario.services?.[to] ?? {};
     const name = `the limit of ${wholeText(maxConnections)} connections to ${to}`;
-    return { faults: [], incidents: [], name, sets: [roomyLimit(scenario, to)] };
+    return suspectOf(name, [roomyLimit(scenario, to)]);
   });
 
 /** In queues whose messages were late: messages that fail at every attempt, and a customer whose messages all share a partition. */
-export const messagesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  [
-    ...queuesWithPoison(scenario, result).map(([queue]) => ({
-      name: `the messages in the queue ${queue} that always fail`,
-      sets: [`queues.${queue}.poison=0%`],
-    })),
-    ...[...queuesByName(scenario.queues)]
-      .filter(
-        ([name, { largest }]) =>
-          largest !== undefined &&
-          (lateQueues(result).some(({ queue }) => queue === name) || isGrowing(result, { load: { name } })),
-      )
-      .map(([queue]) => ({
-        name: `the hot partition of ${queue}`,
-        sets: [`queues.${queue}.largest=null`],
-      })),
-  ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
+export function messagesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const isBehind = (name: string) =>
+    lateQueues(result).some(({ queue }) => queue === name) || isGrowing(result, { load: { name } });
+  return [
+    ...queuesWithPoison(scenario, result).map(([queue]) =>
+      suspectOf(`the messages in the queue ${queue} that always fail`, [`queues.${queue}.poison=0%`]),
+    ),
+    ...[...queuesByName(scenario.queues)].flatMap(([queue, { largest }]) =>
+      largest !== undefined && isBehind(queue)
+        ? suspectOf(`the hot partition of ${queue}`, [`queues.${queue}.largest=null`])
+        : [],
+    ),
+  ];
+}
+
+/** What a queue loses even without a fault: messages on their way in, and acknowledgements, so that messages come again. */
+export const queueLossesUnderSuspicion = ({ queues }: Scenario, { books = {} }: Result): Suspect[] =>
+  [...queuesByName(queues)].flatMap(([queue, { loss, ackLoss }]) => {
+    const { missing = 0, writtenTwice = 0 } = books[queue] ?? {};
+    const lost = (what: string, share: number, key: string) =>
+      suspectOf(`the loss of ${percentText(share)} of the ${what} of ${queue}`, [
+        `queues.${queue}.${key}=0%`,
+      ]);
+    return [
+      ...(loss > 0 && missing > 0 ? [lost("messages", loss, "loss")] : []),
+      ...(ackLoss > 0 && writtenTwice > 0 ? [lost("acknowledgements", ackLoss, "ackLoss")] : []),
+    ];
+  });
 
 /** Times that were too short: a visibility time-out that repeated messages, and a hold that expired before users paid. */
-export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  [
-    ...[...queuesByName(scenario.queues)].flatMap(([queue, { visibilityTimeout: ms }]) =>
-      ms === undefined || (result.books?.[queue]?.writtenTwice ?? 0) === 0
-        ? []
-        : {
-            name: `the visibility time-out of ${durationText(ms)} of ${queue}`,
-            sets: [`queues.${queue}.visibilityTimeout=null`],
-          },
-    ),
-    ...shortHolds(scenario, result).map(({ item, hold }) => ({
-      name: `the limit of ${durationText(hold)} on holds of ${item}`,
-      sets: [`items.${item}.hold=null`],
-    })),
-  ].map((suspect) => ({ faults: [], incidents: [], ...suspect }));
+export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
+  ...[...queuesByName(scenario.queues)].flatMap(([queue, { visibilityTimeout: ms }]) =>
+    ms === undefined || (result.books?.[queue]?.writtenTwice ?? 0) === 0
+      ? []
+      : suspectOf(`the visibility time-out of ${durationText(ms)} of ${queue}`, [
+          `queues.${queue}.visibilityTimeout=null`,
+        ]),
+  ),
+  ...shortHolds(scenario, result).map(({ item, hold }) =>
+    suspectOf(`the limit of ${durationText(hold)} on holds of ${item}`, [`items.${item}.hold=null`]),
+  ),
+];
 
 /** Scaling rules that did not see an overload, because waiting threads use no cores. */
 export const idleRulesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  idleScalingRules(scenario, result).map((name) => ({
-    ...{ faults: [], incidents: [], sets: [`services.${name}.scaling.by=threads`] },
-    name: `the scaling of ${name} by its cores instead of its threads`,
-  }));
+  idleScalingRules(scenario, result).map((name) =>
+    suspectOf(`the scaling of ${name} by its cores instead of its threads`, [
+      `services.${name}.scaling.by=threads`,
+    ]),
+  );
 
 /** Queues before services that were too short for bursts of calls. */
 export const shortQueuesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  shortQueues(scenario, result).map(({ name, queue, longer }) => ({
-    ...{ faults: [], incidents: [], sets: [`services.${name}.queue=${longer}`] },
-    name: `the limit of ${wholeText(queue)} waiting calls at each server of ${name}`,
-  }));
+  shortQueues(scenario, result).map(({ name, queue, longer }) =>
+    suspectOf(`the limit of ${wholeText(queue)} waiting calls at each server of ${name}`, [
+      `services.${name}.queue=${longer}`,
+    ]),
+  );
 
 /** Hedged calls that added to the load. */
 export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  costlyHedges(scenario, result).map(({ name, sets }) => ({
-    faults: [],
-    incidents: [],
-    name: `the ${name}`,
-    sets,
-  }));
+  costlyHedges(scenario, result).map(({ name, sets }) => suspectOf(`the ${name}`, sets));
 
 /** CPU limits that made servers stand still. */
 export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   cpuLimitChanges(scenario, result).map(({ sets }) => {
     const name = `the CPU limit of ${sets[0]?.split(".")[1]}`;
-    return { faults: [], incidents: [], name, sets };
+    return suspectOf(name, sets);
   });
 
 function nameOf(faults: readonly Fault[]): string {

@@ -13,7 +13,7 @@ import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { rate } from "../scenario/units/unit.ts";
-import type { Suspect } from "./suspects.ts";
+import { type Suspect, suspectOf } from "./suspects.ts";
 
 /** Traffic during a smaller share of the run is a burst or a job. */
 const SHORT = 0.5;
@@ -39,7 +39,7 @@ export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspe
       parts.length > 0 &&
       curve.closed === undefined &&
       !parts.some((part) => isUsual(part) || part.called !== undefined || isLongIn(clock)(part)) &&
-      hasOtherVictims(result, name, Math.min(...parts.map((part) => part.fromMs)));
+      harmsEarlierTraffic(result, name, Math.min(...parts.map((part) => part.fromMs)));
     const bursts = usual === 0 ? [] : parts.filter((part) => !isUsual(part));
     return [
       ...(isAside || isExtra ? [{ ...suspectOf(`the “${name}” requests`, all), isBurst: !isAside }] : []),
@@ -66,13 +66,13 @@ export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspe
 }
 
 /** Whether requests or messages suffered of a kind that was there before these requests began. Requests are no cause of their own failure. */
-function hasOtherVictims(result: Result, name: string, sinceMs: number): boolean {
+function harmsEarlierTraffic(result: Result, name: string, sinceMs: number): boolean {
   const { series, scale } = result;
   const beganBefore = (counts: readonly (number | null)[] = [], windowMs: number) =>
     counts.slice(0, Math.floor((sinceMs - series.fromMs) / windowMs)).some(Boolean);
+  const slowSteps = slowAnswers(result).map(({ step }) => step);
   const isHarmed = (step: Step) =>
-    unansweredRequests(result, step).value >= REPORTED_MIN * scale.k ||
-    slowAnswers(result).some((slow) => slow.step === step);
+    unansweredRequests(result, step).value >= REPORTED_MIN * scale.k || slowSteps.includes(step);
   return (
     stepsOf(result).some(
       (step) =>
@@ -90,9 +90,10 @@ const RARE = 10;
 /** Rare requests that usually take longer than a missed goal on the latency of frequent ones allows. These may have waited for the same core. */
 export function longRequestsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
   const { totals } = result;
+  const [slow, { ofWork }] = [slowAnswers(result), timesNeeded(scenario, meanMs)];
   return curvesSeen(scenario, totals).flatMap(([name, curve]) => {
-    const workMs = timesNeeded(scenario, meanMs).ofWork(scenario.requests?.[name]?.does ?? []);
-    const isInTheWay = slowAnswers(result).some(
+    const workMs = ofWork(scenario.requests?.[name]?.does ?? []);
+    const isInTheWay = slow.some(
       ({ step, limitMs }) =>
         workMs > limitMs.value && totals[step].offered > RARE * (totals[name]?.offered ?? 0),
     );
@@ -167,7 +168,3 @@ export const trafficPartsOf = ({ background, rounds }: TrafficCurve): TrafficPar
     ...{ rate: Math.max(...frames.map(({ rate }) => rate)), path: `rounds.${i}.frames=${NOTHING}` },
   })),
 ];
-
-const suspectOf = (name: string, sets: readonly string[]): Suspect => ({
-  ...{ name, sets, faults: [], incidents: [] },
-});

@@ -142,11 +142,11 @@ async function otherTriesOfRun(
 }
 
 /** A larger size may spare all requests, whatever caused the load, so it counts only if it helps messages alone, or nothing else was found. */
-const singleChanges = ({ own, without, suspects }: Why, isHelpless: boolean): Without[] =>
+const singleChanges = ({ own, without, suspects }: Why, hasNoOtherCause: boolean): Without[] =>
   without.filter(
     ({ suspects: [first = -1, ...more], outcome }) =>
       more.length === 0 &&
-      (isHelpless || !suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
+      (hasNoOtherCause || !suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
   );
 
 /** Names of more words need a comma between them. */

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { LONG_MS } from "./loss-windows.ts";
+import { LONG_MS, windowsWithLosses } from "./loss-windows.ts";
 import { pathText, plus, type SourcedNumber, sumAt } from "./message.ts";
 import type { People } from "./people.ts";
 import { scenarioList, textMember } from "./resolved.ts";
@@ -19,7 +19,9 @@ export function peopleOf(result: Result): People {
   const twice = repeatedMessages(result).value;
   const messages = sumAt(result, "books", "*", "owed").value;
   const tooSlow = latencyLimits(result).map(({ id, count }) => [id, count.value] as const);
+  const lostUntilMs = windowsWithLosses(result).at(-1)?.toMs;
   return {
+    ...(lostUntilMs !== undefined && { lostUntilMs }),
     ...(tooSlow.length > 0 && { tooSlow: Object.fromEntries(tooSlow) }),
     ...(messages > 0 && { messages }),
     ...(twice > 0 && { twice }),

@@ -23,13 +23,15 @@ export const peopleSchema = z.strictObject({
   twice: count.optional(),
   /** Messages of all queues; absent without any, and in older results. */
   messages: count.optional(),
+  /** The end of the last 10 s with many unanswered requests; absent without any, and in older results [ms]. */
+  lostUntilMs: z.number().optional(),
 });
 
 export type People = z.infer<typeof peopleSchema>;
 /** The counts by step or queue. */
 export type CountByName = Exclude<
   keyof People,
-  "tooSlow" | "degraded" | "sold" | "missing" | "twice" | "messages"
+  "tooSlow" | "degraded" | "sold" | "missing" | "twice" | "messages" | "lostUntilMs"
 >;
 
 /** How users fared in a run with a change and another seed, and in the unchanged run with that seed; older results lack the seed and the latter. */

@@ -35,6 +35,7 @@ export const rerunSchema = z.strictObject({
   missing: peopleSchema.shape.missing,
   twice: peopleSchema.shape.twice,
   messages: peopleSchema.shape.messages,
+  lostUntilMs: peopleSchema.shape.lostUntilMs,
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** Answered, degraded and unanswered requests by step, in each `stepWindowMs` of the run. Only for charts; older results lack `degraded`. */

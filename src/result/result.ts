@@ -530,6 +530,7 @@ const event = z.strictObject({
     "unmask",
     "join",
     "scale",
+    "scaleMissed",
     "probe",
     "detect",
     "clear",

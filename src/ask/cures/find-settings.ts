@@ -1,3 +1,4 @@
+import { pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { billOf } from "../../scenario/bill.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
@@ -5,7 +6,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { finestFor } from "../coarse-scale.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { type Overrides, pathOf } from "../overrides.ts";
+import type { Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import {

@@ -1,12 +1,13 @@
 import { sum } from "d3-array";
 import { isWithin } from "../../result/findings/causes.ts";
+import { pathOf } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { withUnluckySeed } from "../doubts.ts";
 import { harderTrouble } from "../harder-trouble.ts";
 import { reducedHarms, type TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, pathOf } from "../overrides.ts";
+import { mergeOverrides } from "../overrides.ts";
 import { NEARLY } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
@@ -76,11 +77,15 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
   return cures.sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
 }
 
+/** Whether a cure changes the same keys as another one, and meets no further goal. */
+const isVariantOf = (cure: Found["cure"], other: Found["cure"]): boolean =>
+  cure.set.map(pathOf).join() === other.set.map(pathOf).join() &&
+  cure.goals.every((goal) => other.goals.includes(goal));
+
 /** Whether a cure only gives the sizes of an earlier cure other values, and gains nothing. Fewer servers would save money. */
 const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
   way?.levers.every(({ size }) => size.price === undefined) === true &&
-  cure.set.map(pathOf).join() === earlier.cure.set.map(pathOf).join() &&
-  cure.goals.every((goal) => earlier.cure.goals.includes(goal)) &&
+  isVariantOf(cure, earlier.cure) &&
   reducedHarms(earlier.outcome, outcome).length === 0;
 
 /** Whether a cure gives the settings of another one values that do more, or as much without a condition. A reader would take the two for different settings. */
@@ -88,8 +93,7 @@ const isBetterValue = (better: Found, { cure, way }: Found): boolean =>
   way === undefined &&
   better.way === undefined &&
   [undefined, cure.condition].includes(better.cure.condition) &&
-  better.cure.set.map(pathOf).join() === cure.set.map(pathOf).join() &&
-  cure.goals.every((goal) => better.cure.goals.includes(goal)) &&
+  isVariantOf(cure, better.cure) &&
   (better.cure.unanswered < cure.unanswered ||
     (better.cure.unanswered === cure.unanswered && better.cure.condition !== cure.condition));
 

@@ -4,6 +4,7 @@ import { hasRetries } from "../../result/findings/caveat.ts";
 import { areManyRequests } from "../../result/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { plus, sumAt } from "../../result/message.ts";
+import { pathOf } from "../../result/override-path.ts";
 import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
 import { CROWDED } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
@@ -16,9 +17,9 @@ import { harmsQuietDay } from "../cures/quiet-day.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { type Overrides, pathOf } from "../overrides.ts";
+import type { Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
-import { trulyBrokenGoals } from "../setting-changes/regression.ts";
+import { regressedGoals } from "../setting-changes/regression.ts";
 import type { Trials } from "../trials.ts";
 import {
   type CheckedLimit,
@@ -256,6 +257,6 @@ async function helpfulRemedies(
 async function isHarmful(trials: Trials, { sets }: Remedy): Promise<boolean> {
   const { k } = trials.setup.window;
   const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
-  if (before !== undefined && after !== undefined && trulyBrokenGoals(before, after).length > 0) return true;
+  if (before !== undefined && after !== undefined && regressedGoals(before, after).length > 0) return true;
   return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, sets, k);
 }

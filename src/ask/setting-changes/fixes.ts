@@ -1,7 +1,8 @@
 import { sum } from "d3-array";
+import { pathOf } from "../../result/override-path.ts";
 import { fewest } from "../causes.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, type Overrides, pathOf } from "../overrides.ts";
+import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
 import type { SettingChange } from "./change.ts";
@@ -135,11 +136,11 @@ function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
 export const conditionsOf = ({ changes }: Pick<SettingFix, "changes">): string[] =>
   changes.flatMap(({ condition }) => condition ?? []);
 
-/** Changes in words. Each may have an "and" of its own. */
-export const changesText = (changes: readonly Pick<SettingChange, "what">[]): string =>
-  changes
-    .map(({ what }) => what)
-    .join(changes.some(({ what }) => what.includes(", and ")) ? "; and " : ", and ");
+/** Changes in words: "A, and B", or "A; B; and C". Each may be such a list itself, and nested lists are hard to read. */
+export function changesText(changes: readonly Pick<SettingChange, "what">[]): string {
+  const each = changes.flatMap(({ what }) => what.split(/, and |; (?:and )?/));
+  return each.length < 3 ? each.join(", and ") : `${each.slice(0, -1).join("; ")}; and ${each.at(-1)}`;
+}
 
 const sharesPath = (one: SettingChange, other: SettingChange): boolean =>
   one.sets.some((set) => other.sets.map(pathOf).includes(pathOf(set)));

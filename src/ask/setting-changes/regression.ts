@@ -16,7 +16,7 @@ function regressionOf(
 ): string | undefined {
   const { k } = before.trial;
   const spared = before.people("unanswered") - after.people("unanswered");
-  const broken = trulyBrokenGoals(before, after);
+  const broken = regressedGoals(before, after);
   if (broken.length > 0) return `misses ${goalsText(broken)}`;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
   const sells = after.totalOf("sold");
@@ -46,7 +46,7 @@ function regressionOf(
 }
 
 /** Goals that a change breaks, without those that were met only because requests or messages were lost. */
-export const trulyBrokenGoals = (before: TrialOutcome, after: TrialOutcome): string[] =>
+export const regressedGoals = (before: TrialOutcome, after: TrialOutcome): string[] =>
   brokenGoals(before, after).filter(
     (goal) => !isMetByOutage(before, after, goal) && !isMetByLosses(before, after, goal),
   );

@@ -78,7 +78,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     const { ScenarioFiles } = await import("../../fit/fitted-files.ts");
     const { playWith, MissingMeasurementError } = await import("../../fit/play.ts");
     const { asMeasured } = await import("../../fit/traffic.ts");
-    const { pathOf } = await import("../../ask/overrides.ts");
+    const { pathOf } = await import("../../result/override-path.ts");
     const { clockText } = await import("../../result/clock-text.ts");
     const version = buildVersion();
     const saved = files.map((path) => basename(path)).join(" and ");

@@ -7,6 +7,7 @@ export type TimelineKind =
   | "unmask"
   | "join"
   | "scale"
+  | "scaleMissed"
   | "detect"
   | "clear"
   | "probe"

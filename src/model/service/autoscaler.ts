@@ -50,6 +50,7 @@ export class Autoscaler {
   private enough: { atMs: number; count: number }[];
   /** Servers added at the latest checks. */
   private added: { atMs: number; count: number }[] = [];
+  private hasMissed = false;
   private readonly handler: number;
 
   constructor(options: Autoscaler["options"]) {
@@ -75,7 +76,10 @@ export class Autoscaler {
     const calm = Math.max(...this.enough.map((check) => check.count));
     const isLimited = terms.request !== undefined && add === undefined;
     const wanted = isLimited ? (count > before ? this.limitGrowth(count) : Math.min(before, calm)) : calm;
-    if (wanted === before) return;
+    if (wanted === before) {
+      this.reportMissedOverload(inUse, running);
+      return;
+    }
     fleet.resize(wanted);
     const more = wanted - before;
     // The utilisation that the series show leaves out servers that are still starting, but these may be the reason to stop others.
@@ -88,6 +92,23 @@ export class Autoscaler {
       : `${share} % of its ${terms.request === undefined ? "" : "requested "}${terms.by} in use`;
     const text = `${change}: ${reason}`;
     sink?.({ atMs: sim.now, kind: "scale", part: name, text });
+  }
+
+  /**
+   * Reports once that the servers in use are above the target, while lost ones keep the mean of all below it.
+   *
+   * @param needed servers that the load would keep at the target
+   * @param running mean number of servers that got requests
+   */
+  private reportMissedOverload(needed: number, running: number): void {
+    const { sim, fleet, terms, name, sink } = this.options;
+    const hasRoom = fleet.size < terms.max && fleet.serving === fleet.size;
+    const isMissed = hasRoom && Math.round(running) < fleet.size && needed > (1 + TOLERANCE) * running;
+    if (isMissed && !this.hasMissed) {
+      const text = "starts no server, because servers that are out of use count as idle";
+      sink?.({ atMs: sim.now, kind: "scaleMissed", part: name, text });
+    }
+    this.hasMissed ||= isMissed;
   }
 
   /** The number of servers that Kubernetes starts at once if it needs `wanted`. */

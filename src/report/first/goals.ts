@@ -52,10 +52,12 @@ export function goals(
   if (all.length === 0) return null;
   const missed = all.filter(({ goal }) => goal.isKept === false);
   const open = all.filter(({ goal }) => goal.isKept === null);
-  const kept = all.filter(({ goal }) => goal.isKept === true).sort((a, b) => (b.used ?? 0) - (a.used ?? 0));
-  const near = missed.length === 0 && open.length === 0 ? kept.splice(0, NEAREST) : [];
+  const met = all.filter(({ goal }) => goal.isKept === true).sort((a, b) => (b.used ?? 0) - (a.used ?? 0));
+  const lucky = met.filter(({ goal }) => result.missedByChance?.goals.includes(goal.id));
+  const kept = met.filter((one) => !lucky.includes(one));
+  const near = missed.length + open.length + lucky.length === 0 ? kept.splice(0, NEAREST) : [];
   return html`<section id="goals" aria-labelledby="goals-title"><h2 id="goals-title">${sentence(heading(result, missed.length, all.length))}</h2>
-${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "One run cannot tell" : "No verdict"}</h3>${list(result, open)}`}${list(result, near)}${rest(result, kept, near.length > 0)}${switchedOff(result)}</section>`;
+${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "One run cannot tell" : "No verdict"}</h3>${list(result, open)}`}${lucky.length === 0 ? null : html`<h3>Met in this run, but missed with other random numbers</h3>${list(result, lucky)}`}${list(result, near)}${rest(result, kept, near.length + lucky.length > 0)}${switchedOff(result)}</section>`;
 }
 
 /** Names the goals that the scenario switches off, because "all goals met" does not cover them. */

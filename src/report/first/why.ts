@@ -116,7 +116,7 @@ export function why(
   const isOfFirst = rows.some(({ comparison }) => comparison.effect !== "none" && !comparison.isConfirmed);
   const isOnlyFix = findings.filter(({ kind }) => kind === "remedy").length === 1;
   const rest = findings
-    .filter(({ question, kind }) => question === "sure" || (question === "help" && kind !== "remedy"))
+    .filter(({ question, kind }) => kind === "certainty" || (question === "help" && kind !== "remedy"))
     // No run confirms a standby.
     .sort((a, b) => Number(b.question === "sure") - Number(a.question === "sure"))
     .map((finding) =>

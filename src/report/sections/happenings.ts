@@ -16,6 +16,7 @@ const EVENT_WORDS: Readonly<Record<TimelineEvent["kind"], string>> = {
   unmask: "unmask",
   join: "set joins",
   scale: "scaled",
+  scaleMissed: "not scaled",
   probe: "probe",
   detect: "detected",
   clear: "cleared",

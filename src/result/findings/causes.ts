@@ -10,6 +10,7 @@ import { listText } from "../listed.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
 import { EXPLAINED } from "../losses.ts";
 import { countAt, plainText, type Sentence } from "../message.ts";
+import { pathOf } from "../override-path.ts";
 import { losesMessages, peopleOf } from "../people-of.ts";
 import type { Rerun } from "../reruns.ts";
 import { scenarioList, textMember } from "../resolved.ts";
@@ -34,7 +35,7 @@ import { comparisonOf, type Finding, type FindingOf } from "./finding.ts";
 import { endOfFault, harmAtTimeOf } from "./harm-at-time.ts";
 import { requestFindings } from "./harms.ts";
 import { requests, windowAt } from "./moments/moment.ts";
-import { endBeforeOutage, endOfRushes, isOutlasted } from "./outlasted.ts";
+import { endBeforeOutage, endOfRushes, isOutlasted, recoveryIn } from "./outlasted.ts";
 import { shortageText } from "./shortage.ts";
 import { slowAnswers } from "./slow-answers.ts";
 
@@ -98,7 +99,8 @@ export function causes(result: Result): Finding[] {
     tooSmall(
       result,
       helping.filter(
-        (size) => size.isSize && isOfMessages(size.comparison) === areMessages && !isOutdone(result, size),
+        (size) =>
+          size.isSize && isOfMessages(size.comparison) === areMessages && !isOtherSizeEnough(result, size),
       ),
       changes.filter((change) => mainSizeOf(change) === undefined),
     ),
@@ -261,7 +263,7 @@ function tooSmall(result: Result, all: readonly Tried[], changes: readonly Tried
 }
 
 /** Ten times a size that leaves much harm and meets no goal is not what was lacking, if a fix meets the goals with other sizes alone. */
-const isOutdone = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried): boolean =>
+const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried): boolean =>
   goals.length === 0 &&
   !leavesLittle(comparison) &&
   cures.some(
@@ -269,7 +271,7 @@ const isOutdone = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried):
       cure.more.length > 0 &&
       cure.goals.length > 0 &&
       cure.missed?.length === 0 &&
-      !cure.set.some((set) => rerun.set.some((other) => other.split("=")[0] === set.split("=")[0])),
+      !cure.set.some((set) => rerun.set.some((other) => pathOf(other) === pathOf(set))),
   );
 
 /** A reader cannot guess that a burst ran into the quota of a partner, so the quota is a cause, too. */
@@ -407,7 +409,7 @@ function withoutParts(changes: readonly Tried[]): Tried[] {
 
 function causeOf(
   result: Result,
-  { rerun, comparison, groups, goals }: Tried,
+  { rerun, at, comparison, groups, goals }: Tried,
   tried: readonly Tried[],
   hasOthers: boolean,
 ): FindingOf<"cause"> {
@@ -455,6 +457,8 @@ function causeOf(
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause, ...(called && { called }) }),
     missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun).filter(isItsOwn),
+    recoveredMs:
+      comparison.measure === "unanswered" && isMinor(comparison, goals) ? recoveryIn(result, at) : undefined,
     isList,
     isEachEnough: isEachTried && !isByChance && largest.every(isHarmBack),
     isAmbiguous:
@@ -467,12 +471,15 @@ function causeOf(
 function splitOf(result: Result, whole: Tried, changes: readonly Tried[]) {
   const parts = changes.filter(({ rerun }) => isWithin(rerun, whole.rerun));
   const main = greatest(parts, ({ at }) => savedLike(result, at, whole.comparison));
-  if (main === undefined || !isSingle(main)) return undefined;
+  // A group is the main part only if it saves as much as the whole, which then differs in its goals.
+  if (main === undefined || !(isSingle(main) || savedBy(main.comparison) === savedBy(whole.comparison)))
+    return undefined;
   const rest = whole.groups.filter((group) => !main.groups.includes(group));
   const areFaults = whole.rerun.set.every((set) => main.rerun.set.includes(set) || set.startsWith("faults."));
   const others = parts.filter((part) => part !== main);
   const weight = weightOf(whole.comparison) - weightOf(main.comparison);
-  const isLess = weight > 0 && weight < weightOf(main.comparison);
+  const isMore = weight > 0 || (weight === 0 && whole.goals.length > main.goals.length);
+  const isLess = isMore && weight < weightOf(main.comparison);
   return rest.length > 0 && areFaults && isLess && others.every(({ goals }) => goals.length === 0)
     ? { weight, rest, main, others }
     : undefined;

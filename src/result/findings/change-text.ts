@@ -26,9 +26,9 @@ import { hasPackets } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { neverReturn } from "./blocked-threads.ts";
 import { caveatsOf } from "./caveat.ts";
-import { type Comparison, isMinor, isRefuted, recounted } from "./comparison.ts";
+import { type Comparison, isRefuted, recounted } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
-import type { FindingOf } from "./finding.ts";
+import { type FindingOf, isMinorCause } from "./finding.ts";
 import type { Change } from "./run-pair.ts";
 import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 
@@ -114,7 +114,7 @@ function alsoText(
   const answered = fewerLost && outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" });
   const gain = [
     ...(answered === undefined ? [] : [msg`Also, ${answered}.`]),
-    ...repeatedText(result, comparison),
+    ...otherRecordsText(result, comparison),
     ...verdicts,
   ];
   if (stillLost === undefined) return gain;
@@ -125,16 +125,17 @@ function alsoText(
   return [...gain, msg`But ${is} messages would have been missing at the end instead of ${was}.`];
 }
 
-/** Two changes that save the same late messages may differ in repeated ones, and so in a goal on wrong records. */
-function repeatedText(result: Result, { repeated }: Pick<Comparison, "repeated">): Sentence[] {
+/** A goal on wrong records counts both missing and repeated messages, so one of these counts does not explain its verdict. */
+function otherRecordsText(result: Result, { otherRecords }: Pick<Comparison, "otherRecords">): Sentence[] {
   const isJudged = result.goals?.some(
     (goal) => goal.isKept === false && figureOfGoal(result, goal) === "wrongRecords",
   );
-  if (repeated === undefined || !isJudged) return [];
-  const { after } = repeated;
+  if (otherRecords === undefined || !isJudged) return [];
+  const { after, measure } = otherRecords;
+  const how = measure === "twice" ? "handled twice" : "missing at the end";
   return after.value === 0
-    ? [["Also, no messages would have been handled twice."]]
-    : [msg`${count(after)} ${inNumber(after, ["messages"])} would still have been handled twice.`];
+    ? [[`Also, no messages would have been ${how}.`]]
+    : [msg`${count(after)} ${inNumber(after, ["messages"])} would still have been ${how}.`];
 }
 
 function stillMissingText(after: SourcedNumber, late: SourcedNumber): Sentence {
@@ -205,7 +206,7 @@ export function outcomeAndGoals(
     (measure === "unanswered"
       ? lateQueues(result).length === 0
       : unansweredRequests(result).value < REPORTED_MIN);
-  const meets = isObvious || isOnlyTrigger(comparison) ? [] : verdict(met);
+  const meets = isObvious || (!isLarger && isOnlyTrigger(comparison)) ? [] : verdict(met);
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
@@ -240,7 +241,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
   if (finding.rest !== undefined)
     return finding.rest.beside === undefined
-      ? msg`Second cause: ${finding.rest.what}. Without both ${faults.length > 1 ? "faults" : "causes"}, ${then}`
+      ? msg`Second cause: ${finding.rest.what}. Without both ${without.set.every((set) => set.startsWith("faults.")) ? "faults" : "causes"}, ${then}`
       : msg`${finding.rest.areSeveral ? "Other causes" : "Another cause"}: ${finding.rest.what}. Without ${finding.rest.areSeveral ? "them" : "that"} and without ${finding.rest.beside}, ${then}`;
   if (finding.whole !== undefined)
     return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.length > 0 ? "may not be" : "is not"} enough for ${{ name: goalsText(finding.whole.goals) }}${without.after.value === 0 ? ", although" : ":"} ${then}`;
@@ -252,7 +253,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
       : "that";
   return joined(
     [
-      msg`${isMinor(without, goals) ? "Minor cause" : "Cause"}: ${named}. Without ${them}, ${then}`,
+      msg`${isMinorCause(finding) ? "Minor cause" : "Cause"}: ${named}. Without ${them}, ${then}`,
       ...contextText(result, finding),
       ...lastingText(result, finding),
     ],
@@ -281,7 +282,12 @@ export function contextText(
 }
 
 /** No sentence if the outage began during its cause, and ended with it. */
-export function lastingText(result: Result, { overMs, afterMs, faults }: FindingOf<"cause">): Sentence[] {
+export function lastingText(
+  result: Result,
+  { overMs, recoveredMs, afterMs, faults }: FindingOf<"cause">,
+): Sentence[] {
+  if (recoveredMs !== undefined)
+    return [msg`The outage would then have ended by ${withTimeText(result, recoveredMs)}.`];
   if (overMs !== undefined)
     return [
       msg`The ${faults.length > 1 ? "last fault" : faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,

@@ -22,6 +22,8 @@ import { lossWeight, SLOW_WEIGHT, slowAnswers } from "./slow-answers.ts";
 const ALIKE = 0.5;
 /** A change is told by lost messages if it saves this many times as many of them as of late and lost ones together. */
 const LOST_FIRST = 2;
+/** A change trades slow answers for lost requests if it loses more than this share of the answers that it speeds up. */
+const TRADED = 0.1;
 
 /**
  * What two runs are compared by: unanswered requests, answered ones, late messages, lost or repeated ones, or slow or degraded answers. Clients that wait for their answers send more
@@ -66,8 +68,8 @@ export interface Comparison extends Change {
   readonly moreLost?: Change;
   /** Messages that still never arrive, if the change is told by late and missing ones, and hardly saves any of these. */
   readonly stillLost?: Change;
-  /** Messages that are handled twice, if the run has many, and the change is told by late or missing ones. */
-  readonly repeated?: Change;
+  /** The other wrong records of the run: repeated messages if the change is told by late or missing ones, and missing ones if by repeated ones. */
+  readonly otherRecords?: Change & { readonly measure: Measure };
   /** The only queue whose late and missing messages the change saves, if other queues have some, too. */
   readonly inQueue?: Pick<Change, "before" | "after"> & { readonly queue: string };
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
@@ -303,11 +305,14 @@ function compare(
   const isShedding = kept.length < steps.length;
   // A request without an answer is not slow, so a change that loses more requests is not told by slow answers.
   const faster = ((isShedding ? ofKept : requests).effect === "worse" ? [] : slowAnswers(result))
-    .filter(
-      ({ step }) => steps.includes(step) && !runs.isNotablyMore(runs.change(runs.lostOf([step]), "fewer")),
-    )
+    .filter(({ step }) => steps.includes(step))
     .flatMap((limit) => isOf(limit.count, after.tooSlow(limit.id), "slow").map((one) => ({ ...one, limit })))
-    .filter(({ effect }) => effect === "better");
+    .filter((one) => {
+      const lost = runs.change(runs.lostOf([one.limit.step]), "fewer");
+      const isTraded =
+        runs.isNotablyMore(lost) && lost.after.value - lost.before.value > TRADED * savedBy(one);
+      return one.effect === "better" && !isTraded;
+    });
   const lostOrLate = Math.max(unanswered.before.value, before.late?.value ?? 0);
   // A change that ends most losses, and hardly any slow answers, would seem to be no cause if these were counted.
   const isMainlyOfLosses =
@@ -372,14 +377,13 @@ function compare(
   const gain = Math.abs(told.after.value - told.before.value);
   const isOfLate = told.measure === "late" && told.effect === "better";
   const inQueue = isOfLate && !moreLost ? onlyQueueHelped(result, after, gain) : undefined;
-  const [repeated] = isOf(before.twice, after.twice, "twice").filter(
-    (one) =>
-      ["late", "missing"].includes(told.measure) &&
-      told.effect === "better" &&
-      one.before.value >= REPORTED_MIN * result.scale.k,
+  const repeated = isOf(before.twice, after.twice, "twice").find(
+    (one) => ["late", "missing"].includes(told.measure) && one.before.value >= REPORTED_MIN * result.scale.k,
   );
+  const otherRecords =
+    told.measure === "twice" ? missing.find((one) => one.before.value > 0 && one !== moreLost) : repeated;
   return {
-    ...(repeated && { repeated }),
+    ...(told.effect === "better" && otherRecords && { otherRecords }),
     ...(requests.measure === "unanswered" &&
       requests.effect === "none" &&
       steps.length === all.length &&

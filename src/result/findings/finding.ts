@@ -2,7 +2,7 @@ import type { FormattedNumber, Sentence, SourcedNumber } from "../message.ts";
 import type { Need } from "../parts/need.ts";
 import type { FaultHarm, Goal, Step } from "../result.ts";
 import type { Span } from "../span.ts";
-import type { Comparison } from "./comparison.ts";
+import { type Comparison, isMinor } from "./comparison.ts";
 import type { SlowAnswers } from "./slow-answers.ts";
 
 /** The questions that findings answer, in the order of every medium: what happened, why, what would help, how sure that is, and when each thing happened. */
@@ -189,6 +189,8 @@ export type Finding = {
       readonly isPartnerFirst?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
+      /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other harm is left. */
+      readonly recoveredMs?: SourcedNumber | undefined;
       /** The end of its only fault, if the outage began after it. */
       readonly afterMs?: SourcedNumber;
       /** Ids of goals that are missed without it, too, if it is told by messages or slow answers and meets no goal. */
@@ -329,6 +331,10 @@ export type Finding = {
 
 export type FindingOf<Kind extends Finding["kind"]> = Extract<Finding, { readonly kind: Kind }>;
 export type Moment = FindingOf<"moment">;
+
+/** A cause of few losses is not minor if it keeps the system from recovering. */
+export const isMinorCause = ({ without, goals, recoveredMs }: FindingOf<"cause">): boolean =>
+  isMinor(without, goals) && recoveredMs === undefined;
 
 /** The two runs behind a cause or a remedy. */
 export function comparisonOf(finding: Finding): Comparison | undefined {

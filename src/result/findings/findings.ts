@@ -2,8 +2,14 @@ import { group, min } from "d3-array";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { causes, goalsLeft } from "./causes.ts";
-import { isMinor as isMinorCause } from "./comparison.ts";
-import { comparisonOf, type Finding, type Moment, QUESTIONS, type Question } from "./finding.ts";
+import {
+  comparisonOf,
+  type Finding,
+  isMinorCause,
+  type Moment,
+  QUESTIONS,
+  type Question,
+} from "./finding.ts";
 import { harms } from "./harms.ts";
 import { moments } from "./moments/moments.ts";
 import { remedies } from "./remedies.ts";
@@ -56,7 +62,7 @@ const UNPROVEN: readonly Finding["kind"][] = ["during", "harmless"];
 
 /** Main causes come before minor causes. A size weighs only what other causes leave, which may be less than a minor cause weighs. */
 function rankOf(finding: Finding): number {
-  if (finding.kind === "cause") return isMinorCause(finding.without, finding.goals) ? -2 : -3;
+  if (finding.kind === "cause") return isMinorCause(finding) ? -2 : -3;
   return finding.kind === "tooSmall" ? -3 : UNPROVEN.indexOf(finding.kind);
 }
 
@@ -87,6 +93,7 @@ export function firstFindings(
       (MINOR.includes(finding.kind) && !isDegradedNews(finding)) ||
       (finding.kind === "cause" &&
         finding.goals.length === 0 &&
+        finding.recoveredMs === undefined &&
         (finding.weight < small || finding.without.doubt !== undefined));
     // Late messages of several queues must not hide unanswered requests.
     const isLost = ({ kind }: Finding) => Number(kind === "unanswered");

@@ -6,7 +6,7 @@ import type { Result } from "../result.ts";
 import { stepsOf } from "../steps.ts";
 import { isAfterTraffic } from "./finding-text.ts";
 import { endOfFault } from "./harm-at-time.ts";
-import { requestFindings } from "./harms.ts";
+import { hasLastingOutage, requestFindings } from "./harms.ts";
 
 /** Whether an outage began during a trouble, and still goes on at the end of the run, long after it. */
 export function isOutlasted(result: Result, sinceMs: number, overMs: number): boolean {
@@ -19,6 +19,14 @@ export function isOutlasted(result: Result, sinceMs: number, overMs: number): bo
     beganMs <= overMs + WINDOW_MS &&
     overMs + RECOVERY_MS <= result.clock.toMs
   );
+}
+
+/** When the losses of the rerun at this index ended, if that was long before the end, and the run itself never recovered. */
+export function recoveryIn(result: Result, at: number): SourcedNumber | undefined {
+  const { lostUntilMs = Number.POSITIVE_INFINITY } = result.reruns?.[at] ?? {};
+  return lostUntilMs + RECOVERY_MS <= result.clock.toMs && hasLastingOutage(result)
+    ? sumAt(result, "reruns", at, "lostUntilMs")
+    : undefined;
 }
 
 /** When the run's last rush ended; undefined unless a change leaves out only rushes. */

@@ -1,4 +1,5 @@
 import { partLabel } from "../first/words.ts";
+import { pathOf } from "../override-path.ts";
 import { bottlenecks, fullShards } from "../parts/bottlenecks.ts";
 import { inOwnWords, sizeAt, withName } from "../parts/kinds.ts";
 import { scenarioValue } from "../resolved.ts";
@@ -16,7 +17,7 @@ function hasIdleConsumers(result: Result, queue: string): boolean {
 
 /** What was too small, by the override that enlarged it: "too few servers of rows", "a saturated shard of store". */
 export function shortageText(result: Result, override: string): string | undefined {
-  const [path = ""] = override.split("=");
+  const path = pathOf(override);
   const more = sizeAt(path);
   if (more === undefined) return undefined;
   const { size, name } = more;

@@ -1,15 +1,16 @@
 import { expect, test } from "vitest";
+import { renderReport } from "../../../src/report/report.ts";
 import { hasNoHeadroom, headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { run } from "../../../src/run/run.ts";
 import { answerAbout } from "../../ask/every-question.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
-import { matching, sentencesOf } from "./claims-of.ts";
+import { matching, resultOf, sentencesOf } from "./claims-of.ts";
 
 const whole = (text: string, minutes: number): string =>
   `version: 1\nname: whole\ndefaults: neutral\nrun: {from: 2026-11-27 10:00, to: ${minutes}min}\n${text}`;
 
 test("A goal that only other seeds miss is told beside a goal that the run misses.", async () => {
-  const all = await sentencesOf(
+  const result = await resultOf(
     `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
 traffic:
   page: {background: [{from: 0s, to: 3min, rate: 100/s}]}
@@ -31,8 +32,13 @@ budgets:
   - {id: fast, figure: latency, step: page, max: 800ms}`,
     "to: 3min",
   );
+  const all = result.findings.map(({ text }: { text: string }) => text);
   expect(all).toContain("Goal missed: fast (1 of 2).");
   expect(all).toContainEqual(matching(/^Chance decides another goal: the scenario misses the goal “up” in /));
+  const page = renderReport(result);
+  expect(page.match(/Chance decides another goal/g)).toHaveLength(1);
+  expect(page).toMatch(/<h3>Met in this run, but missed with other random numbers<\/h3>.+<code>up<\/code>/);
+  expect(page).not.toContain("<summary>✓");
 });
 
 test("The cause of a collapse says if the system can also collapse without it.", async () => {

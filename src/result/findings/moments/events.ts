@@ -42,11 +42,11 @@ export function byHand(result: Result): Moment[] {
   });
 }
 
-/** Scaling events: the first start and stop of each service's servers, and the first ones after requests were lost. */
+/** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, and an overload that a rule missed. */
 export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
-  const groupOf = ({ atMs, part, text }: Event) =>
-    `${part} ${text.split(" ")[0]} ${trouble !== undefined && atMs >= trouble.atMs}`;
-  return firstEvents(result, ["scale"], groupOf).map(({ at, part, text }) =>
+  const groupOf = ({ atMs, kind, part, text }: Event) =>
+    `${kind} ${part} ${text.split(" ")[0]} ${trouble !== undefined && atMs >= trouble.atMs}`;
+  return firstEvents(result, ["scale", "scaleMissed"], groupOf).map(({ at, part, text }) =>
     moment(result, at, "hand", msg`Scaling rule: ${{ name: part }} ${{ name: text }}`),
   );
 }

@@ -178,7 +178,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
   [`${GOALS} would probably have been met`, (compared, list) => areGoals(compared, list, isWithin)],
   ["the system (would .+)", areVerdicts],
   [
-    "no (.+) would have (taken over [^,]+|been handled twice|been late)(?: or missing)?",
+    "no (.+) would have (taken over [^,]+|been handled twice|been late|been missing at the end)(?: or missing)?",
     (compared, who, verb) => {
       const count = countOf(compared.own, who, verb);
       return areCounts(compared, count, "0", String(count(compared.own)));
@@ -371,9 +371,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       isNear(count, ofBooks(changed, "missing")) || `${ofBooks(changed, "missing")} are missing`,
   ],
   [
-    `${COUNT} messages? would still have been handled twice`,
-    ({ own, changed }, count) =>
-      isNear(count, countOf(own, "", "been handled twice")(changed)) || "another number",
+    `${COUNT} messages? would still have (been handled twice|been missing at the end)`,
+    ({ own, changed }, count, verb) => isNear(count, countOf(own, "", verb)(changed)) || "another number",
   ],
   [
     "These messages would still have been missing at the end",
@@ -485,6 +484,14 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       );
       const { lost } = between(own, 0, msAt(own, time));
       return (isEnd === true && lost <= 0.1 * lostOf(own)) || `${lost} were lost before`;
+    },
+  ],
+  [
+    `The outage would then have ended by ${TIME}`,
+    ({ own, changed }, time) => {
+      const shareAfter = (run: Json, fromMs: number) => between(run, fromMs, run.clock.toMs).share;
+      const [was, is] = [shareAfter(own, own.clock.toMs - 10_000), shareAfter(changed, msAt(own, time))];
+      return (was > 0.01 && is < was / 5) || `${is} are lost after it, and ${was} at the end of the run`;
     },
   ],
   [

@@ -1,0 +1,83 @@
+import { greatest } from "d3-array";
+import { durationText, percentText } from "../result/number-text.ts";
+import type { Result } from "../result/result.ts";
+import type { Operation, WorkStep } from "../scenario/flow/operations.ts";
+import { meanMs, timesNeeded } from "../scenario/flow/times.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { kindsOfWork } from "../scenario/services/work.ts";
+import { duration } from "../scenario/units/unit.ts";
+import { type Suspect, suspectOf } from "./suspects.ts";
+
+/** Work is rare if at most this share of the calls need it. */
+const RARE = 0.1;
+/** Rare work is slow if it takes this many times as long as a usual call. */
+const SLOWER = 10;
+
+/** Work that few calls need, and that takes far longer than the rest. */
+interface SlowWork {
+  readonly share: number;
+  readonly ms: number;
+  /** The override that makes these calls as fast as the others. */
+  readonly set: string;
+}
+
+/** The rare calls to a service or partner that are far slower than the others. Averages hide them, but they decide percentiles and block cores. */
+export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const { services = {}, partners = {} } = scenario;
+  const ofServices = [...kindsOfWork(services)].map(([called, { service, work }]) => {
+    const path = ["services", service, "does", ...called.split("/").slice(1)].join(".");
+    const isCalled = (result.services?.[service]?.calls ?? 0) > 0;
+    return { called, slow: isCalled ? slowWorkOf(scenario, service, work, path) : [] };
+  });
+  const ofPartners = Object.entries(partners).map(([called, { serviceTime }]) => ({
+    called,
+    slow: slowPartsOf(serviceTime, `partners.${called}.serviceTime`),
+  }));
+  return [...ofServices, ...ofPartners].flatMap(({ called, slow }) =>
+    slow.map(({ share, ms, set }) =>
+      suspectOf(
+        `the slow tail of ${called} (${percentText(share)} of its calls take ${durationText(ms, 2)})`,
+        [set],
+      ),
+    ),
+  );
+}
+
+/** Rare steps with a `share`, and rare parts of the times of all steps. */
+function slowWorkOf(
+  scenario: Scenario,
+  service: string,
+  work: readonly WorkStep[],
+  path: string,
+): SlowWork[] {
+  const { ofWork } = timesNeeded(scenario, meanMs);
+  const isRare = ({ share = 1 }: WorkStep) => share > 0 && share <= RARE;
+  const usualMs = ofWork(
+    work.filter((step) => !isRare(step)),
+    service,
+  );
+  const timesOf = (operation: Operation, at: string) =>
+    (["logic", "wait"] as const).flatMap((verb) => slowPartsOf(operation[verb], `${at}.${verb}`));
+  return work.flatMap((step, i) => {
+    const { share = 1, does } = step;
+    const at = `${path}.${i}`;
+    if (isRare(step)) {
+      const ms = ofWork([{ ...step, share: 1 }], service);
+      return ms >= SLOWER * usualMs ? { share, ms: usualMs + ms, set: `${at}.share=0%` } : [];
+    }
+    const slow = does?.flatMap((operation, j) => timesOf(operation, `${at}.does.${j}`)) ?? timesOf(step, at);
+    return slow.map((part) => ({ ...part, share: share * part.share }));
+  });
+}
+
+/** The rare parts of a mixture that are far slower than its most frequent part. */
+function slowPartsOf(law: Operation["wait"], path: string): SlowWork[] {
+  if (law?.kind !== "mixture") return [];
+  const parts = law.parts.map(({ weight, of }) => ({ share: weight, ms: meanMs(of) }));
+  const usualMs = greatest(parts, ({ share }) => share)?.ms ?? 0;
+  return parts.flatMap((part, i) =>
+    part.share <= RARE && part.ms >= SLOWER * usualMs
+      ? { ...part, set: `${path}.mixture.${i}.of=${duration.print(usualMs)}` }
+      : [],
+  );
+}
