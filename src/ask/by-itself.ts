@@ -117,7 +117,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   // A fix is held to as many seeds as a run with that fix would be.
   const confirmed = async (cure: Cure): Promise<Cure> => {
     const found = await tried(cure, seedsFor(cure));
-    if (found === cure || cure.goals.length === 0) return found;
+    if (found === cure || cure.goals.length + (cure.closeGoals?.length ?? 0) === 0) return found;
     const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
     if (cure.caveat === undefined && !cure.closeGoals?.length && !first?.mayBeLucky) return found;
     const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));

@@ -27,7 +27,7 @@ import type { TrialOutcome } from "./outcome.ts";
 import { mergeOverrides } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
-import { type Range, settings } from "./setting-ranges.ts";
+import { type Range, riskyFindings, type Settings, settings } from "./setting-ranges.ts";
 import { betterValueText, rangesData, tunedChange } from "./setting-words.ts";
 import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
 import { MOST_ANSWERED_GOAL } from "./spared.ts";
@@ -46,7 +46,7 @@ export interface Cures {
   /** Timeouts, retries, pools and circuit breakers with better values. */
   readonly tuned: readonly Range[];
   /** Values that meet a goal, but are never advised: more or faster retries. */
-  readonly risky: readonly string[];
+  readonly risky: Settings["risky"];
   /** Goals that no change meets. */
   readonly left: readonly string[];
   /** If no change is enough: those that were tried, in words. */
@@ -61,11 +61,18 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, result, cures: all, tuned, risky, left, tried, untried, maybe } = await cure(trials, scenario);
   const cures = all.filter((found) => !all.some((other) => hasSmallerSize(other, found)));
   const missed = own.goalsThatAre("missed");
+  // More seeds may have refuted a fix, which then has no sentence.
+  const shown = cures.filter(
+    (found) => found.cure.standby === undefined && remedyOf(result, found).length > 0,
+  );
   const perhaps = [
     ...maybe.flatMap(({ goals }) => goals),
-    ...cures.flatMap(({ cure, outcome }) => (cure.standby === undefined ? outcome.goalsThatAre("edge") : [])),
+    ...shown.flatMap(({ cure, outcome }) => [
+      ...[...cure.goals, ...(cure.unconfirmedGoals ?? [])],
+      ...outcome.goalsThatAre("edge"),
+    ]),
   ];
-  const never = left.filter((goal) => !perhaps.includes(goal) && !own.isUnprovable(goal));
+  const never = missed.filter((goal) => !perhaps.includes(goal) && !own.isUnprovable(goal));
   const told = cures.map(({ cure }) => plainText(sizesText(cure.more)));
   const isUntold = (way: ResizeFix) => !told.includes(moreText(way));
   const findings: AnswerFinding[] = [
@@ -80,7 +87,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       } as const;
     }),
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
-    { kind: "risky", all: left.length > 0 ? risky : [] },
+    ...riskyFindings(risky, left),
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
     ...undecidedIn(own),
@@ -94,12 +101,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   return {
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    tries: [
-      { what: "as it was", outcome: own },
-      ...cures
-        .filter((found) => found.cure.standby === undefined && remedyOf(result, found).length > 0)
-        .map(tryOf),
-    ],
+    tries: [{ what: "as it was", outcome: own }, ...shown.map(tryOf)],
     more: {
       ...(untried.length === 0 ? {} : { untried: [...untried] }),
       ...(tuned.length === 0 ? {} : { settings: rangesData(tuned) }),
@@ -183,7 +185,7 @@ export async function cure(
   const standbysFor = await standbyAdvice(search, result);
   const untried: string[] = [];
   let tuned: readonly Range[] = [];
-  let risky: readonly string[] = [];
+  let risky: Settings["risky"] = [];
   const steps = [
     {
       what: "rules, limits and smaller answers",

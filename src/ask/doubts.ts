@@ -1,4 +1,4 @@
-import { groups } from "d3-array";
+import { groups, mean } from "d3-array";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Cure } from "../result/cures.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
@@ -77,23 +77,24 @@ export async function withUnluckySeed(
 ): Promise<{ readonly cure: Cure; readonly outcome: TrialOutcome } | undefined> {
   const { k } = trials.setup.window;
   const outcome = await trials.runIfAffordable({ sets: cure.set, k, seeds });
-  const { others = [], unconfirmedGoals = [] } = cure;
-  const wanted = [...cure.goals, ...unconfirmedGoals];
+  const { others = [], unconfirmedGoals = [], closeGoals = [] } = cure;
+  const wanted = [...new Set([...cure.goals, ...closeGoals, ...unconfirmedGoals])];
   const stillKept = kept.filter((goal) => !cure.missed?.includes(goal));
   if (outcome === undefined) return undefined;
   const { replications: runs } = outcome;
   // A size is fitted to the first seed, which may have been a lucky one.
-  const mostly = wanted.filter(
-    (goal) => 2 * runs.filter((_, run) => outcome.goalsMissedIn(run).includes(goal)).length > runs.length,
-  );
+  const missedShare = (goal: string) =>
+    mean(runs, (_, run) => Number(outcome.goalsMissedIn(run).includes(goal))) ?? 0;
+  const mostly = wanted.filter((goal) => missedShare(goal) > 1 / 2);
+  const often = wanted.filter((goal) => missedShare(goal) >= OFTEN);
   const rest = [...new Set([...wanted, ...stillKept])].filter((goal) => !mostly.includes(goal));
-  const missedByChance = missedByChanceIn(outcome, rest);
+  const missedByChance = missedByChanceIn(outcome, rest, often);
   const goals = [...mostly, ...(missedByChance?.goals ?? [])];
   if (goals.length === 0) return undefined;
   // Each goal needs a seed with which a reader can see it missed.
-  const unlucky = [...new Set(goals.flatMap((goal) => missedByChanceIn(outcome, [goal])?.seed ?? []))].filter(
-    (one) => !others.some((other) => other.seed === one),
-  );
+  const unlucky = [
+    ...new Set(goals.flatMap((goal) => missedByChanceIn(outcome, [goal], often)?.seed ?? [])),
+  ].filter((one) => !others.some((other) => other.seed === one));
   const unchanged = await trials.on([], unlucky).runIfAffordable({ sets: [], k, seeds: unlucky.length });
   const alsoUnchanged =
     unchanged &&
@@ -115,10 +116,25 @@ export async function withUnluckySeed(
   };
 }
 
-/** The goals that some run of a trial clearly misses, and the number of runs that are beyond their limits; undefined if there are none. */
-export function missedByChanceIn(all: TrialOutcome, goals: readonly string[]): Result["missedByChance"] {
+/** A fix does not "probably" meet a goal that this share of its runs miss, however narrowly. */
+const OFTEN = 0.2;
+
+/**
+ * The goals that some run of a trial clearly misses, and the number of runs that are beyond their limits; undefined if there are none.
+ *
+ * @param often goals for which a narrow miss counts, too
+ */
+export function missedByChanceIn(
+  all: TrialOutcome,
+  goals: readonly string[],
+  often: readonly string[] = [],
+): Result["missedByChance"] {
+  const missedIn = (run: number) => [
+    ...all.clearlyMissedIn(run),
+    ...all.goalsMissedIn(run).filter((id) => often.includes(id)),
+  ];
   const unlucky = all.replications
-    .map(({ seed }, run) => ({ seed, missed: all.clearlyMissedIn(run).filter((id) => goals.includes(id)) }))
+    .map(({ seed }, run) => ({ seed, missed: missedIn(run).filter((id) => goals.includes(id)) }))
     .filter(({ missed }) => missed.length > 0);
   const missedGoals = goals.filter((id) => unlucky.some(({ missed }) => missed.includes(id)));
   // A run that is too close to call must not count as one that meets the goal.

@@ -14,6 +14,7 @@ import { lossesOfOne, ownOutcome } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { mergeOverrides } from "./overrides.ts";
 import {
+  balancersUnderSuspicion,
   coldCachesUnderSuspicion,
   retriesUnderSuspicion,
   safeguardsUnderSuspicion,
@@ -211,15 +212,18 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     return missed.some(isMissed) || (isLate && isMostLeft("late"));
   }
 
-  /** Runs without a burst that leave no losses, or without an operator's change or retries or cold caches that leave under half, although the faults stay. A fault alone would then be half of the cause. */
+  /** Runs without a burst that leave no losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
   async function withoutAmplifiers(scale: number): Promise<Without[]> {
     const lost = own.people("unanswered");
     if (!own.isShort || lost < REPORTED_MIN * scale || !suspects.some(isFault)) return [];
+    const isNew = (one: Suspect) =>
+      suspects.every(({ name }) => name !== one.name) && trials.isValid(one.sets);
     const untried = [isBurst, isAction, isAmplifier].flatMap((isOfKind) =>
-      suspects.some(isOfKind) ? [] : stages.flat().filter((one) => isOfKind(one) && trials.isValid(one.sets)),
+      stages.flat().filter((one) => isOfKind(one) && (isAmplifier(one) || !suspects.some(isOfKind))),
     );
     const found: Without[] = [];
     for (const suspect of untried) {
+      if (!isNew(suspect)) continue;
       const outcome = await trials.runIfAffordable({ sets: suspect.sets, k: scale, seeds: 1 });
       const left = isBurst(suspect) ? LOSS_SHARES.some : LOSS_SHARES.most;
       if (outcome === undefined || outcome.people("unanswered") > left * lost) continue;
@@ -367,6 +371,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...(traffic.some(isBurst) ? [] : shortQueuesUnderSuspicion(scenario, result)),
       ...retriesUnderSuspicion(scenario, result),
       ...coldCachesUnderSuspicion(scenario, result),
+      ...balancersUnderSuspicion(scenario),
       ...partsUnderSuspicion(scenario, result),
     ],
     [

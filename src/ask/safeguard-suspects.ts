@@ -114,3 +114,14 @@ export function coldCachesUnderSuspicion(scenario: Scenario, result: Result): Su
     return sets.length === 0 ? [] : { ...suspectOf(name, sets), isAmplifier: true };
   });
 }
+
+/** A server that fails at once is always the least busy one, so such a load balancer sends it far more than its share. */
+export const balancersUnderSuspicion = (scenario: Scenario): Suspect[] =>
+  activeFaults(scenario).flatMap((fault) => {
+    if (fault.kind !== "grayService" || !fault.servers || !fault.failures) return [];
+    const { service } = fault;
+    const name = `the load balancer’s choice of the least busy server of ${service}`;
+    return scenario.services?.[service]?.choose === "leastBusy"
+      ? { ...suspectOf(name, [`services.${service}.choose=inTurn`]), isAmplifier: true }
+      : [];
+  });

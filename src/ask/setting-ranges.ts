@@ -1,5 +1,7 @@
-import { group, least } from "d3-array";
+import { group, groups, least } from "d3-array";
+import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
+import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import { estimateLoad } from "../scenario/flow/flow.ts";
@@ -57,16 +59,28 @@ interface Value {
   readonly outcome: TrialOutcome;
 }
 
-interface Settings {
+export interface Settings {
   readonly own: TrialOutcome;
   readonly screen: Screen;
   /** Settings that can break a goal, those with a bad current value first. */
   readonly ranges: readonly Range[];
-  /** Values that meet a missed goal, but are never advised: "client.retries=2". */
-  readonly risky: readonly string[];
+  /** Values that meet missed goals, but are never advised: "client.retries=2". */
+  readonly risky: readonly { readonly set: string; readonly goals: readonly string[] }[];
   /** Settings that decide no goal at any value tried. */
   readonly free: readonly NumberParameter[];
 }
+
+/** A finding for the risky values that meet the same goals, among these. */
+export const riskyFindings = (risky: Settings["risky"], wanted: readonly string[]): AnswerFinding[] =>
+  groups(risky, ({ goals }) => goals.filter((goal) => wanted.includes(goal)).join()).map(([, same]) => ({
+    kind: "risky",
+    all: wanted.filter((goal) => same[0]?.goals.includes(goal)),
+    tried: listText(
+      same.map(({ set }) => set),
+      undefined,
+      "or",
+    ),
+  }));
 
 /** Retries by users and services. More of them, or shorter pauses between them, multiply an overload, so they are never an improvement. */
 export const isRetry = ({ path }: NumberParameter): boolean =>
@@ -143,13 +157,12 @@ export async function settings(
     ...{ own, screen },
     ranges: ranges.sort((a, b) => Number(a.isGood) - Number(b.isGood)),
     risky: dials.flatMap((dial) => {
-      const factors = [...(tried.get(dial) ?? [])].flatMap(([factor, outcome]) =>
-        !isAdvisable(dial, factor) && goalsKeptIn(outcome).some((goal) => own.stateOf(goal) === "missed")
-          ? factor
-          : [],
-      );
-      const nearest = least(factors, (factor) => Math.abs(Math.log(factor)));
-      return nearest === undefined ? [] : `${dial.path}=${dial.times(nearest)?.text}`;
+      const values = [...(tried.get(dial) ?? [])].flatMap(([factor, outcome]) => {
+        const goals = goalsKeptIn(outcome).filter((goal) => own.stateOf(goal) === "missed");
+        return !isAdvisable(dial, factor) && goals.length > 0 ? { factor, goals } : [];
+      });
+      const nearest = least(values, ({ factor }) => Math.abs(Math.log(factor)));
+      return nearest ? { set: `${dial.path}=${dial.times(nearest.factor)?.text}`, goals: nearest.goals } : [];
     }),
     free: dials.filter((dial) => !ranges.some((range) => range.dial === dial) && !decidesGoal(dial)),
   };

@@ -7,7 +7,7 @@ import { cureRecord, type Found } from "./cures/cure-list.ts";
 import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { stressTested } from "./cures/rank.ts";
 import { rejectionOf } from "./setting-changes/regression.ts";
-import { isRetry, settings } from "./setting-ranges.ts";
+import { isRetry, riskyFindings, settings } from "./setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "./setting-words.ts";
 import type { Trials } from "./trials.ts";
 
@@ -52,9 +52,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     {
       kind: "unmet",
       all: left.filter((goal) => !isMetByLuck(goal)),
-      tried: risky.length > 0 ? "advisable setting" : "single setting",
+      tried: risky.some(({ goals }) => goals.some((goal) => left.includes(goal)))
+        ? "advisable setting"
+        : "single setting",
     },
-    { kind: "risky", all: left.length > 0 ? risky : [] },
+    ...riskyFindings(risky, left),
     { kind: "tried", all: rejected },
     ...good.map((range): AnswerFinding => {
       const { path, text } = range.dial;

@@ -17,7 +17,7 @@ import { faultNoun, namedFault } from "./edge/words.ts";
 import { limitsExceededBy, resizeOverrides, shieldedParts, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts, TOO_SHORT } from "./setting-changes/blocking-calls.ts";
-import { cpuLimitChanges } from "./setting-changes/cpu-limits.ts";
+import { servicesWithCpuLimit } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
@@ -37,7 +37,7 @@ export interface Suspect {
   readonly isBurst?: boolean;
   /** Whether it is a change by an operator. */
   readonly isAction?: boolean;
-  /** Whether it multiplies the load during a fault: retries, and caches that start empty. */
+  /** Whether it multiplies the harm of a fault, as retries do, and caches that start empty. */
   readonly isAmplifier?: boolean;
   /** Whether it only reacts to some other trouble, as a circuit breaker does. */
   readonly isSafeguard?: boolean;
@@ -207,7 +207,7 @@ export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): S
   connectionRefusers(result).map((to) => {
     const { maxConnections = 0 } = scenario.services?.[to] ?? {};
     const name = `the limit of ${wholeText(maxConnections)} connections to ${to}`;
-    return suspectOf(name, [roomyLimit(scenario, to)]);
+    return { ...suspectOf(name, [roomyLimit(scenario, to)]), isAmplifier: true };
   });
 
 /** In queues whose messages were late: messages that fail at every attempt, and a customer whose messages all share a partition. */
@@ -276,10 +276,9 @@ export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspec
 
 /** CPU limits that made servers stand still. */
 export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  cpuLimitChanges(scenario, result).map(({ sets }) => {
-    const name = `the CPU limit of ${sets[0]?.split(".")[1]}`;
-    return suspectOf(name, sets);
-  });
+  servicesWithCpuLimit(scenario, result).map(({ name }) =>
+    suspectOf(`the CPU limit of ${name}`, [`services.${name}.cores=null`]),
+  );
 
 function nameOf(faults: readonly Fault[]): string {
   const [first] = faults as [Fault, ...Fault[]];

@@ -71,6 +71,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tone: "bad",
     findings: [
       ...ofRun,
+      growingIn(result, own.goalsThatAre("missed")),
       {
         kind: "anyway",
         all: provable.filter((goal) => hasPartialCause(goal) && !close.includes(goal) && !isTold(goal)),
@@ -83,7 +84,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         ({ tried }) => tried,
       ).map(([kind, tried, same]) => ({ kind, tried, all: same.map(({ goal }) => goal) })),
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
-      growingIn(result, own.goalsThatAre("missed")),
       ...edge,
       unseen,
     ],

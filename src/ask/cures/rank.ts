@@ -11,6 +11,7 @@ import { mergeOverrides } from "../overrides.ts";
 import { NEARLY } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
+import { withSafetyMargin } from "./safety-margin.ts";
 
 /** Share that a larger size may leave, because it costs money. */
 export const NEARLY_PAID = 0.15;
@@ -72,7 +73,8 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     .filter((one) => worthOf(one) >= 0 || !found.some((other) => worthOf(other) > 0))
     .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b))
     .filter((one, i, all) => !all.slice(0, i).some((earlier) => repeatsSize(one, earlier)));
-  for (const [i, cure] of cures.slice(0, PROVEN).entries()) cures[i] = await stressTested(search, own, cure);
+  for (const [i, cure] of cures.slice(0, PROVEN).entries())
+    cures[i] = await withSafetyMargin(search, await stressTested(search, own, cure));
   const fitsOnlyThis = ({ cure }: Found) => Number(cure.fitsOnlyThis === true);
   return cures.sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
 }
@@ -97,10 +99,10 @@ const isBetterValue = (better: Found, { cure, way }: Found): boolean =>
   (better.cure.unanswered < cure.unanswered ||
     (better.cure.unanswered === cure.unanswered && better.cure.condition !== cure.condition));
 
-/** Whether a setting without a condition does all that more servers do. */
+/** Whether a setting without a condition, or a smaller number of the same servers, does all that more servers do. */
 const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean =>
   way?.levers.some(({ size }) => size.price !== undefined) === true &&
-  setting.cure.more.length === 0 &&
+  setting.cure.more.every((less) => cure.more.some(({ what, to }) => what === less.what && less.to < to)) &&
   setting.cure.condition === undefined &&
   setting.cure.caveat === undefined &&
   (setting.cure.goals.length > 0 || outcome.people("unanswered") > 0) &&

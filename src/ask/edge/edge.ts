@@ -137,7 +137,9 @@ function findingsOf(
   const ifSlow = (afterMs: number | null) => afterMs !== null && afterMs >= AT_ONCE_MS && { afterMs };
   const { atMs, kind } = found.disturbance;
   const atLoad = (load: number) => recovery(lengths.longest, loadText(load, kind));
-  const between = [peakRateOf(scenario, atMs, atMs), peakRateOf(scenario, atMs, scenario.run.to)] as const;
+  // A fault that the search has made up may come after the scenario's own burst.
+  const peakRps = peakRateOf(scenario, isAssumed ? 0 : atMs, scenario.run.to);
+  const between = [peakRateOf(scenario, atMs, atMs), peakRps] as const;
   // The other load has a single run. With more load, only luck lets it recover much sooner.
   const isLucky = (otherLoad?.load ?? 1) > 1 && (otherLoad?.afterMs ?? 0) + AT_ONCE_MS < (backAfterMs ?? 0);
   const unit = billOf(scenario)?.unit ?? "";

@@ -157,9 +157,12 @@ export const missingTimeouts = (scenario: Scenario) =>
     .flatMap((part) => [...endlessCalls(scenario, part), ...endlessRequests(scenario, part)])
     .map(({ waiting, text, sets }) => ({ what: `a time-out of ${text} for ${waiting}`, waiting, sets }));
 
+export const hasTimeout = ({ partners }: Scenario, { to, terms }: BlockingCalls): boolean =>
+  (terms?.timeout ?? partners?.[to]?.timeout ?? NO_LIMIT) !== NO_LIMIT;
+
 const endlessCalls = (scenario: Scenario, part: string) =>
   callsTo(scenario, part)
-    .filter(({ terms }) => (terms?.timeout ?? scenario.partners?.[part]?.timeout ?? NO_LIMIT) === NO_LIMIT)
+    .filter((calls) => !hasTimeout(scenario, calls))
     .map((calls) => ({ ...timeoutFor(scenario, calls), waiting: `calls from ${calls.from} to ${part}` }));
 
 /** Closed clients wait without end, unless the file gives them a time-out. */

@@ -12,6 +12,7 @@ import {
   type BlockingCalls,
   blockingCalls,
   callsTo,
+  hasTimeout,
   partsLosingCalls,
   shortTimeouts,
   timeoutFor,
@@ -24,6 +25,8 @@ import { partsHit } from "./trouble.ts";
 const THREADS_OF_CORE = 2;
 /** The time for which a breaker is advised to stay open, as in Hystrix [ms]. */
 const OPEN_MS = 5000;
+/** The time that is tried if that is too long [ms]. */
+const OPEN_MIN_MS = 1000;
 
 /** A circuit breaker that opens at a lower failure rate, or after fewer calls, is too sensitive. */
 const BREAKS = { failures: 0.5, minCalls: 20 };
@@ -60,10 +63,11 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
   const pauses = Object.entries(services).flatMap(([from, { calls }]) =>
     Object.entries(calls).flatMap(([to, of]): SettingChange[] => {
       const { open = 0 } = of?.breaker ?? {};
-      const what = `a breaker that tries ${callsText({ from, to })} again after ${durationText(OPEN_MS)} instead of ${durationText(open)}`;
-      const sets = [`services.${from}.calls.${to}.breaker.open=${duration.print(OPEN_MS)}`];
       const hasOpened = result.timeline.some(({ part }) => part === `${from} > ${to}`);
-      return hasOpened && open > 2 * OPEN_MS ? [{ what, sets }] : [];
+      return (hasOpened && open > 2 * OPEN_MS ? [OPEN_MS, OPEN_MIN_MS] : []).map((ms) => ({
+        what: `a breaker that tries ${callsText({ from, to })} again after ${durationText(ms)} instead of ${durationText(open)}`,
+        sets: [`services.${from}.calls.${to}.breaker.open=${duration.print(ms)}`],
+      }));
     }),
   );
   const again = Object.entries(services).flatMap(([name, { calls }]) =>
@@ -129,7 +133,7 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
   const { pool, whenFull } = terms ?? {};
   const key = `services.${call.from}.calls.${to}`;
   const { text, sets } = timeoutFor(scenario, call);
-  const isEndless = partsLosingCalls(scenario).has(to) && sets.length > 0;
+  const isEndless = partsLosingCalls(scenario).has(to) && !hasTimeout(scenario, call);
   const [within, limits] = isEndless ? [` and a time-out of ${text} for them`, sets] : ["", []];
   if (places > 0 && (pool === undefined || pool > places))
     return {

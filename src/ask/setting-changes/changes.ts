@@ -11,7 +11,7 @@ import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
 import { lossyChanges } from "./lossy.ts";
 import { operatorChanges } from "./operators.ts";
-import { badServerChanges, lostCallChanges, warmUpChanges } from "./partial-failures.ts";
+import { badServerChanges, failedCallChanges, lostCallChanges, warmUpChanges } from "./partial-failures.ts";
 import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
 import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
 import { scalingAndHealthChanges } from "./scaling-and-health.ts";
@@ -30,6 +30,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...scalingAndHealthChanges(scenario, result),
     ...warmUpChanges(scenario),
     ...lostCallChanges(scenario, result),
+    ...failedCallChanges(scenario),
     ...missingTimeouts(scenario),
     ...connectionChanges(scenario, result),
     ...callsOfSpares(scenario, result),

@@ -10,20 +10,22 @@ import type { SettingChange } from "./change.ts";
 /** Threads for each request that the cores can work on, so that none of them idles. */
 const SPARE = 2;
 
-/** Whole cores instead of a CPU limit that made servers stand still. */
-export function cpuLimitChanges({ services = {} }: Scenario, result: Result): SettingChange[] {
-  return throttledServices(result).flatMap((name) => {
+/** Services whose servers stood still because of a limit that is no whole number of cores. */
+export const servicesWithCpuLimit = ({ services = {} }: Scenario, result: Result) =>
+  throttledServices(result).flatMap((name) => {
     const { cores = 1 } = services[name] ?? {};
-    const whole = Math.ceil(cores);
-    if (whole === cores) return [];
-    return [
-      {
-        what: `${whole} core${whole === 1 ? "" : "s"} for each server of ${name} instead of a CPU limit of ${cores}`,
-        sets: [`services.${name}.cores=${whole}`],
-      },
-    ];
+    return Number.isInteger(cores) ? [] : { name, cores };
   });
-}
+
+/** Whole cores instead of a CPU limit that made servers stand still. */
+export const cpuLimitChanges = (scenario: Scenario, result: Result): SettingChange[] =>
+  servicesWithCpuLimit(scenario, result).map(({ name, cores }) => {
+    const whole = Math.ceil(cores);
+    return {
+      what: `${whole} core${whole === 1 ? "" : "s"} for each server of ${name} instead of a CPU limit of ${cores}`,
+      sets: [`services.${name}.cores=${whole}`],
+    };
+  });
 
 /** Fewer threads for saturated services whose requests slow each other down. The others wait in the queue, where they cost no core time. */
 export function fewerThreads(scenario: Scenario, result: Result): SettingChange[] {

@@ -7,10 +7,10 @@ import { usersTimeout } from "../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { partsMet, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
-import { type BlockingCalls, blockingCalls, timeoutFor } from "./blocking-calls.ts";
+import { type BlockingCalls, blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
-import { partsHit } from "./trouble.ts";
+import { failsNowAndThen, partsHit } from "./trouble.ts";
 
 /** After this many failed calls in a row, callers avoid a server for a while. */
 const AVOIDED = { failures: 3, restMs: 30_000 };
@@ -77,6 +77,22 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
     }));
   });
 }
+
+/** Where a part answers some calls with an error at once, callers call again. A second retry is tried, too, because the first often fails. */
+export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
+  [...partsHit({ faults: scenario.faults.filter(failsSomeAtOnce) })].flatMap((to) => {
+    const callers = callsTo(scenario, to).filter(({ terms }) => (terms?.retries ?? 0) === 0);
+    const withRetries = (retries: number): SettingChange => ({
+      what: `${retries === 1 ? "one retry" : `${retries} retries`} for calls to ${to}`,
+      sets: callers.map(({ from }) => `services.${from}.calls.${to}.retries=${retries}`),
+      ...conditionOfRepeats(scenario, to),
+    });
+    return callers.length === 0 ? [] : [withRetries(1), withRetries(2)];
+  });
+
+/** Whether a fault fails under half of the calls to all servers of a part. */
+const failsSomeAtOnce = (fault: Fault): boolean =>
+  failsNowAndThen(fault) && "failures" in fault && (fault.failures ?? 0) > 0 && !areSomeBad(fault);
 
 const areSomeBad = (fault: Fault): boolean =>
   (fault.kind === "grayService" || fault.kind === "loseServers") && (fault.servers ?? 0) > 0;

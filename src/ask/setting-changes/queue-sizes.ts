@@ -1,4 +1,3 @@
-import { listText } from "../../result/listed.ts";
 import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
@@ -8,6 +7,7 @@ import { timeoutOf } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
+import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Maximum wait in a queue, as a share of the caller's timeout. */
@@ -34,16 +34,14 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
     const shorter = limits.filter(({ sets }) => sets.length > 0);
     const together = sizeFor(Math.min(...limits.map(({ ms }) => ms)));
     const { what, sets } = queueChange(scenario, name, together);
+    const timeouts = shorterTimeouts(scenario, shorter);
     return [
       ...(full.has(name) ? sizes : []).map((size) => queueChange(scenario, name, size)),
-      ...(shorter.length === 0 || together >= queue
-        ? []
-        : [
-            {
-              what: `a time-out of ${shorter[0]?.text} for calls from ${listText(shorter.map(({ from }) => from))} to ${name}, and ${what}`,
-              sets: [...shorter.flatMap((limit) => limit.sets), ...sets],
-            },
-          ]),
+      ...(together >= queue ? [] : timeouts).flatMap((timeout) => [
+        // A queue that never filled up may add nothing to the time-out.
+        ...(full.has(name) ? [] : [timeout]),
+        { what: `${timeout.what}, and ${what}`, sets: [...timeout.sets, ...sets] },
+      ]),
     ];
   });
 }

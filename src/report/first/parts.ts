@@ -94,7 +94,7 @@ export function parts(view: View): Markup | null {
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
 <p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of attempts that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
-${tableMarkup({ caption: "", columns: [], rows: [...refusers.map(refuserRow), ...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
+${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
 
 /** A server that stands still rejects calls, although not even that one server is busy. */
@@ -102,10 +102,10 @@ const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
   load.kind.family === "services" &&
   full.value * Number(scenarioValue(result, "services", load.name, "servers")) < IDLE_SERVER;
 
-const refuserRow = (name: string): PageCell[] => [
+const refuserRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
   barOf(1, "full", true),
-  "all in use, so some servers got none",
+  `all in use, so some servers got none${services?.[name]?.timedOut ? "; calls that time out keep theirs until their work is done" : ""}`,
 ];
 
 /** A part without a limit in the scenario has no bar, because its utilisation is unknown. */
@@ -162,6 +162,9 @@ const peakOf = (result: Result, { load: { kind, part, metric, full } }: Headroom
     maxIndex(full, (share) => share),
   );
 
+/** A part may also have been full for most of the windows before and after, which matters beside so few full ones. */
+const FEW_WINDOWS = 3;
+
 /** "100 % busy for 40 s", "62 % busy, averaged over 40 s" */
 function busy(result: Result, room: Headroom): Sentence {
   const { full, lost, load, span } = room;
@@ -188,7 +191,7 @@ function busy(result: Result, room: Headroom): Sentence {
   if (isFull && saturated > windows && load.late === undefined)
     return msg`${share} ${load.kind.how === "full" ? "full" : "busy"} for at least ${timeOf(windows)}; lost attempts for up to ${timeOf(saturated)}`;
   const lasts = timeOf(windows);
-  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
+  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial || windows <= FEW_WINDOWS ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
 }
 
 /** "13 % rejected"; calls to a partner may also wait until they time out. An overload control rejects requests before the part is busy all the time. */

@@ -64,7 +64,7 @@ const LISTED = {
   growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
   growing: (all, why = "") =>
-    `The run has no verdict on ${goals(all)}: ${why}. This answer counts that as a miss.`,
+    `The unchanged run has no verdict on ${goals(all)}: ${why}. This answer counts that as a miss.`,
   /** Goals that the unchanged scenario misses, in an answer about other values. */
   missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
   /** Goals so close to their limits that any change may decide them. */
@@ -118,9 +118,9 @@ const LISTED = {
   harmless: (all) => `No switch is needed for ${names(all, "or")} alone.`,
   /** Values that meet no missed goal. They may still do harm. */
   noFix: (all) => `The following settings fix no goal, from an eighth to 8 times their value: ${names(all)}.`,
-  /** More or faster retries, and more room to wait in. */
-  risky: (all) =>
-    `A missed goal was met in one run with ${names(all, "or")}. This is not advised, because it can prolong an overload.`,
+  /** Goals that more or faster retries meet, or more room to wait in. */
+  risky: (all, values) =>
+    `Not advised, because it can prolong an overload: ${values}. A run with it met ${goals(all)}.`,
   /** Settings whose range has only the current value. */
   noLeeway: (all) => `Keep ${names(all)}: other values may do harm.`,
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,

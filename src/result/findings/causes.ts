@@ -38,6 +38,7 @@ import { requests, windowAt } from "./moments/moment.ts";
 import { endBeforeOutage, endOfRushes, isOutlasted, recoveryIn } from "./outlasted.ts";
 import { shortageText } from "./shortage.ts";
 import { slowAnswers } from "./slow-answers.ts";
+import { byCertainty } from "./verdict-text.ts";
 
 /** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
 const TOGETHER = 0.5;
@@ -306,16 +307,19 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     const whole = causes.find(
       (other) =>
         other.isList &&
-        other.goals.length > 0 &&
+        other.goals.some((goal) => !cause.goals.includes(goal)) &&
         other.weight > cause.weight &&
-        isWithin(cause.without, other.without) &&
-        // Beside a part that is called a cause, "not enough" would belittle this part.
-        !causes.some(
-          (part) =>
-            part.goals.length > 0 && part.weight < cause.weight && isWithin(part.without, other.without),
-        ),
+        isWithin(cause.without, other.without),
     );
-    if (whole && cause.goals.length === 0) return { ...cause, whole };
+    // If a single part has a sentence, and meets a goal, that part is a cause of its own.
+    const parts = causes.filter((part) => whole !== undefined && isWithin(part.without, whole.without));
+    if (whole && (cause.goals.length === 0 || parts.length > 1))
+      return {
+        ...cause,
+        whole: { ...whole, goals: whole.goals.filter((goal) => !cause.goals.includes(goal)) },
+      };
+    const goalsOfBoth = goalsAddedBy(cause, causes);
+    if (goalsOfBoth.length > 0) return { ...cause, goalsOfBoth };
     if (!decisive.includes(cause)) return cause;
     const { measure, set, only = [] } = cause.without;
     // Of several changes, a reader could not tell which one needs the partner.
@@ -340,6 +344,15 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
       ...(overMs && { overMs }),
     };
   });
+}
+
+/** The goals that a cause clearly meets and its two parts do not, if each part saves as much. A reader would take it for a third cause. */
+function goalsAddedBy(both: FindingOf<"cause">, causes: readonly FindingOf<"cause">[]): string[] {
+  const parts = causes.filter((part) => isWithin(part.without, both.without) && part.weight >= both.weight);
+  const isPair =
+    parts.length === 2 && sum(parts, (part) => part.without.set.length) === both.without.set.length;
+  const added = both.goals.filter((goal) => !parts.some((part) => part.goals.includes(goal)));
+  return isPair ? byCertainty(added, both.without).clear : [];
 }
 
 /** Missed goals that a rerun clearly misses, too. If there are any, goals that only the rerun misses are among them. */
@@ -457,8 +470,11 @@ function causeOf(
     ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
     ...(clause === undefined ? {} : { happened: clause, ...(called && { called }) }),
     missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun).filter(isItsOwn),
-    recoveredMs:
-      comparison.measure === "unanswered" && isMinor(comparison, goals) ? recoveryIn(result, at) : undefined,
+    ...(comparison.measure === "unanswered" &&
+      isMinor(comparison, goals) && {
+        recoveredMs: recoveryIn(result, at),
+        otherSeed: gainWithOtherSeed(result, at, comparison),
+      }),
     isList,
     isEachEnough: isEachTried && !isByChance && largest.every(isHarmBack),
     isAmbiguous:

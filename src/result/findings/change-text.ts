@@ -9,7 +9,6 @@ import {
   capitalised,
   constant,
   joined,
-  minus,
   msg,
   plainText,
   type Sentence,
@@ -152,8 +151,8 @@ export function sameText(result: Result, { without, missed }: FindingOf<"harmles
     : msg`${outcome(result, without)}, a difference that may be chance`;
 }
 
-/** What another seed shows of faults that make no difference to this run. */
-export const otherSeedText = ({ without, otherSeed: doubt }: FindingOf<"harmless">): Sentence[] =>
+/** What another seed shows of a change that makes little or no difference to this run. */
+export const otherSeedText = ({ without, otherSeed: doubt }: FindingOf<"harmless" | "cause">): Sentence[] =>
   doubt === undefined ? [] : doubtText({ ...without, doubt }, "cause");
 
 export const possibleCause = (result: Result, finding: FindingOf<"harmless">): Sentence =>
@@ -243,8 +242,10 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     return finding.rest.beside === undefined
       ? msg`Second cause: ${finding.rest.what}. Without both ${without.set.every((set) => set.startsWith("faults.")) ? "faults" : "causes"}, ${then}`
       : msg`${finding.rest.areSeveral ? "Other causes" : "Another cause"}: ${finding.rest.what}. Without ${finding.rest.areSeveral ? "them" : "that"} and without ${finding.rest.beside}, ${then}`;
+  if (finding.goalsOfBoth !== undefined)
+    return msg`Leaving out both ${what} would also have met ${{ name: goalsText(finding.goalsOfBoth) }}.`;
   if (finding.whole !== undefined)
-    return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.length > 0 ? "may not be" : "is not"} enough for ${{ name: goalsText(finding.whole.goals) }}${without.after.value === 0 ? ", although" : ":"} ${then}`;
+    return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.some((id) => !goals.includes(id)) ? "may not be" : "is not"} enough for ${{ name: goalsText(finding.whole.goals) }}${without.after.value === 0 ? ", although" : ":"} ${then}`;
   const them =
     (faults.length > 1 && happened === what) ||
     finding.isList ||
@@ -262,14 +263,13 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
 }
 
 /** What else the runs show about a cause. */
-export function contextText(
-  { goals = [] }: Result,
-  { partner, isPartnerFirst, missed, without }: FindingOf<"cause">,
-): Sentence[] {
+export function contextText({ goals = [] }: Result, finding: FindingOf<"cause">): Sentence[] {
+  const { partner, isPartnerFirst, missed, without } = finding;
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
+    ...(without.doubt === undefined ? otherSeedText(finding) : []),
     ...(partner === undefined || isPartnerFirst
       ? []
       : [
@@ -363,6 +363,13 @@ function increaseText(
     : msg`more ${who} would have ${fared}: ${is} instead of ${was}.`;
 }
 
+/** The late messages of a change that saves all missing ones, beside the count of the run's first lines. */
+function stillLateText({ before, after }: Change, missing: SourcedNumber): Sentence {
+  const [is, was] = pairOf(after, before);
+  const instead = before.value === missing.value ? [] : msg`, instead of ${was} late or missing ones`;
+  return msg`${is} messages would have been late${instead}.`;
+}
+
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
@@ -380,19 +387,9 @@ export function worseText(
     moreLost !== undefined && moreLost.after.value >= (1 - TENTH) * (moreLate?.after.value ?? 0);
   const late = areAllMissing
     ? []
-    : moreLate !== undefined &&
-        measure === "missing" &&
-        after.value === 0 &&
-        moreLate.before.value === before.value
-      ? [msg`${count(moreLate.after)} messages would have been late.`]
-      : moreLate !== undefined && measure === "missing"
-        ? [
-            increaseText(["messages"], ["arrived late"], {
-              before: minus(moreLate.before, before),
-              after: minus(moreLate.after, after),
-            }),
-          ]
-        : messages(moreLate, lateWords(result));
+    : moreLate !== undefined && measure === "missing" && after.value === 0
+      ? [stillLateText(moreLate, before)]
+      : messages(moreLate, lateWords(result));
   return [...each, ...late, ...messages(moreLost, "missing at the end")].map(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
   );
@@ -411,26 +408,14 @@ function degradedText(result: Result, now: SourcedNumber, word: string): Sentenc
 const warningOfChange = (result: Result, caveat: string): Sentence =>
   msg`A warning from the run${caveatsOf(result).some(({ text }) => text === caveat) ? "s with and without" : " with"} this change: ${{ name: caveat }}.`;
 
+/** Whether a change leaves no harm in its run, and meets no goal because of a growing backlog. The backlog has to come before that verdict. */
+const isOnlyPutOff = ({ changed, goals, unsettled }: FindingOf<"remedy">): boolean =>
+  unsettled !== undefined && goals.length === 0 && changed.effect === "better" && changed.after.value === 0;
+
 /** What else a reader has to know of a remedy: its price and its limits. */
-export function conditionsText(
-  result: Result,
-  {
-    what,
-    cost,
-    changed,
-    isForThisOnly,
-    smaller,
-    goals,
-    missed,
-    undecided,
-    broken,
-    degraded,
-    unsettled,
-    caveat,
-    stillFailing,
-    chance,
-  }: FindingOf<"remedy">,
-): Sentence[] {
+export function conditionsText(result: Result, finding: FindingOf<"remedy">): Sentence[] {
+  const { what, cost, changed, isForThisOnly, smaller, goals, missed, undecided, broken } = finding;
+  const { degraded, unsettled, caveat, stillFailing, chance } = finding;
   return [
     ...(chance === undefined ? [] : [chance.text]),
     ...(degraded === undefined
@@ -447,7 +432,7 @@ export function conditionsText(
       : [
           msg`${stillFailing.areAll ? "All" : "Most"} ${kinds(result, stillFailing.steps)} would still have gone unanswered.`,
         ]),
-    ...(unsettled === undefined
+    ...(unsettled === undefined || isOnlyPutOff(finding)
       ? []
       : [
           msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
@@ -575,7 +560,7 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
 /** A change that meets a goal or ends slow answers, but leaves an outage as it is, has to say so. */
 function stillLostText(result: Result, { sameLost: after }: Comparison): Sentence[] {
   return after !== undefined && areManyRequests(result, after)
-    ? [msg`About as many requests as before would have gone unanswered: ${count(after)}.`]
+    ? [msg`${count(after)} requests would still have gone unanswered.`]
     : [];
 }
 
@@ -625,6 +610,7 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     );
   const met = goals.filter((goal) => !finding.chance?.goals.includes(goal));
   const verdicts = [
+    ...(isOnlyPutOff(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
     ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
     ...byLossesText(result, finding),
     ...byRepeatsText(result, finding),

@@ -173,8 +173,10 @@ export type Finding = {
       readonly isAmbiguous: boolean;
       /** Whether `what` lists several changes. */
       readonly isList: boolean;
-      /** Another cause in the list, if this one is among its changes, and meets none of its goals alone. */
+      /** Another cause in the list, if this one is among its changes, with the goals that this one does not meet alone. */
       readonly whole?: { readonly without: Comparison; readonly goals: readonly string[] };
+      /** The goals that only it meets, if it joins two causes in the list, of which each explains as much harm. */
+      readonly goalsOfBoth?: readonly string[];
       /** Its other faults, if one change is a cause of its own with most of the harm. `beside` names that change, unless there are just two causes. */
       readonly rest?: {
         readonly what: Sentence;
@@ -191,6 +193,8 @@ export type Finding = {
       readonly overMs?: SourcedNumber;
       /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other harm is left. */
       readonly recoveredMs?: SourcedNumber | undefined;
+      /** The counts with another seed, if it is the main cause with that seed, and a minor one with the run's. */
+      readonly otherSeed?: Comparison["doubt"] | undefined;
       /** The end of its only fault, if the outage began after it. */
       readonly afterMs?: SourcedNumber;
       /** Ids of goals that are missed without it, too, if it is told by messages or slow answers and meets no goal. */
@@ -332,9 +336,9 @@ export type Finding = {
 export type FindingOf<Kind extends Finding["kind"]> = Extract<Finding, { readonly kind: Kind }>;
 export type Moment = FindingOf<"moment">;
 
-/** A cause of few losses is not minor if it keeps the system from recovering. */
-export const isMinorCause = ({ without, goals, recoveredMs }: FindingOf<"cause">): boolean =>
-  isMinor(without, goals) && recoveredMs === undefined;
+/** A cause of few losses is not minor if it keeps the system from recovering, or does most of the harm with another seed. */
+export const isMinorCause = ({ without, goals, recoveredMs, otherSeed }: FindingOf<"cause">): boolean =>
+  isMinor(without, goals) && recoveredMs === undefined && otherSeed === undefined;
 
 /** The two runs behind a cause or a remedy. */
 export function comparisonOf(finding: Finding): Comparison | undefined {

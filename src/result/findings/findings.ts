@@ -162,7 +162,9 @@ function certainty(result: Result): Finding[] {
   });
   const [isConfirmed = false] = states;
   const hasOpenGoal = first.some(
-    (finding) => finding.kind === "remedy" && finding.undecided.length + finding.missed.length > 0,
+    (finding) =>
+      finding.kind === "remedy" &&
+      finding.undecided.length + finding.missed.length + finding.changed.closeGoals.length > 0,
   );
   const seeds = min(first, (finding) => comparisonOf(finding)?.otherSeeds) ?? 0;
   return states.length === 0 ||

@@ -201,7 +201,7 @@ function goals(result: Result): Finding[] {
   const isByLosses = (goal: Goal) =>
     slow.find(({ id }) => id === budgetIdOf(goal))?.isTippedByLosses ?? goal.inTime !== undefined;
   const byLosses = goals.flatMap((goal) => (goal.isKept === false && isByLosses(goal) ? [goal.id] : []));
-  const whyOpen = judgementOf(result).doubt === undefined ? whyUndecided(goals) : undefined;
+  const whyOpen = judgementOf(result).doubt === undefined ? whyUndecided(result, goals) : undefined;
   return [
     {
       ...{ question: "what", kind: "goals", missed, undecided, areClaims, of, busiest, peak, weight },
@@ -279,19 +279,27 @@ const FAR = 3;
 const isMissedByFar = ({ figure, value, min }: Goal): boolean =>
   figure === "availability" && value !== null && min !== null && value < min && 1 - value >= FAR * (1 - min);
 
+/** How a goal on latency counts unanswered requests, if its verdict would otherwise surprise. */
+function unansweredNote(result: Result, goal: Goal, isMet: boolean): string {
+  if (goal.text.includes(NO_ANSWER_COUNTS)) return isMet ? "" : " (unanswered requests count as too slow)";
+  const step = stepsOf(result).find((name) => name === budgetOf(result, goal)?.step);
+  const isOutage = step !== undefined && areManyRequests(result, unansweredRequests(result, step));
+  return isMet && isOutage && goal.figure === "latency" ? " (only answered requests count)" : "";
+}
+
 /** The reason that all undecided goals share. */
-function whyUndecided(goals: readonly Goal[]): string | undefined {
+function whyUndecided(result: Result, goals: readonly Goal[]): string | undefined {
   const open = goals.filter(({ isKept }) => isKept === null);
   const them = open.length === 1 ? "it" : "them";
   const reasons = open.map((goal) => {
-    const { id, unsettled, between, figure, value, min, max, text } = goal;
+    const { id, unsettled, between, figure, value, min, max } = goal;
     if (unsettled !== undefined)
       return open.length === 1 ? unsettled.replace(`“${id}” is`, "it is") : unsettled;
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
     if (isMissedByFar(goal)) return `this run misses ${them} by far, but has too few requests to be sure`;
-    return `this run ${isWithin ? "meets" : "misses"} ${them}${!isWithin && text.includes(NO_ANSWER_COUNTS) ? " (unanswered requests count as too slow)" : ""}, but one with other random numbers may not`;
+    return `this run ${isWithin ? "meets" : "misses"} ${them}${unansweredNote(result, goal, isWithin)}, but one with other random numbers may not`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
   const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);

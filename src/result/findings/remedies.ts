@@ -30,7 +30,7 @@ const GENEROUS = 1.25;
 function smallerText({ more, isUntuned }: Cure): Sentence | undefined {
   const size = more.find(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted)));
   // A sentence on one of several sizes would say that the others are just enough.
-  if (size !== undefined && more.length > 1) return ["Smaller increases"];
+  if (size !== undefined && (more.length > 1 || isUntuned)) return ["Smaller increases"];
   if (size?.isCounted)
     return msg`Fewer than ${withText(constant(size.to), wholeText)} ${{ name: size.what }}`;
   return size !== undefined ? ["A smaller increase"] : isUntuned ? ["A smaller change"] : undefined;

@@ -135,7 +135,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: soon, figure: queueAg
   ]);
   expect(await answerAbout(system, "why")).toEqual([
     matching(/^Cause: too few consumers of thumbs\./),
-    matching(/^The run has no verdict on the goal “soon”: thumbs receives /),
+    matching(/^The unchanged run has no verdict on the goal “soon”: thumbs receives /),
   ]);
 });
 

@@ -71,8 +71,8 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const since = lostBetween(result, main.value, at.value);
   if (isNearlyAll && at.value - main.value > WINDOW_MS && since.value > 0) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];
-    const tail = msg`${count(since)} went unanswered since ${withTimeText(result, main)}`;
-    return [moment(result, at, "end", msg`Nearly all requests are answered; ${tail}`)];
+    const tail = msg`${count(since)} more had gone unanswered since ${withTimeText(result, main)}`;
+    return [moment(result, at, "end", msg`Nearly all requests are answered again; ${tail}`)];
   }
   const wasDown = troubled.some((window) => answeredIn(result, window).value < 1 - LOSS_SHARES.most);
   if (!wasDown) {

@@ -34,7 +34,7 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been degraded|been late|arrived late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
+const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been degraded|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
@@ -52,7 +52,6 @@ function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late" && queue !== "")
     return ({ books = {} }) => (books[queue]?.late ?? 0) + (books[queue]?.missing ?? 0);
   if (verb === "been late") return lateOf;
-  if (verb === "arrived late") return (run) => lateOf(run) - ofBooks(run, "missing");
   if (verb === "been degraded") return (run) => degradedOf(run);
   if (verb === "been handled twice")
     return (run) => ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
@@ -379,6 +378,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }) => ofBooks(changed, "missing") >= 0.9 * lateOf(changed) || "most of them were only late",
   ],
   [
+    "Leaving out both (.+) would also have met the goals? (.+)",
+    (compared, what, list) => {
+      const verdict = namesFaults(compared, what);
+      return verdict === true ? areGoals(compared, list, isMet) : verdict;
+    },
+  ],
+  [
     "Leaving out only (.+) (?:is not|may not be) enough for the goals? (.+?)(?::|, although) (.+)",
     (compared, what, list, outcome) => {
       const isEnough = areGoals(compared, list, isMet) === true;
@@ -396,7 +402,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     (compared, still, newly) => areGoals(compared, `${still}, ${newly}`, (goal) => goal.isKept === false),
   ],
   [
-    `About as many requests as before would have gone unanswered: ${COUNT}`,
+    `${COUNT} requests would still have gone unanswered`,
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
   [
@@ -408,6 +414,12 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, warnings) => isWarningOf(changed, warnings),
   ],
   ["Their clients sent few other requests meanwhile, .+", () => true],
+  [
+    `(?:But|And) ${COUNT} messages would have been late, instead of ${COUNT} late or missing ones`,
+    ({ own, changed }, is, was) =>
+      (isNear(is, lateOf(changed)) && isNear(was, lateOf(own)) && ofBooks(changed, "missing") === 0) ||
+      `${lateOf(changed)} instead of ${lateOf(own)}`,
+  ],
   [
     `(?:But|And) ${COUNT} messages would have been late`,
     ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,

@@ -106,7 +106,7 @@ export const MOMENTS: readonly Form<Moment>[] = [
       isNear(count, between(own, atMs, msAt(own, until)).lost) || "another count",
   ],
   [
-    `Nearly all requests are answered; ${COUNT} went unanswered since ${TIME}`,
+    `Nearly all requests are answered again; ${COUNT} more had gone unanswered since ${TIME}`,
     (moment, count, since) => {
       const { lost, waiting } = between(moment.own, msAt(moment.own, since), moment.atMs);
       return isNear(count, lost - waiting) ? isOver(moment) : `${lost} since then`;

@@ -167,7 +167,7 @@ const FORMS: readonly Form<Asked>[] = [
       ) || "no such part",
   ],
   [
-    "The run has no verdict on (the goals? .+?”): (.+)\\. This answer counts that as a miss",
+    "The unchanged run has no verdict on (the goals? .+?”): (.+)\\. This answer counts that as a miss",
     ({ own }, goals, why) =>
       goalsIn(goals).every((id) => own.goals?.some((goal) => goal.id === id && goal.unsettled === why)) ||
       "the run gives another reason",
@@ -287,12 +287,11 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "A missed goal was met in one run with (.+)\\. This is not advised, .+",
-    async (asked, changes) => {
-      const missed = goalsOf(asked.own).filter((goal) => verdictOn(asked.own, goal) !== true);
+    "Not advised, because it can prolong an overload: (.+)\\. A run with it met (the goals? .+)",
+    async (asked, changes, goals) => {
       for (const change of anyOf(changes)) {
         const run = await asked.simulate([change]);
-        if (missed.every((goal) => verdictOn(run, goal) === false)) return `${change} meets no goal`;
+        if (goalsIn(goals).some((goal) => verdictOn(run, goal) === false)) return `${change} misses a goal`;
       }
       return true;
     },

@@ -42,7 +42,7 @@ async function verdictsOn(
     /^No sufficient fix was found\. Consider a standby for (.+) \(not simulated\)\.$/.exec(text) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
   if (
-    !/^(?:(?:Cause|Second cause|Another cause|Other causes|Minor cause|Possible cause|(?:Hardly|Not) a cause(?: of the unanswered requests)?|What would help|A trade-off):|Even without|Leaving out only|Do not use) /.test(
+    !/^(?:(?:Cause|Second cause|Another cause|Other causes|Minor cause|Possible cause|(?:Hardly|Not) a cause(?: of the unanswered requests)?|What would help|A trade-off):|Even without|Leaving out (?:only|both)|Do not use) /.test(
       text,
     )
   )
