@@ -15,11 +15,11 @@ import { recordConsistency } from "./record-consistency.ts";
 import { type RunOptions, worldOptionsOf } from "./run-options.ts";
 import { inWordsOf } from "./scenario-fault.ts";
 import { lastingLosses } from "./settling/lasting-losses.ts";
-import { overloadMessage, queueOverload } from "./settling/overload.ts";
+import { overloadMessage } from "./settling/overload.ts";
 import { burstRunsOut } from "./settling/quota.ts";
 import { scaleDownMessage } from "./settling/scale-down.ts";
 import { caughtUpWithoutTraffic } from "./settling/unfinished.ts";
-import { queueBehind, Waits } from "./settling/waits.ts";
+import { Waits } from "./settling/waits.ts";
 import type { runOnThreads } from "./threads/on-threads.ts";
 import { whyOpen } from "./why-open.ts";
 
@@ -74,8 +74,7 @@ export async function simulate(
         const why =
           overload ??
           (isGood ? waits.threadsRunOut(budget) : undefined) ??
-          (isGood ? queueOverload(queueBehind(budget), scenario, worldOptions) : undefined) ??
-          (isGood ? waits.overloadAtEnd(budget) : undefined) ??
+          (isGood ? waits.queueOverloadOf(budget) : undefined) ??
           (isGood ? caughtUpWithoutTraffic(budget, collected) : undefined) ??
           whyOpen(budget, figure, collected, scenario) ??
           lastingLosses(budget, figure, { world, result: collected });

@@ -61,17 +61,18 @@ export class Waits {
   }
 
   /**
-   * Why the queue behind a budget grows under the traffic with which the run ends. A fault near the end may leave too little time to measure
-   * that growth.
+   * Why the queue behind a budget grows under the traffic of the whole run, or under that with which the run ends. A fault near the end may
+   * leave too little time to measure that growth.
    */
-  overloadAtEnd(budget: Budget): string | undefined {
+  queueOverloadOf(budget: Budget): string | undefined {
+    const { params } = this.world;
     const queue = queueBehind(budget);
-    const steady = steadyTrafficSpan(this.world);
     const { depth = [] } = this.result.series.parts.queues?.[queue] ?? {};
     // Without a backlog, something has held messages back, such as a stock that is sold out.
-    return steady !== undefined && Number(depth[lastPartWindow(this.result)]) > 0
-      ? queueOverload(queue, this.world.params.scenario, steady)
-      : undefined;
+    const atEnd = Number(depth[lastPartWindow(this.result)]) > 0 ? steadyTrafficSpan(this.world) : undefined;
+    return (
+      queueOverload(queue, params.scenario, params) ?? (atEnd && queueOverload(queue, params.scenario, atEnd))
+    );
   }
 
   /** When calls without an answer will have blocked all threads of a service that a budget's requests need. */
@@ -205,5 +206,5 @@ export class Waits {
 }
 
 /** The queue whose backlog leaves a budget without a verdict; a name of no queue for other budgets. */
-export const queueBehind = (budget: Budget): string =>
+const queueBehind = (budget: Budget): string =>
   "queue" in budget ? budget.queue : "book" in budget ? budget.book : "of" in budget ? budget.of : "";

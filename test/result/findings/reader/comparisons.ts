@@ -77,7 +77,7 @@ function areCounts(compared: Compared, count: (run: Json) => number, now: string
   return (isSo && isNear(was, before)) || `${after} instead of ${before}`;
 }
 
-const isWithin = ({ value, max, min }: Goal): boolean =>
+export const isWithin = ({ value, max, min }: Goal): boolean =>
   value !== null && value <= (max ?? value) && value >= (min ?? value);
 
 const isMet = ({ isKept }: Goal): boolean => isKept === true;

@@ -15,6 +15,7 @@ import {
   verdictOn,
   withoutFaults,
 } from "./answer-runs.ts";
+import { isWithin } from "./comparisons.ts";
 import { isWarningOf } from "./counts.ts";
 import {
   COUNT,
@@ -173,7 +174,17 @@ const FORMS: readonly Form<Asked>[] = [
       "the run gives another reason",
   ],
   ["No cause was found for missing (.+)", areMissed],
-  ["With(?:out)? .+, some runs would have met (the goals? .+)", areMissed],
+  [
+    "With(?:out)? .+, some runs would have met (the goals? .+)",
+    async (asked, goals) => {
+      const met = new Set<string>();
+      for (const { set, k, seeds } of asked.answer.tries.filter(({ set }) => set.length > 0))
+        for (const seed of seeds)
+          for (const goal of (await asked.simulate(set, { seed, k })).goals ?? [])
+            if (isWithin(goal)) met.add(goal.id);
+      return goalsIn(goals).every((goal) => met.has(goal)) ? areMissed(asked, goals) : "no run meets them";
+    },
+  ],
   ["With the values in the file, (.+) (?:is|are) missed", areMissed],
   [
     "Even without the cause, (.+) would have been missed",
