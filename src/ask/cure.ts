@@ -1,6 +1,7 @@
 import { cross, greatest, least, sum } from "d3-array";
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { goalsText } from "../result/findings/verdict-text.ts";
 import { plainText } from "../result/message.ts";
 import { pathOf } from "../result/override-path.ts";
 import { scenarioValue } from "../result/resolved.ts";
@@ -280,14 +281,19 @@ async function triedBeside(
   const isAdvised = (what: string) =>
     cures.some(({ cure }) => cure.what === what || cure.more.some((size) => what.endsWith(` ${size.what}`)));
   const all = [...tried].filter((what) => !isAdvised(what));
-  const helpful = new Set(partial.flatMap(({ what, isHelpful }) => (isHelpful ? what : [])));
+  const helpful = new Map(partial.flatMap(({ what, helps }) => (helps.length > 0 ? [[what, helps]] : [])));
   for (const [what, sets] of sizesTried) {
     if (isQuick || cures.length === 0 || !trials.hasRunsToSpare || !all.includes(what)) continue;
     const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 });
-    if (outcome && [...missed, MOST_ANSWERED_GOAL].some((goal) => list.isKept(outcome, goal)))
-      helpful.add(what);
+    const helps = [...missed, MOST_ANSWERED_GOAL].filter((goal) => outcome && list.isKept(outcome, goal));
+    if (helps.length > 0) helpful.set(what, helps);
   }
-  return all.map((what) => (cures.length > 0 && helpful.has(what) ? `${what} (helps, too)` : what));
+  return all.map((what) => {
+    const helps = helpful.get(what);
+    if (cures.length === 0 || helps === undefined) return what;
+    const goals = missed.filter((goal) => helps.includes(goal));
+    return `${what} (${goals.length > 0 ? `helps with ${goalsText(goals)}` : "reduces the harm"})`;
+  });
 }
 
 /** Changes that are advised only together with another one, with the harm that they do alone. The other change would seem needless. */

@@ -7,7 +7,9 @@ import { warningText } from "../result/findings/caveat.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
 import { capitalised } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS_MAX } from "./base-run.ts";
+import { addedGoals } from "./goals.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
 
@@ -78,7 +80,10 @@ export async function withUnluckySeed(
   const { k } = trials.setup.window;
   const outcome = await trials.runIfAffordable({ sets: cure.set, k, seeds });
   const { others = [], unconfirmedGoals = [], closeGoals = [] } = cure;
-  const wanted = [...new Set([...cure.goals, ...closeGoals, ...unconfirmedGoals])];
+  // Readers of a run do not know the default goal, so a narrow miss of it is no news.
+  const added = addedGoals(trials.scenarioAt([]) as Scenario).map(({ id }) => id);
+  const narrow = closeGoals.filter((goal) => !added.includes(goal));
+  const wanted = [...new Set([...cure.goals, ...narrow, ...unconfirmedGoals])];
   const stillKept = kept.filter((goal) => !cure.missed?.includes(goal));
   if (outcome === undefined) return undefined;
   const { replications: runs } = outcome;
@@ -86,7 +91,7 @@ export async function withUnluckySeed(
   const missedShare = (goal: string) =>
     mean(runs, (_, run) => Number(outcome.goalsMissedIn(run).includes(goal))) ?? 0;
   const mostly = wanted.filter((goal) => missedShare(goal) > 1 / 2);
-  const often = wanted.filter((goal) => missedShare(goal) >= OFTEN);
+  const often = narrow.filter((goal) => missedShare(goal) >= OFTEN);
   const rest = [...new Set([...wanted, ...stillKept])].filter((goal) => !mostly.includes(goal));
   const missedByChance = missedByChanceIn(outcome, rest, often);
   const goals = [...mostly, ...(missedByChance?.goals ?? [])];

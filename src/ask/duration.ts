@@ -34,8 +34,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
   );
-  const run = async (sets: readonly string[]) =>
-    (await trials.run([{ sets, k: window.k, seeds: SEEDS }]))[0] as TrialOutcome;
+  const run = async (sets: readonly string[], seeds = SEEDS) =>
+    (await trials.run([{ sets, k: window.k, seeds }]))[0] as TrialOutcome;
   const off = `${keyOf(place)}.off=true`;
   const without = await run([off]);
   const anyway = without.goalsThatAre("missed");
@@ -53,6 +53,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     },
     hasRunsToSpare: trials.hasRunsToSpare,
     close: quiet.goalsThatAre("edge"),
+    runWithout: (seeds) => run(quiet.trial.sets, seeds),
     // A goal for the time during or after the fault needs whole windows within the run.
     isValid: (ms) => trials.isValid(setsAt(ms)),
     run: (ms, seeds) => runAtAnyPhase(trials, trials.scenarioAt(setsAt(ms)) as Scenario, setsAt(ms), seeds),

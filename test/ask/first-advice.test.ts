@@ -462,7 +462,7 @@ requests:
 services: {db: {threads: 200, cores: 2, does: {read: [logic: 20ms], report: [logic: 4s]}}}
 `);
   expect(cures[0]).toMatchObject({
-    condition: "there is a time of day with hardly any other traffic (this run only leaves them out)",
+    condition: "they can be blocked, or moved to a quiet time of day",
     set: ["traffic.stats.background.0.rate=0/s"],
   });
 });

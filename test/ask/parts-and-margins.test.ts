@@ -34,7 +34,7 @@ budgets:
   expect(pauses).toEqual([
     matching(/^Cause: .+ at 10:01:00 and .+ at 10:02:00\. /),
     matching(/^Leaving out only .+ is not enough for the goals “p99” and “up”/),
-    matching(/^Leaving out only .+ is not enough for the goal “up”: .+ met the goal “p99”/),
+    matching(/^Leaving out only .+ met the goal “p99”\. That is not enough for the goal “up”: /),
   ]);
   const partners = await answerTo(
     "why",

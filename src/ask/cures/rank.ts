@@ -182,13 +182,18 @@ async function inHarderTrouble(
   if (harder === undefined || !trials.isValid(sets)) return found;
   const after = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 });
   if (after === undefined) return found;
-  const lost = after.people("unanswered") / harder.longer;
-  const isWorse = lost > WORSE_MIN * outcome.people("unanswered") + SPARED * own.people("unanswered");
+  // A harder trouble may also hit kinds of requests that the cure is not for.
+  const helped = Object.keys(cure.unansweredBy ?? {}).filter(
+    (step) => outcome.people("unanswered", step) < own.people("unanswered", step),
+  );
+  const lostIn = (run: TrialOutcome) =>
+    helped.length === 0 ? run.people("unanswered") : sum(helped, (step) => run.people("unanswered", step));
+  const isWorse = lostIn(after) / harder.longer > WORSE_MIN * lostIn(outcome) + SPARED * lostIn(own);
   if (!isWorse) return found;
   // A harder trouble does more harm without the cure, too.
   const before = await trials.runIfAffordable({ sets: harder.sets, k: own.trial.k, seeds: 1 });
   const shareLeft = (cured: TrialOutcome, uncured: TrialOutcome) =>
-    cured.people("unanswered") / Math.max(1, uncured.people("unanswered"));
+    lostIn(cured) / Math.max(1, lostIn(uncured));
   const helpsAsMuch = before !== undefined && shareLeft(after, before) < shareLeft(outcome, own) + SPARED;
   return helpsAsMuch ? found : { ...found, cure: { ...cure, fitsOnlyThis: true } };
 }

@@ -201,6 +201,7 @@ export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFoun
     hasRunsToSpare: trials.hasRunsToSpare,
     close: without.goalsThatAre("edge"),
     run: (lastsMs, seeds) => runs.ownRun(lastsMs, seeds),
+    runWithout: (seeds) => runs.ownRun(0, seeds),
   });
   return { ...limit, without, runMs: toMs - fromMs };
 }

@@ -27,6 +27,7 @@ interface Varied {
   readonly hasRunsToSpare: boolean;
   readonly isValid?: (lastsMs: number) => boolean;
   readonly run: (lastsMs: number, seeds: number) => Promise<TrialOutcome>;
+  readonly runWithout: (seeds: number) => Promise<TrialOutcome>;
 }
 
 /** A duration that was run [ms]. */
@@ -54,8 +55,18 @@ export const unmetIn = (outcome: TrialOutcome, close: readonly string[]): string
   ...outcome.goalsThatAre("edge").filter((goal) => !close.includes(goal)),
 ];
 
-/** Doubles or halves the duration until the outcome changes, then bisects. */
+/** The limit of a trouble. If chance decides goals at its shortest duration, more seeds may show that it decides them without the trouble, too. */
 export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
+  const limit = await searchLimit(varied);
+  const { kept, missed } = limit;
+  if (kept !== undefined || missed?.outcome.goalsThatAre("missed").length !== 0) return limit;
+  const without = await varied.runWithout(missed.outcome.trial.seeds);
+  const close = [...new Set([...varied.close, ...without.goalsThatAre("edge")])];
+  return close.length > varied.close.length ? searchLimit({ ...varied, close }) : limit;
+}
+
+/** Doubles or halves the duration until the outcome changes, then bisects. */
+async function searchLimit(varied: Varied): Promise<LastingLimit> {
   const { ownMs, shortestMs, longestMs, close, isValid = () => true, run } = varied;
   const firstMs = Math.max(shortestMs, Math.min(ownMs, longestMs));
   const msOf = (factor: number) => twoDigits(Math.max(shortestMs, Math.min(longestMs, factor * firstMs)));

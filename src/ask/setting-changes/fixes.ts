@@ -21,8 +21,8 @@ export interface SettingFix {
 /** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
 export interface PartialFix extends Pick<SettingChange, "what" | "sets" | "condition" | "isFeltByUsers"> {
   readonly distance: number;
-  /** Whether it meets a goal or halves the harm or the missing messages, with one seed. */
-  readonly isHelpful: boolean;
+  /** The goals that it meets with one seed. `MOST_ANSWERED_GOAL` stands for half of the harm or of the missing messages. */
+  readonly helps: readonly string[];
 }
 
 /** How a search judges changes, and where it records them. */
@@ -83,8 +83,9 @@ export async function settingFixes(
     const isHarmless = isUnconditional && !isWorse;
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
-    const isHelpful = kept.length > 0 || 2 * outcome.totalOf("missing") < as.totalOf("missing");
-    if (!isWorse) partial.push({ ...change, isHelpful, distance: distanceOf(outcome) / distanceOf(as) });
+    const helps =
+      2 * outcome.totalOf("missing") < as.totalOf("missing") ? [...kept, MOST_ANSWERED_GOAL] : kept;
+    if (!isWorse) partial.push({ ...change, helps, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
     if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);

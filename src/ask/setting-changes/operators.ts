@@ -75,10 +75,10 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
           ]
         : []),
       {
-        what: `the “${name}” requests spread over another time of day`,
+        what: `no “${name}” requests during these minutes`,
         sets: [`traffic.${name}.${part.path}`],
         jobAlone: withOnlyTraffic(scenario, name),
-        condition: "there is a time of day with hardly any other traffic (this run only leaves them out)",
+        condition: "they can be blocked, or moved to a quiet time of day",
       },
     ];
   });

@@ -483,34 +483,50 @@ function causeOf(
   };
 }
 
-/** Of changes that were left out together, one may do most of the harm. The others, if they are faults, then weigh only the harm that is left. */
-function splitOf(result: Result, whole: Tried, changes: readonly Tried[]) {
+/** Of changes that were left out together, one may do most of the harm. The others then weigh only the harm that is left. */
+function splitOf(result: Result, whole: Tried, changes: readonly Tried[], tried: readonly Tried[]) {
   const parts = changes.filter(({ rerun }) => isWithin(rerun, whole.rerun));
   const main = greatest(parts, ({ at }) => savedLike(result, at, whole.comparison));
-  // A group is the main part only if it saves as much as the whole, which then differs in its goals.
-  if (main === undefined || !(isSingle(main) || savedBy(main.comparison) === savedBy(whole.comparison)))
-    return undefined;
-  const rest = whole.groups.filter((group) => !main.groups.includes(group));
-  const areFaults = whole.rerun.set.every((set) => main.rerun.set.includes(set) || set.startsWith("faults."));
+  if (main === undefined) return undefined;
   const others = parts.filter((part) => part !== main);
   const weight = weightOf(whole.comparison) - weightOf(main.comparison);
-  const isMore = weight > 0 || (weight === 0 && whole.goals.length > main.goals.length);
-  const isLess = isMore && weight < weightOf(main.comparison);
-  return rest.length > 0 && areFaults && isLess && others.every(({ goals }) => goals.length === 0)
-    ? { weight, rest, main, others }
-    : undefined;
+  // If the rest saves about nothing of the same harm, it is a cause of other goals.
+  const isForGoals =
+    Math.abs(weight) <= LEFT * weightOf(main.comparison) && whole.goals.length > main.goals.length;
+  const isLess = isSingle(main) && weight > 0 && weight < weightOf(main.comparison);
+  if (!(isForGoals || isLess) || others.some(({ goals }) => goals.length > 0)) return undefined;
+  const sets = whole.rerun.set.filter((set) => !main.rerun.set.includes(set));
+  const faults = whole.groups.filter((group) => !main.groups.includes(group));
+  const rest = sets.every((set) => set.startsWith("faults."))
+    ? restOfFaults(result, faults)
+    : restOfChange(tried.find((one) => isForGoals && isSingle(one) && one.rerun.set.join() === sets.join()));
+  return rest && { weight: Math.max(0, weight), rest, main, others };
 }
 
-/** A cause for each change. Faults that are told as the rest of a group are not told again by their own runs. */
+function restOfFaults(result: Result, faults: readonly FaultGroup[]) {
+  const [first, ...more] = faults;
+  if (first === undefined) return undefined;
+  return more.length > 0
+    ? { areSeveral: true, what: [{ name: listText(faultNames(result, faults), NAMED_MAX) }] }
+    : { areSeveral: false, what: clauseOf(result, first) ?? faultName(result, first) };
+}
+
+/** A change that is no fault has words only if a run has left it out alone. */
+function restOfChange(alone: Tried | undefined) {
+  const what = alone?.isSize ? undefined : alone?.rerun.what?.replace(/^without /, "");
+  return what === undefined ? undefined : { areSeveral: false, what: [{ name: what }] };
+}
+
+/** A cause for each change. Changes that are told as the rest of a group are not told again by their own runs. */
 function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tried[], hasOthers: boolean) {
   const causeBy = (change: Tried) => causeOf(result, change, tried, hasOthers);
   const splits = new Map(
     changes.map((change) => {
-      const split = splitOf(result, change, changes);
+      const split = splitOf(result, change, changes, tried);
       if (split === undefined) return [change, undefined];
       // Of several faults, some may be needless. A part of two groups is no cause of its own.
       const isClear =
-        (split.rest.length === 1 || !causeBy(change).isAmbiguous) &&
+        (!split.rest.areSeveral || !causeBy(change).isAmbiguous) &&
         (split.main.goals.length > 0 ||
           changes.every((other) => other === change || !isWithin(split.main.rerun, other.rerun)));
       return [change, isClear ? split : undefined];
@@ -519,14 +535,9 @@ function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tri
   const told = changes.filter((change) => ![...splits.values()].some((one) => one?.others.includes(change)));
   return told.map((change): FindingOf<"cause"> => {
     const [cause, split] = [causeBy(change), splits.get(change)];
-    const [first, ...more] = split?.rest ?? [];
-    if (split === undefined || first === undefined) return cause;
-    const areSeveral = more.length > 0;
-    const what = areSeveral
-      ? [{ name: listText(faultNames(result, split.rest), NAMED_MAX) }]
-      : (clauseOf(result, first) ?? faultName(result, first));
-    const beside = told.length > 2 || areSeveral ? causeBy(split.main).what : undefined;
-    return { ...cause, weight: split.weight, rest: { what, areSeveral, beside } };
+    if (split === undefined) return cause;
+    const beside = told.length > 2 || split.rest.areSeveral ? causeBy(split.main).what : undefined;
+    return { ...cause, weight: split.weight, rest: { ...split.rest, beside } };
   });
 }
 

@@ -9,6 +9,7 @@ import {
   capitalised,
   constant,
   joined,
+  minus,
   msg,
   plainText,
   type Sentence,
@@ -107,12 +108,15 @@ export function outcome(result: Result, comparison: Comparison): Sentence {
 /** What the count of a change hides: requests that it saves, which a goal may be about, and messages that it does not save. The verdicts follow the gains. */
 function alsoText(
   result: Result,
-  { fewerLost, stillLost, limit: _, ...comparison }: Comparison,
+  { fewerLost, fewerMissing, stillLost, limit: _, ...comparison }: Comparison,
   verdicts: readonly Sentence[],
 ): Sentence[] {
   const answered = fewerLost && outcome(result, { ...comparison, ...fewerLost, measure: "unanswered" });
   const gain = [
     ...(answered === undefined ? [] : [msg`Also, ${answered}.`]),
+    ...(fewerMissing === undefined || comparison.measure === "missing"
+      ? []
+      : [msg`Also, ${outcome(result, { ...comparison, ...fewerMissing, measure: "missing" })}.`]),
     ...otherRecordsText(result, comparison),
     ...verdicts,
   ];
@@ -139,7 +143,7 @@ function otherRecordsText(result: Result, { otherRecords }: Pick<Comparison, "ot
 
 function stillMissingText(after: SourcedNumber, late: SourcedNumber): Sentence {
   return count(after).text === count(late).text
-    ? ["These messages would still have been missing at the end."]
+    ? msg`These ${count(after)} would still have been missing at the end.`
     : msg`Of these messages, ${count(after)} would still have been missing at the end.`;
 }
 
@@ -234,7 +238,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     goals,
   } = finding;
   const named = msg`${isAmbiguous ? "one or more of these: " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? ". Each of them does this harm by itself" : ""}`;
-  const then = outcomeAndGoals(result, without, goals, { beforeHarm: finding.whole ? "And" : "But" });
+  const then = outcomeAndGoals(result, without, goals);
   if (shortage?.isMain) return msg`Second cause: ${what}. Without that, and with ${shortage.more}, ${then}`;
   if (shortage !== undefined)
     return msg`Cause: ${what}, and ${shortage.what}. Without ${what} and with ${shortage.more}, ${then}`;
@@ -244,8 +248,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
       : msg`${finding.rest.areSeveral ? "Other causes" : "Another cause"}: ${finding.rest.what}. Without ${finding.rest.areSeveral ? "them" : "that"} and without ${finding.rest.beside}, ${then}`;
   if (finding.goalsOfBoth !== undefined)
     return msg`Leaving out both ${what} would also have met ${{ name: goalsText(finding.goalsOfBoth) }}.`;
-  if (finding.whole !== undefined)
-    return msg`Leaving out only ${what} ${finding.missed.length === 0 && without.closeGoals.some((id) => !goals.includes(id)) ? "may not be" : "is not"} enough for ${{ name: goalsText(finding.whole.goals) }}${without.after.value === 0 ? ", although" : ":"} ${then}`;
+  if (finding.whole !== undefined) return partText(result, finding, finding.whole.goals);
   const them =
     (faults.length > 1 && happened === what) ||
     finding.isList ||
@@ -260,6 +263,22 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     ],
     " ",
   );
+}
+
+/** A part of the cause before it: first the goals that it meets, then those that need the whole. */
+function partText(
+  result: Result,
+  { what, without, goals, missed }: FindingOf<"cause">,
+  ofWhole: readonly string[],
+): Sentence {
+  const isClose = missed.length === 0 && without.closeGoals.some((id) => !goals.includes(id));
+  const tooLittle = msg`${isClose ? "may not be" : "is not"} enough for ${{ name: goalsText(ofWhole) }}`;
+  const counts =
+    without.effect === "none"
+      ? ["."]
+      : msg`${without.after.value === 0 ? ", although" : ":"} ${outcomeAndGoals(result, without, [], { beforeHarm: "And" })}`;
+  const met = goals.length === 0 ? [] : msg`${{ name: verdictText("cause", without, goals) }}. That `;
+  return msg`Leaving out only ${what} ${met}${tooLittle}${counts}`;
 }
 
 /** What else the runs show about a cause. */
@@ -363,17 +382,21 @@ function increaseText(
     : msg`more ${who} would have ${fared}: ${is} instead of ${was}.`;
 }
 
-/** The late messages of a change that saves all missing ones, beside the count of the run's first lines. */
-function stillLateText({ before, after }: Change, missing: SourcedNumber): Sentence {
+/** The messages that arrive late with a change that saves missing ones. A count of both would make the change look like a harm. */
+function onlyLateText(lateOrMissing: Change, missing: Change): Sentence {
+  const [before, after] = [
+    minus(lateOrMissing.before, missing.before),
+    minus(lateOrMissing.after, missing.after),
+  ];
   const [is, was] = pairOf(after, before);
-  const instead = before.value === missing.value ? [] : msg`, instead of ${was} late or missing ones`;
-  return msg`${is} messages would have been late${instead}.`;
+  const instead = before.value === 0 ? [] : msg`, instead of the ${was} that were late but not missing`;
+  return msg`${is} messages would have arrived late${instead}.`;
 }
 
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
-  { worse, moreLate, moreLost, measure, before, after }: Comparison,
+  { worse, moreLate, moreLost, fewerMissing }: Comparison,
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, before, after, how, ...slow }) => {
@@ -387,8 +410,8 @@ export function worseText(
     moreLost !== undefined && moreLost.after.value >= (1 - TENTH) * (moreLate?.after.value ?? 0);
   const late = areAllMissing
     ? []
-    : moreLate !== undefined && measure === "missing" && after.value === 0
-      ? [stillLateText(moreLate, before)]
+    : moreLate !== undefined && fewerMissing !== undefined
+      ? [onlyLateText(moreLate, fewerMissing)]
       : messages(moreLate, lateWords(result));
   return [...each, ...late, ...messages(moreLost, "missing at the end")].map(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,

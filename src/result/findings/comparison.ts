@@ -60,6 +60,8 @@ export interface Comparison extends Change {
   readonly probablyMissed?: readonly string[];
   /** Late and missing messages, if the change leaves more of them or only makes missing ones late, and is told by something else. */
   readonly moreLate?: Change;
+  /** Messages that never arrive, if the change leaves clearly fewer of them and more late ones. */
+  readonly fewerMissing?: Change;
   /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
   readonly fewerLost?: Change;
   /** Unanswered requests, if the change hardly alters their number, and is told by no count or by slow answers. */
@@ -374,6 +376,7 @@ function compare(
           (one) => one.after.value - (one.before.value - told.before.value) >= REPORTED_MIN * result.scale.k,
         )
       : undefined;
+  const savedMissing = missing.find(({ effect }) => effect === "better");
   const gain = Math.abs(told.after.value - told.before.value);
   const isOfLate = told.measure === "late" && told.effect === "better";
   const inQueue = isOfLate && !moreLost ? onlyQueueHelped(result, after, gain) : undefined;
@@ -394,6 +397,7 @@ function compare(
     ...(stillLate && { moreLate: stillLate }),
     ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     ...(moreLost && { moreLost }),
+    ...((stillLate ?? moreLate) && savedMissing && { fewerMissing: savedMissing }),
     ...(isOfLate && !inQueue && stillLost && { stillLost }),
     ...(told.effect === "better" &&
       !["unanswered", "answered"].includes(told.measure) &&

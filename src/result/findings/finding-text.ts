@@ -76,7 +76,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       const all = nearlyAllText(finding);
       const slow = all === undefined ? exactPartOf(finding) : msg`${capitalised(all)} ${count(finding.of)}`;
       const answered = unansweredRequests(result, finding.step).value > 0 ? "answered " : "";
-      return msg`${slow} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " Their clients sent no other requests meanwhile." : ""}`;
+      return msg`${slow} ${answered}${requestNoun(result, finding.step)} took ${overText({ limit: finding })}.${isClosed ? " These clients wait for each answer, so real users would see more slow ones." : ""}`;
     }
     case "reduced":
       return msg`${exactPartOf(finding)} ${kinds(result, finding.steps)} were answered ${missingFeatureText(result, finding.step)}.`;

@@ -253,8 +253,13 @@ const measuresOf = ({ kind }: Finding): readonly Measure[] =>
 
 /** The main causes as the beginning of a headline: one, or two. With more of them, none is named. */
 function causesOf(result: Result, findings: readonly Finding[], happened: Finding): Sentence[] {
+  // Clients that wait get more answers from a faster system, whatever made their requests fail.
+  const hasCauseOfLosses = findings.some(
+    (one) => one.kind === "cause" && one.without.measure === "unanswered" && one.without.after.value === 0,
+  );
+  const measures = measuresOf(happened).filter((measure) => measure !== "answered" || !hasCauseOfLosses);
   const isProof = ({ measure, limit }: Comparison) =>
-    measuresOf(happened).includes(measure) && (happened.kind !== "slow" || limit?.id === happened.id);
+    measures.includes(measure) && (happened.kind !== "slow" || limit?.id === happened.id);
   const small = findings.find(
     (one) =>
       (one.kind === "tooSmall" && isProof(one.enlarged)) || (one.kind === "cause" && isProof(one.without)),

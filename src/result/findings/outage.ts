@@ -125,7 +125,11 @@ function laterLosses(
   if (isOpenEnded || to === from || untilMs.value >= result.clock.toMs - GAP_MS) return {};
   const count = steps.map((step) => lostIn(result, step, [from, to])).reduce(plus);
   const isLong = (to - from) * result.series.stepWindowMs >= REST_MS;
-  return isLong && count.value >= REPORTED_MIN * result.scale.k ? { later: { count, untilMs } } : {};
+  // A reader takes the time for the end of all losses.
+  const isLast = sum(lost.slice(to)) <= TENTH * sum(lost.slice(from, to));
+  return isLong && isLast && count.value >= REPORTED_MIN * result.scale.k
+    ? { later: { count, untilMs } }
+    : {};
 }
 
 /** Losses have ended once there are none for this long [ms]. */

@@ -124,7 +124,7 @@ function overloadsOf(
   if (late === undefined) {
     const isHarmful = (window: number) => isHurt(result, windows, window) && !isMinorEpisode(lost, window);
     return [
-      ...since(first(full, FULL), metric, FULL),
+      ...since(startOfSaturation(result, load, first(full, FULL)), metric, FULL),
       ...since(
         first(lost, REPORTED_SHARE_MIN, isHarmful),
         turned?.metric ?? "",
@@ -171,8 +171,21 @@ function isMinorEpisode(lost: PartLoad["lost"], window: number): boolean {
   return end >= 0 && (max(since.slice(0, end), Number) ?? 0) < MINOR * (max(since, Number) ?? 0);
 }
 
+/** The first window of a saturation that began soon after a fault of the part, which had calmed down before. Otherwise the given window. */
+function startOfSaturation(result: Result, load: PartLoad, window: number): number {
+  const calm = load.full.slice(0, Math.max(0, window)).findLastIndex((value) => (value ?? 0) <= FULL);
+  const isWithoutFault = (at: number) => !isStruck(result, load.part, at, 0);
+  const hasCalmedDown = calm >= 0 && !wasSaturated(load, calm) && range(calm, window).every(isWithoutFault);
+  return hasCalmedDown ? calm + 1 : window;
+}
+
 /** Whether a fault of the part, or of a part that it calls, explains the window: during the fault, and shortly after. */
-function isStruck({ incidents = [], series }: Result, part: string, window: number): boolean {
+function isStruck(
+  { incidents = [], series }: Result,
+  part: string,
+  window: number,
+  afterMs = AFTERMATH_MS,
+): boolean {
   const atMs = series.fromMs + window * series.partWindowMs;
   return incidents.some(
     (incident) =>
@@ -180,7 +193,7 @@ function isStruck({ incidents = [], series }: Result, part: string, window: numb
       incident.kind !== "restartServers" &&
       (incident.part === part || part.split(":")[0]?.endsWith(` > ${incident.part}`)) &&
       atMs + series.partWindowMs > incident.atMs &&
-      atMs < (incident.untilMs ?? Number.POSITIVE_INFINITY) + AFTERMATH_MS,
+      atMs < (incident.untilMs ?? Number.POSITIVE_INFINITY) + afterMs,
   );
 }
 

@@ -374,8 +374,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ own, changed }, count, verb) => isNear(count, countOf(own, "", verb)(changed)) || "another number",
   ],
   [
-    "These messages would still have been missing at the end",
-    ({ changed }) => ofBooks(changed, "missing") >= 0.9 * lateOf(changed) || "most of them were only late",
+    `These ${COUNT} would still have been missing at the end`,
+    ({ changed }, count) =>
+      (isNear(count, ofBooks(changed, "missing")) && isNear(count, lateOf(changed))) || "some were only late",
   ],
   [
     "Leaving out both (.+) would also have met the goals? (.+)",
@@ -385,11 +386,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "Leaving out only (.+) (?:is not|may not be) enough for the goals? (.+?)(?::|, although) (.+)",
+    "(?:Leaving out only (.+)|That) (?:is not|may not be) enough for the goals? (.+?)(?:(?::|, although) (.+))?",
     (compared, what, list, outcome) => {
       const isEnough = areGoals(compared, list, isMet) === true;
-      const verdict = isEnough ? "these goals are met" : namesFaults(compared, what);
-      return verdict === true ? checked(OUTCOMES, compared, outcome) : verdict;
+      const verdict = isEnough ? "these goals are met" : !what || namesFaults(compared, what);
+      return verdict === true && outcome ? checked(OUTCOMES, compared, outcome) : verdict;
+    },
+  ],
+  [
+    "Leaving out only (.+) (would (?:probably )?have met .+)",
+    (compared, what, verdicts) => {
+      const verdict = namesFaults(compared, what);
+      return verdict === true ? areVerdicts(compared, verdicts) : verdict;
     },
   ],
   [
@@ -415,14 +423,11 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Their clients sent few other requests meanwhile, .+", () => true],
   [
-    `(?:But|And) ${COUNT} messages would have been late, instead of ${COUNT} late or missing ones`,
-    ({ own, changed }, is, was) =>
-      (isNear(is, lateOf(changed)) && isNear(was, lateOf(own)) && ofBooks(changed, "missing") === 0) ||
-      `${lateOf(changed)} instead of ${lateOf(own)}`,
-  ],
-  [
-    `(?:But|And) ${COUNT} messages would have been late`,
-    ({ changed }, count) => isNear(count, lateOf(changed)) || `${lateOf(changed)} are late`,
+    `(?:But|And) ${COUNT} messages would have arrived late(?:, instead of the ${COUNT} that were late but not missing)?`,
+    ({ own, changed }, now, was) => {
+      const [is = 0, before = 0] = [changed, own].map((run) => lateOf(run) - ofBooks(run, "missing"));
+      return (isNear(now, is) && isNear(was || "0", before)) || `${is} instead of ${before}`;
+    },
   ],
   [
     "(Most|All) (.+) would still have gone unanswered",

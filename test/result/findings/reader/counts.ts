@@ -303,7 +303,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    "Their clients sent no other requests meanwhile",
+    "These clients wait for each answer, so real users would see more slow ones",
     (own) => JSON.stringify(own.scenario.resolved).includes('"closed":') || "no client waits",
   ],
   [
