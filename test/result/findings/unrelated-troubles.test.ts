@@ -1,0 +1,117 @@
+import { expect, test } from "vitest";
+import { headline } from "../../../src/result/findings/headline.ts";
+import { plainText } from "../../../src/result/message.ts";
+import { answerAbout } from "../../ask/every-question.ts";
+import { matching, resultOf, sentencesOf } from "./claims-of.ts";
+
+const steady = (rate: number) => `{background: [{from: 0s, to: 3min, rate: ${rate}/s}]}`;
+const IMPATIENT = "client: {timeout: {wifi: 3s, cellular: 3s}, retries: 0}";
+const whole = (text: string) =>
+  `version: 1\nname: whole\ndefaults: neutral\nrun: {from: 2026-11-27 10:00, to: 3min}\n${text}`;
+
+test("The headline of a load test blames the lost server for its losses, not the cores that limit its rate.", async () => {
+  const result = await resultOf(
+    `traffic: {search: {closed: {clients: 60, think: 500ms}}}
+requests: {search: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 10, cores: 2, does: [logic: 5ms, call: es]}
+  es: {servers: 3, threads: 4, cores: 2, does: [logic: {lognormal: {median: 50ms, p99: 400ms}}]}
+faults: [{kind: loseServers, service: es, servers: 1, at: 40s, for: 40s}]
+budgets: [{id: throughput, figure: goodput, steps: [search], min: 80/s}]`,
+    "to: 2min",
+  );
+  expect(result.findings.map(({ text }: { text: string }) => text)).toContainEqual(
+    matching(/^Cause: too few cores for es\./),
+  );
+  expect(plainText(headline(result))).toMatch(/^A server of es was lost: /);
+});
+
+test("A scale-down soon after a harmless fault has its own saturation, and each of the two is a cause once.", async () => {
+  const text = `${IMPATIENT}
+traffic: {api: ${steady(70)}, export: {closed: {clients: 4, think: 1s}}}
+requests: {api: {does: [call: app/api]}, export: {does: [call: app/export], core: false, timeout: 60s}}
+services: {app: {servers: 4, threads: 10, cores: 1, does: {api: [logic: 25ms], export: [logic: 400ms]}}}
+faults: [{kind: grayService, service: app, servers: 1, failures: 10%, at: 30s, for: 30s}]
+actions: [{set: services.app.servers, to: 2, at: 100s, for: 40s}]
+budgets:
+  - {id: up, figure: availability, min: 99.9%}
+  - {id: fast, figure: latency, step: api, quantile: 95%, max: 500ms}`;
+  expect(await sentencesOf(text, "to: 3min")).toContainEqual(matching(/^12:01:40 app is saturated/));
+  expect(await answerAbout(whole(text), "why")).toEqual([
+    matching(/^Cause: the change at 10:01:40 /),
+    matching(/^Second cause: a server of app often failed\. Without both causes, /),
+  ]);
+});
+
+test("A fix is judged by the requests that it is for, and the list of other changes names their goals.", async () => {
+  const all = await answerAbout(
+    whole(`${IMPATIENT}
+traffic: {img: {batch: 10, background: [{from: 0s, to: 3min, rate: 80/s}]}, cart: ${steady(10)}}
+requests: {img: {does: [call: origin]}, cart: {does: [call: cart]}}
+services:
+  origin: {servers: 2, threads: 4, queue: 8, cores: 2, does: [logic: 15ms, wait: 30ms]}
+  cart: {servers: 2, threads: 10, cores: 1, does: [logic: 10ms, call: tax], calls: {tax: {timeout: 1s}}}
+partners: {tax: {serviceTime: 100ms}}
+faults: [{kind: grayPartner, partner: tax, delay: 700ms, at: 60s, for: 60s}]
+budgets:
+  - {id: img, figure: availability, steps: [img], min: 99.5%}
+  - {id: cart, figure: latency, step: cart, quantile: 95%, max: 500ms}`),
+    "cure",
+  );
+  expect(all).toEqual([
+    matching(/^What would help: a queue of 80 .+ but still misses “cart”\.$/),
+    "No fix was found for the goal “cart”.",
+    matching(/6 servers of origin \(helps with the goal “img”\)/),
+  ]);
+});
+
+test("A fix that turns missing messages into late ones counts both apart.", async () => {
+  const all = await sentencesOf(
+    `${IMPATIENT}
+traffic: {hook: ${steady(20)}, ui: ${steady(40)}}
+requests: {hook: {does: [logic: 2ms, publish: jobs]}, ui: {does: [call: crm]}}
+services: {crm: {servers: 2, threads: 8, cores: 1, does: [logic: {exponential: 20ms}]}}
+queues: {jobs: {consumers: {all: 200}, calls: crm, visibilityTimeout: 2s, unrecognised: 100%}}
+faults: [{kind: stopConsumers, queue: jobs, at: 30s, for: 50s}]
+budgets:
+  - {id: ui, figure: latency, step: ui, quantile: 95%, max: 500ms}
+  - {id: once, figure: wrongRecords, of: jobs, max: 0}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(
+    matching(
+      /Also, the \d+ missing messages would have arrived\. .+ But [\d,]+ messages would have arrived late, instead of the \d+ that were late but not missing\./,
+    ),
+  );
+});
+
+test("A goal that chance decides without a fault is not blamed on the shortest fault.", async () => {
+  const all = await answerAbout(
+    `version: 1
+name: locked
+defaults: neutral
+run: {from: 2026-11-27 10:00, to: 2min}
+traffic:
+  list: {background: [{from: 0s, to: 2min, rate: 70/s}]}
+  save: {background: [{from: 0s, to: 2min, rate: 15/s}]}
+  report: {background: [{from: 0s, to: 2min, rate: 0.2/s}]}
+client: {timeout: {wifi: 10s, cellular: 10s}, retries: 0}
+requests:
+  list: {does: [call: rails/list]}
+  save: {does: [call: rails/save]}
+  report: {does: [call: rails/report], core: false}
+services:
+  rails:
+    servers: 3
+    threads: 5
+    cores: 2
+    does: {list: [logic: 20ms, call: pg/items], save: [logic: 20ms, call: pg/orders], report: [logic: 100ms, call: pg/big]}
+    calls: {pg: {pool: 5, whenFull: wait}}
+  pg: {threads: none, does: {items: [wait: 8ms], orders: [wait: 15ms], big: [wait: 12s]}}
+faults: [{kind: lockTable, service: pg, work: orders, at: 50s, for: 12s}]
+budgets: [{id: fast, figure: latency, step: list, max: 1s}]`,
+    "duration",
+  );
+  expect(all).toContainEqual(matching(/^Even without .+, the goal “fast” may be missed\.$/));
+  expect(all).not.toContainEqual(matching(/^Even if .+ only /));
+});
