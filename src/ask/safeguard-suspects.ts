@@ -7,9 +7,9 @@ import { durationText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
 import { activeFaults } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { serviceOf } from "../scenario/services/work.ts";
+import { needsSets, serviceOf } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
-import { partsWithoutHeadroom } from "./lacking.ts";
+import { coldCaches } from "./setting-changes/cold-caches.ts";
 import { slowReturnMs } from "./slow-return.ts";
 import { type Suspect, suspectOf } from "./suspects.ts";
 
@@ -73,7 +73,7 @@ function catchingUp(scenario: Scenario, result: Result) {
   const { recovery } = scenario.sets.storage;
   const sinceMs = slowReturnMs(scenario, result, ({ kind }) => kind === "crashReplica", recovery);
   const name = `the ${durationText(recovery)} that a database replica needs to catch up`;
-  return sinceMs === undefined || !hasOnlyCustomRequests(scenario)
+  return sinceMs === undefined || !hasOnlyCustomRequests(scenario) || !needsSets(scenario)
     ? []
     : [{ name, sets: ["sets.storage.recovery=0s"], sinceMs }];
 }
@@ -98,22 +98,11 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
   return all.length === 0 ? [] : [{ ...suspectOf(name, sets), isAmplifier: true }];
 }
 
-/** Caches in the memory of servers that a fault replaced, if the service behind them was saturated. */
-export function coldCachesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
-  const full = partsWithoutHeadroom(result, "services");
-  const replaced = activeFaults(scenario).flatMap((fault) =>
-    fault.kind === "restartServers" || (fault.kind === "loseServers" && fault.for !== undefined)
-      ? fault.service
-      : [],
-  );
-  return [...new Set(replaced)].flatMap((from) => {
-    const sets = Object.entries(scenario.services?.[from]?.calls ?? {}).flatMap(([to, { cache } = {}]) =>
-      cache?.location === "server" && full.has(to) ? `services.${from}.calls.${to}.cache.location=apart` : [],
-    );
-    const name = `the empty cache of each new server of ${from}`;
-    return sets.length === 0 ? [] : { ...suspectOf(name, sets), isAmplifier: true };
-  });
-}
+export const coldCachesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  coldCaches(scenario, result).map(({ service, sets }) => ({
+    ...suspectOf(`the empty cache of each new server of ${service}`, sets),
+    isAmplifier: true,
+  }));
 
 /** A server that fails at once is always the least busy one, so such a load balancer sends it far more than its share. */
 export const balancersUnderSuspicion = (scenario: Scenario): Suspect[] =>

@@ -276,9 +276,15 @@ export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspec
 
 /** CPU limits that made servers stand still. */
 export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  servicesWithCpuLimit(scenario, result).map(({ name }) =>
-    suspectOf(`the CPU limit of ${name}`, [`services.${name}.cores=null`]),
-  );
+  servicesWithCpuLimit(scenario, result).map(({ name, cores }) => {
+    const { scaling } = scenario.services?.[name] ?? {};
+    // A scaling rule without a request measures against the limit.
+    const lacksRequest = scaling?.by === "cores" && scaling.request === undefined;
+    return suspectOf(`the CPU limit of ${name}`, [
+      `services.${name}.cores=null`,
+      ...(lacksRequest ? [`services.${name}.scaling.request=${cores}`] : []),
+    ]);
+  });
 
 function nameOf(faults: readonly Fault[]): string {
   const [first] = faults as [Fault, ...Fault[]];

@@ -59,8 +59,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const unconfirmed = causes.flatMap(({ goal, ways: [way] }) => {
     const run = way && found.without.find((one) => sameGroup(one.suspects, way));
     if (run?.outcome.stateOf(goal) !== "edge" || isNamed(goal)) return [];
-    const tried = wordsOf(suspects, run.suspects);
-    if (reducedHarms(own, run.outcome).length > 0 || hasPartialCause(goal))
+    const tried = wordsOf(suspects, run.suspects, true);
+    const isCause = ofRun.some(
+      (one) =>
+        one.kind === "ofRun" &&
+        one.finding.kind === "cause" &&
+        one.finding.without.set.join() === run.outcome.trial.sets.join(),
+    );
+    if (isCause || reducedHarms(own, run.outcome).length > 0 || hasPartialCause(goal))
       return { kind: "mayMissAnyway", goal, tried } as const;
     // A change that spares nobody has met the goal by chance.
     return sparesOneKind(result, own, run.outcome)
@@ -155,12 +161,12 @@ const SHORT_NAME = 6;
 const NAMED_MAX = 8;
 
 /** "without A and B and with ten times the C" */
-function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string {
+function wordsOf(suspects: readonly Suspect[], group: readonly number[], isInSentence = false): string {
   const named = (words: string, isMore: boolean) => {
     const all = group.flatMap((i) => suspects[i] ?? []).filter((one) => (one.isMore ?? false) === isMore);
     // Faults alone get their words from the result.
     const names = all.map(({ name, noun = name }) =>
-      group.every((i) => suspects[i]?.noun !== undefined) ? name : noun,
+      !isInSentence && group.every((i) => suspects[i]?.noun !== undefined) ? name : noun,
     );
     const isLong =
       names.length > 1 &&

@@ -3,6 +3,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { missingTimeouts } from "./blocking-calls.ts";
 import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
+import { sharedCaches } from "./cold-caches.ts";
 import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
@@ -29,6 +30,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...operatorChanges(scenario, result),
     ...scalingAndHealthChanges(scenario, result),
     ...warmUpChanges(scenario),
+    ...sharedCaches(scenario, result),
     ...lostCallChanges(scenario, result),
     ...failedCallChanges(scenario),
     ...missingTimeouts(scenario),

@@ -71,6 +71,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
     ...earlierChecks(scenario),
     ...higherMaximums(scenario),
     ...scalingChanges(scenario, result),
+    ...lowerTargets(scenario, result),
     ...independentChecks(scenario, result),
     ...health,
   ];
@@ -114,6 +115,20 @@ const higherMaximums = (scenario: Scenario): SettingChange[] =>
     what: `a maximum of ${needed} servers of ${name} instead of ${max}`,
     sets: [`services.${name}.scaling.max=${needed}`],
   }));
+
+/** Factor on a target that lost servers kept out of reach. */
+const LOWER = 3 / 4;
+
+const lowerTargets = ({ services = {} }: Scenario, { timeline }: Result): SettingChange[] =>
+  partsWith(timeline, ({ kind }) => kind === "scaleMissed").flatMap((name) => {
+    const { target } = services[name]?.scaling ?? {};
+    if (target === undefined) return [];
+    const lower = Math.floor(100 * LOWER * target) / 100;
+    return {
+      what: `a scaling target of ${percentText(lower)} for ${name} instead of ${percentText(target)}`,
+      sets: [`services.${name}.scaling.target=${share.print(lower)}`],
+    };
+  });
 
 /** Services whose rule measures cores and added no server, although traffic alone needs more threads than they have. */
 export function idleScalingRules(scenario: Scenario, result: Result): string[] {

@@ -50,6 +50,8 @@ export class Autoscaler {
   private enough: { atMs: number; count: number }[];
   /** Servers added at the latest checks. */
   private added: { atMs: number; count: number }[] = [];
+  /** Whether the last check changed nothing, and no server was starting then. */
+  private wasSteady = true;
   private hasMissed = false;
   private readonly handler: number;
 
@@ -76,10 +78,10 @@ export class Autoscaler {
     const calm = Math.max(...this.enough.map((check) => check.count));
     const isLimited = terms.request !== undefined && add === undefined;
     const wanted = isLimited ? (count > before ? this.limitGrowth(count) : Math.min(before, calm)) : calm;
-    if (wanted === before) {
-      this.reportMissedOverload(inUse, running);
-      return;
-    }
+    const isSteady = wanted === before && fleet.serving === before;
+    if (isSteady && this.wasSteady) this.reportMissedOverload(inUse, running);
+    this.wasSteady = isSteady;
+    if (wanted === before) return;
     fleet.resize(wanted);
     const more = wanted - before;
     // The utilisation that the series show leaves out servers that are still starting, but these may be the reason to stop others.
@@ -102,8 +104,8 @@ export class Autoscaler {
    */
   private reportMissedOverload(needed: number, running: number): void {
     const { sim, fleet, terms, name, sink } = this.options;
-    const hasRoom = fleet.size < terms.max && fleet.serving === fleet.size;
-    const isMissed = hasRoom && Math.round(running) < fleet.size && needed > (1 + TOLERANCE) * running;
+    const isMissed =
+      fleet.size < terms.max && Math.round(running) < fleet.size && needed > (1 + TOLERANCE) * running;
     if (isMissed && !this.hasMissed) {
       const text = "starts no server, because servers that are out of use count as idle";
       sink?.({ atMs: sim.now, kind: "scaleMissed", part: name, text });

@@ -36,6 +36,7 @@ import { endOfFault, harmAtTimeOf } from "./harm-at-time.ts";
 import { requestFindings } from "./harms.ts";
 import { requests, windowAt } from "./moments/moment.ts";
 import { endBeforeOutage, endOfRushes, isOutlasted, recoveryIn } from "./outlasted.ts";
+import { WORTH_SAYING } from "./run-pair.ts";
 import { shortageText } from "./shortage.ts";
 import { slowAnswers } from "./slow-answers.ts";
 import { byCertainty } from "./verdict-text.ts";
@@ -106,8 +107,7 @@ export function causes(result: Result): Finding[] {
       changes.filter((change) => mainSizeOf(change) === undefined),
     ),
   );
-  const hasOthers = changes.length + sizes.length > 1;
-  const ofChanges = causesOf(result, changes, tried, hasOthers)
+  const ofChanges = causesOf(result, changes, tried, sizes.length)
     .filter((cause, at, all) => !all.slice(0, at).some((other) => areOverlappingLists(cause, other)))
     .map((cause) => besideSizes(cause, sizes));
   const proven = [...withContext(result, ofChanges), ...sizes];
@@ -340,7 +340,11 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     return {
       ...cause,
       ...(afterMs && { afterMs }),
-      ...(partner && { partner: partner.what, isPartnerFirst }),
+      ...(partner && {
+        partner: partner.what,
+        isPartnerFirst,
+        hasOwnGoals: cause.goals.some((goal) => !partner.goals.includes(goal)),
+      }),
       ...(overMs && { overMs }),
     };
   });
@@ -492,7 +496,7 @@ function splitOf(result: Result, whole: Tried, changes: readonly Tried[], tried:
   const weight = weightOf(whole.comparison) - weightOf(main.comparison);
   // If the rest saves about nothing of the same harm, it is a cause of other goals.
   const isForGoals =
-    Math.abs(weight) <= LEFT * weightOf(main.comparison) && whole.goals.length > main.goals.length;
+    Math.abs(weight) <= WORTH_SAYING * weightOf(main.comparison) && whole.goals.length > main.goals.length;
   const isLess = isSingle(main) && weight > 0 && weight < weightOf(main.comparison);
   if (!(isForGoals || isLess) || others.some(({ goals }) => goals.length > 0)) return undefined;
   const sets = whole.rerun.set.filter((set) => !main.rerun.set.includes(set));
@@ -518,8 +522,8 @@ function restOfChange(alone: Tried | undefined) {
 }
 
 /** A cause for each change. Changes that are told as the rest of a group are not told again by their own runs. */
-function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tried[], hasOthers: boolean) {
-  const causeBy = (change: Tried) => causeOf(result, change, tried, hasOthers);
+function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tried[], sizes: number) {
+  const causeBy = (change: Tried) => causeOf(result, change, tried, changes.length + sizes > 1);
   const splits = new Map(
     changes.map((change) => {
       const split = splitOf(result, change, changes, tried);
@@ -536,7 +540,7 @@ function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tri
   return told.map((change): FindingOf<"cause"> => {
     const [cause, split] = [causeBy(change), splits.get(change)];
     if (split === undefined) return cause;
-    const beside = told.length > 2 || split.rest.areSeveral ? causeBy(split.main).what : undefined;
+    const beside = told.length + sizes > 2 || split.rest.areSeveral ? causeBy(split.main).what : undefined;
     return { ...cause, weight: split.weight, rest: { ...split.rest, beside } };
   });
 }

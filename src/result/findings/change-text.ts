@@ -283,17 +283,16 @@ function partText(
 
 /** What else the runs show about a cause. */
 export function contextText({ goals = [] }: Result, finding: FindingOf<"cause">): Sentence[] {
-  const { partner, isPartnerFirst, missed, without } = finding;
+  const { partner, isPartnerFirst, hasOwnGoals, missed, without } = finding;
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
+  const counted = without.measure === "unanswered" ? "losses" : COUNTED[without.measure];
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
     ...(partner === undefined || isPartnerFirst
       ? []
-      : [
-          msg`${without.fewerLost ? `The ${COUNTED[without.measure]}` : "This harm"} also needed ${partner}.`,
-        ]),
+      : [msg`${without.fewerLost || hasOwnGoals ? `The ${counted}` : "This harm"} also needed ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -388,9 +387,7 @@ function onlyLateText(lateOrMissing: Change, missing: Change): Sentence {
     minus(lateOrMissing.before, missing.before),
     minus(lateOrMissing.after, missing.after),
   ];
-  const [is, was] = pairOf(after, before);
-  const instead = before.value === 0 ? [] : msg`, instead of the ${was} that were late but not missing`;
-  return msg`${is} messages would have arrived late${instead}.`;
+  return increaseText(["messages"], ["arrived late"], { before, after });
 }
 
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
@@ -465,7 +462,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
       ? []
       : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
     // The bill counts the maximum.
-    ...(changed.set.some((set) => set.includes(".scaling.min=")) && cost === undefined
+    ...(changed.set.some((set) => /\.scaling\.(min|target)=/.test(set)) && cost === undefined
       ? [["The added servers cost money in quiet hours, too."]]
       : []),
     ...(changed.set.some((set) => set.includes(".scaling.max=")) &&

@@ -154,13 +154,11 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
     probablyMissed,
     ...(unconfirmedGoals && { unconfirmedGoals }),
   };
-  return confirmed(
-    result,
-    comparison,
-    ["cures", at],
-    { others, isMet: (id) => cure.goals.includes(id) },
-    ownAccount(result),
-  );
+  const isMet = (id: string) => cure.goals.includes(id);
+  const found = confirmed(result, comparison, ["cures", at], { others, isMet }, ownAccount(result));
+  // A goal that depends on a value which the file lacks is not missed with any probability.
+  const isDecidable = (id: string) => !cure.unsettled?.startsWith(`“${id}”`);
+  return { ...found, probablyMissed: found.probablyMissed?.filter(isDecidable) ?? [] };
 }
 
 /** Another seed confirms a change if it has at least this share of the effect. */
@@ -400,9 +398,9 @@ function compare(
     ...((stillLate ?? moreLate) && savedMissing && { fewerMissing: savedMissing }),
     ...(isOfLate && !inQueue && stillLost && { stillLost }),
     ...(told.effect === "better" &&
-      !["unanswered", "answered"].includes(told.measure) &&
-      requests.measure === "unanswered" &&
-      requests.effect === "better" && { fewerLost: unanswered }),
+      told.measure !== "unanswered" &&
+      (requests.measure === "unanswered" || told === requests) &&
+      unanswered.effect === "better" && { fewerLost: unanswered }),
     isMainForOneKind: ofOneKind.some((one) => 2 * one.after.value < one.before.value),
     worse: steps.flatMap((step) =>
       worseOf(result, runs, step, {

@@ -12,6 +12,7 @@ import {
   capitaliseSentence,
   constant,
   joined,
+  minus,
   msg,
   plainText,
   type Sentence,
@@ -178,10 +179,11 @@ function confirmedText(finding: FindingOf<"certainty">): string {
 export const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");
 
 /** Follows the count of late messages, which includes the missing ones. */
-function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
+function missingText(result: Result, { count: all, missing, queue }: FindingOf<"late">): Sentence {
   if (missing === undefined) return [];
   const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
-  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}.`;
+  const late = minus(all, missing);
+  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and ${count(late)} arrived late.`;
 }
 
 /** Beside a goal that counts late messages, a queue keeps its default limit, even if a goal on their age allows far more. */
@@ -304,7 +306,9 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${others}`;
 }
 
-function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
+function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<"goals">): Sentence {
+  if (measured === undefined && byLosses.length === 0 && byLostMessages.length > 0)
+    return msg` For ${{ name: goalsText(byLostMessages) }}, lost messages count as too old.`;
   if (measured === undefined && byLosses.length > 0)
     return byLosses.length === missed.length
       ? [" Unanswered requests count as too slow."]
@@ -314,7 +318,7 @@ function measuredText({ measured, byLosses, missed }: FindingOf<"goals">): Sente
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   if (measured.good !== undefined)
     return msg` It took ${text(measured.value)} until ${withText(measured.good, (share) => figureText(share, "share"))} of the requests were answered${measured.isOfFull ? " in full" : ""} in every second, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.${measured.isBelowBefore ? " Some seconds before the fault were below that share, too." : ""}`;
-  return msg` The ${measured.what} was ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} ${measured.value.value < measured.limit.value ? "needs" : "allows"} ${text(measured.limit)}.${measured.lossTime === undefined ? [] : msg` In this mean, an unanswered request counts as ${{ name: measured.lossTime }}.`}`;
+  return msg` ${capitalised(`${measured.period}the`)} ${measured.what} was ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} ${measured.value.value < measured.limit.value ? "needs" : "allows"} ${text(measured.limit)}.${measured.lossTime === undefined ? [] : msg` In this mean, an unanswered request counts as ${{ name: measured.lossTime }}.`}`;
 }
 
 /** Follows "missed" if a finer scale may decide differently. */

@@ -115,6 +115,8 @@ export type Finding = {
       readonly whyOpen?: string;
       /** Ids of goals on latency that unanswered requests have missed. The latency of the answers may look fine. */
       readonly byLosses: readonly string[];
+      /** Ids of goals on the age of messages that only lost messages have missed. */
+      readonly byLostMessages: readonly string[];
       /** A missed goal whose figure no other finding counts. */
       readonly measured?: {
         readonly id: string;
@@ -123,6 +125,8 @@ export type Finding = {
         readonly unit: Goal["unit"];
         readonly value: SourcedNumber;
         readonly limit: SourcedNumber;
+        /** Words before the figure, if the goal does not judge the whole run at once: "In the worst 10 s, ". */
+        readonly period: string;
         /** The time with which unanswered requests are part of a mean latency: "15 s". */
         readonly lossTime: string | undefined;
         /** Of a goal on recovery: the share of requests that a good second answers. */
@@ -187,6 +191,8 @@ export type Finding = {
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence; readonly isMain?: boolean };
       /** Another cause in the list, if nearly no harm is left without either of them. */
       readonly partner?: Sentence | undefined;
+      /** Whether it meets goals that are still missed without its partner. */
+      readonly hasOwnGoals?: boolean;
       /** Whether the partner comes earlier in the list, and has named this cause. */
       readonly isPartnerFirst?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */

@@ -21,9 +21,11 @@ import {
   sumAt,
   times,
 } from "../message.ts";
+import { durationText } from "../number-text.ts";
 import { conditionsOf } from "../parts/needs.ts";
 import { allowedLagMs } from "../parts/part-loads.ts";
 import { isOnlyRepeating, repeatedMessages } from "../people-of.ts";
+import { isJsonRecord, textMember } from "../resolved.ts";
 import type { Goal, Result, Step } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
@@ -208,9 +210,22 @@ function goals(result: Result): Finding[] {
       ...(whyOpen === undefined ? {} : { whyOpen }),
       ...measuredGoal(result),
       byLosses,
+      byLostMessages: goals.flatMap((goal) => (isMissedByLostMessages(result, goal) ? goal.id : [])),
       ...(partly && { partly }),
     },
   ];
+}
+
+const isMissedByLostMessages = (result: Result, goal: Goal): boolean =>
+  goal.isKept === false &&
+  goal.text.includes(LOST_COUNTS) &&
+  result.books?.[textMember(budgetOf(result, goal) ?? {}, "queue")]?.late === 0;
+
+/** The period of a goal's figure as the beginning of a sentence; empty for the whole run. */
+function periodText({ when, slices }: { when?: unknown; slices?: unknown }): string {
+  if (!isJsonRecord(slices)) return when === undefined ? "" : "in the period of this goal, ";
+  const length = durationText(Number(slices.each));
+  return slices.bad ? `in one of the worst slices of ${length}, ` : `in the worst ${length}, `;
 }
 
 /** Figures of goals of which no count of requests or messages gives an idea. */
@@ -249,6 +264,7 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
       value,
       limit,
       lossTime,
+      period: periodText(budgetOf(result, goal) ?? {}),
       ...(good && {
         good,
         isOfFull: budget.answers === "full",
@@ -299,13 +315,18 @@ function whyUndecided(result: Result, goals: readonly Goal[]): string | undefine
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
     if (isMissedByFar(goal)) return `this run misses ${them} by far, but has too few requests to be sure`;
-    return `this run ${isWithin ? "meets" : "misses"} ${them}${unansweredNote(result, goal, isWithin)}, but one with other random numbers may not`;
+    const note = unansweredNote(result, goal, isWithin);
+    // More runs may follow, and all miss the goal.
+    return isWithin
+      ? `this run meets ${them}${note}, but one with other random numbers may not`
+      : `this run misses ${them}${note}, but a verdict takes more runs`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
   const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);
   if (far.length > 0)
     return `one run is not enough to be sure, although this run misses ${goalsText(far)} by far`;
-  return reasons.length > 0 && reasons.every((why) => why?.endsWith("random numbers may not"))
+  return reasons.length > 0 &&
+    open.every((goal) => goal.unsettled === undefined && goal.between !== undefined && goal.value !== null)
     ? "chance may decide them"
     : undefined;
 }

@@ -84,7 +84,7 @@ function standstillIn(
   result: Result,
   { steps, spells: [spell, ...others], isOpenEnded }: Omit<Times, "hardHit">,
 ): Pick<FindingOf<"unanswered">, "isStandstill" | "stalledUntilMs"> {
-  if (spell === undefined || others.length > 0 || isOpenEnded || spell.share.value > WAITED)
+  if (spell === undefined || others.length > 0 || isOpenEnded || spell.share.value > NEARLY_ALL_ENDED)
     return { isStandstill: false };
   const [from, to] = spellOf(result, spell);
   const isStalledUntil = (end: number) =>

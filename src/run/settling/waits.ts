@@ -54,9 +54,11 @@ export class Waits {
   /** The growing waits that affect a budget's figure. */
   of(budget: Budget): Wait[] {
     const queue = queueBehind(budget);
+    // Dead letters keep their age, so they get older with each replay, even if the queue empties in between.
+    const isReplayed = (this.result.books?.[queue]?.replayed ?? 0) > 0;
     return [
       ...this.requestsOf(budget).map((step) => this.once(`${step} requests`, () => this.ofRequest(step))),
-      this.once(`messages in the queue ${queue}`, () => this.ofQueue(queue)),
+      this.once(`${isReplayed ? "replayed " : ""}messages in the queue ${queue}`, () => this.ofQueue(queue)),
     ].flatMap((wait) => wait ?? []);
   }
 

@@ -411,6 +411,7 @@ budgets:
     "to: 3min",
   );
   expect(all).toContainEqual(matching(/This harm also needed the empty cache of each new server of web\./));
+  expect(all).toContainEqual(matching(/^What would help: one shared cache .+ This meets the goal “up”/));
   expect(all).not.toContainEqual(matching(/^What would help: 2 cores/));
 });
 

@@ -80,7 +80,7 @@ budgets:
   );
   expect(all).toContainEqual(
     matching(
-      /Also, the \d+ missing messages would have arrived\. .+ But [\d,]+ messages would have arrived late, instead of the \d+ that were late but not missing\./,
+      /Also, the \d+ missing messages would have arrived\. .+ But more messages would have arrived late: [\d,]+ instead of \d+\./,
     ),
   );
 });
@@ -114,4 +114,46 @@ budgets: [{id: fast, figure: latency, step: list, max: 1s}]`,
   );
   expect(all).toContainEqual(matching(/^Even without .+, the goal “fast” may be missed\.$/));
   expect(all).not.toContainEqual(matching(/^Even if .+ only /));
+});
+
+test("The figure of a goal on slices is told with its slice, and a fix for closed clients with its failures.", async () => {
+  const all = await sentencesOf(
+    `traffic: {vu: {closed: {clients: 40, think: 300ms}}}
+requests: {vu: {timeout: 2s, does: [call: api]}}
+services: {api: {servers: 3, threads: 10, cores: 1, does: [logic: {exponential: 22ms}]}}
+faults: [{kind: grayService, service: api, servers: 1, silent: 100%, at: 1min, for: 1min}]
+budgets:
+  - {id: rate, figure: goodput, min: 90/s, slices: {each: 10s}}
+  - {id: errors, figure: failed, max: 1%}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/ In the worst 10 s, the rate of answers to vu requests was /));
+  expect(all).toContainEqual(
+    matching(/^What would help: .+ would have sent more\. Also, \d+ requests would have gone unanswered /),
+  );
+});
+
+test("A lost campus blames no database that nothing uses, and its idle servers call for a lower scaling target.", async () => {
+  const text = whole(`regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+traffic: {page: ${steady(90)}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 3, threads: 40, cores: 1, start: {takes: 45s}, scaling: {min: 3, max: 6, target: 80%}, does: [logic: {exponential: 24ms}]}
+faults: [{kind: loseIdc, idc: b, at: 50s, for: 90s}]
+budgets:
+  - {id: up, figure: availability, min: 99%}
+  - {id: fast, figure: latency, step: page, max: 1500ms}`);
+  expect(await answerAbout(text, "why")).not.toContainEqual(matching(/database/));
+  expect(await answerAbout(text, "cure")).toContainEqual(
+    matching(/^What would help: a scaling target of 60 % for web instead of 80 %\. .+ cost money /),
+  );
+});
+
+test("A goal on the age of messages says if only lost messages have missed it.", async () => {
+  const all = await sentencesOf(`traffic: {order: ${steady(20)}}
+requests: {order: {does: [publish: jobs]}}
+queues: {jobs: {consumers: 4, serviceTime: 20ms, loss: 1%}}
+budgets: [{id: age, figure: queueAge, queue: jobs, max: 30s}]`);
+  expect(all).toContain("Goal missed: age. For the goal “age”, lost messages count as too old.");
+  expect(all).toContainEqual(matching(/^Cause: the loss of 1 % of the messages of jobs\. /));
 });

@@ -34,7 +34,7 @@ export interface Compared {
 }
 
 const GOALS = "the goals? (.+)";
-const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been degraded|been late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
+const VERBS = String.raw`(gone unanswered|been answered|taken over (?:[\d.]+ (?:ms|s|min) ?)+?(?: at the servers)?|been handled twice|been degraded|been late|arrived late|been missing at the end)(?: or missing)?(?=$|[.,:]| instead)`;
 
 /** What a finding counts, by its first sentence with a count. */
 function measureIn({ own, text }: Pick<Compared, "own" | "text">): (run: Json) => number {
@@ -52,6 +52,7 @@ function countOf(own: Json, who: string, verb: string): (run: Json) => number {
   if (verb === "been late" && queue !== "")
     return ({ books = {} }) => (books[queue]?.late ?? 0) + (books[queue]?.missing ?? 0);
   if (verb === "been late") return lateOf;
+  if (verb === "arrived late") return (run) => lateOf(run) - ofBooks(run, "missing");
   if (verb === "been degraded") return (run) => degradedOf(run);
   if (verb === "been handled twice")
     return (run) => ofBooks(run, "writtenTwice") + ofBooks(run, "publishedTwice");
@@ -423,13 +424,6 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["Their clients sent few other requests meanwhile, .+", () => true],
   [
-    `(?:But|And) ${COUNT} messages would have arrived late(?:, instead of the ${COUNT} that were late but not missing)?`,
-    ({ own, changed }, now, was) => {
-      const [is = 0, before = 0] = [changed, own].map((run) => lateOf(run) - ofBooks(run, "missing"));
-      return (isNear(now, is) && isNear(was || "0", before)) || `${is} instead of ${before}`;
-    },
-  ],
-  [
     "(Most|All) (.+) would still have gone unanswered",
     ({ changed }, many, who) => {
       const answered = answeredOf(changed, kindsIn(changed, who));
@@ -550,7 +544,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "(?:This harm|The \\w+ (?:messages|answers)) also needed (.+)",
+    "(?:This harm|The losses|The (?:\\w+ )?(?:messages|answers)) also needed (.+)",
     async (compared, what) => {
       const { own, changed, simulate } = compared;
       const { set } =

@@ -17,6 +17,7 @@ import {
   msAt,
   msIn,
   numberIn,
+  ofBooks,
   offeredOf,
   shareIn,
   slowOf,
@@ -313,10 +314,15 @@ export const COUNTS: readonly Form<Json>[] = [
       "none is lost",
   ],
   [
-    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end)`,
-    (own, count) =>
-      Object.values(own.books ?? {}).some(({ missing = 0 }) => isNear(count, missing)) ||
-      "no queue lacks as many",
+    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and ${COUNT} arrived late`,
+    (own, lost, slow) =>
+      Object.values(own.books ?? {}).some(
+        ({ missing = 0, late = 0 }) => isNear(lost, missing) && isNear(slow, late),
+      ) || "no queue has as many",
+  ],
+  [
+    "For the goals? .+, lost messages count as too old",
+    (own) => ofBooks(own, "missing") > 0 || "no message is lost",
   ],
   [
     `${PART} messages in the queue (.+) (?:was|were) handled twice`,
@@ -367,8 +373,16 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    "The .+ was (.+), and the goal “(.+)” (?:needs|allows) (.+)",
-    (own, value, id, limit) => isFigure(own, id, value, limit),
+    "(The|In [^,]+, the) .+ was (.+), and the goal “(.+)” (?:needs|allows) (.+)",
+    (own, period, value, id, limit) => {
+      const { budgets = [] } = own.scenario.resolved as {
+        budgets?: { id: string; slices?: unknown; when?: unknown }[];
+      };
+      const { slices, when } = budgets.find((budget) => budget.id === id) ?? {};
+      return period === "The" && (slices ?? when)
+        ? "that is not the whole run"
+        : isFigure(own, id, value, limit);
+    },
   ],
   [
     "It took (.+) until .+ answered(?: in full)? in every second, and the goal “(.+)” allows (.+)",
