@@ -155,6 +155,17 @@ function onceClipped(svg: string): string {
   return left.replace(/url\(#(clip\d+)\)/g, (_, id: string) => `url(#${names.get(id) ?? id})`);
 }
 
+const AXIS_LINES = /<g class="(role-axis-(?:grid|tick|domain))">((?:<line[^>]*\/>)+)<\/g>/g;
+const LINE =
+  /<line(?: transform="translate\(([\d.-]+)(?:,([\d.-]+))?\)")?(?: x2="([^"]*)")?(?: y2="([^"]*)")?\/>/g;
+
+/** Draws the ticks or grid lines of an axis as one path. Lines with further attributes stay as they are. */
+const withAxisPaths = (svg: string): string =>
+  svg.replace(AXIS_LINES, (whole, name: string, lines: string) => {
+    const path = lines.replace(LINE, (_, x = 0, y = 0, right = 0, down = 0) => `M${x},${y}l${right},${down}`);
+    return path.includes("<") ? whole : `<path class="${name}" d="${path}"/>`;
+  });
+
 /** Removes attributes that only vega's own renderer needs, and rounds numbers to a tenth of a pixel. */
 function slimSvg(svg: string): string {
   const plain = svg
@@ -172,7 +183,8 @@ function slimSvg(svg: string): string {
     .replace(/ transform="translate\(0,0\)"/g, "")
     .replace(/(translate\([\d.-]+),0\)/g, "$1)")
     .replace(/ [xy]2="0"/g, "");
-  return onceClipped(hoisted(plain))
+  const short = onceClipped(hoisted(plain))
     .replace(/ class="mark-group role-axis"/g, "")
     .replace(/class="mark-(?:rule|text|rect) (?:role-mark )?/g, 'class="');
+  return withAxisPaths(short);
 }

@@ -27,7 +27,8 @@ export const plots = data.charts.flatMap((chart) => {
     const cursor = element("line", { class: "cursor off", y1: 0, y2: height });
     root.append(cursor);
     const moved = [];
-    for (const path of root.querySelectorAll("path")) moved.push([path, "d", path.getAttribute("d")]);
+    for (const path of root.querySelectorAll('path:not([class^="role-axis"])'))
+      moved.push([path, "d", path.getAttribute("d")]);
     for (const mark of root.querySelectorAll(".roundTicks_marks line, .rounds_marks text")) {
       moved.push([mark, "transform", mark.getAttribute("transform")]);
     }
