@@ -192,8 +192,8 @@ export class TrialOutcome {
     return this.people("unanswered") - sum(others, (step) => this.people("unanswered", step));
   }
 
-  /** Degraded answers, kept units of items that sold out, or repeated or missing messages, with the first seed. */
-  totalOf(kind: "degraded" | "sold" | "twice" | "missing"): number {
+  /** Degraded answers, kept units of items that sold out or of all items, or repeated or missing messages, with the first seed. */
+  totalOf(kind: "degraded" | "sold" | "kept" | "twice" | "missing"): number {
     return this.peopleBySeed[0]?.[kind] ?? 0;
   }
 

@@ -15,6 +15,7 @@ export function peopleOf(result: Result): People {
   const queues = Object.entries(books).map(([name, { late, missing }]) => [name, late + missing] as const);
   const degraded = sumAt(result, "totals", "*", "answered", "degraded").value;
   const sold = sum(Object.values(items), ({ kept, noneLeft }) => (noneLeft > 0 ? kept : 0));
+  const kept = sum(Object.values(items), (item) => item.kept);
   const missing = sumAt(result, "books", "*", "missing").value;
   const twice = repeatedMessages(result).value;
   const messages = sumAt(result, "books", "*", "owed").value;
@@ -28,6 +29,7 @@ export function peopleOf(result: Result): People {
     ...(missing > 0 && { missing }),
     ...(degraded > 0 && { degraded }),
     ...(sold > 0 && { sold }),
+    ...(kept > 0 && { kept }),
     asked: byStep((step) => totals[step].offered),
     unanswered: byStep((step) => {
       const { offered, answered } = totals[step];

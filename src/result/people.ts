@@ -17,6 +17,8 @@ export const peopleSchema = z.strictObject({
   /** Answers that lacked something, and kept units of items that sold out; absent without any, and in older results. */
   degraded: count.optional(),
   sold: count.optional(),
+  /** Kept units of all items, sold out or not; absent without any, and in older results. */
+  kept: count.optional(),
   /** Messages in `late` that never arrived; absent without any, and in older results. */
   missing: count.optional(),
   /** Messages that were published or handled twice; absent without any, and in older results. */
@@ -31,7 +33,7 @@ export type People = z.infer<typeof peopleSchema>;
 /** The counts by step or queue. */
 export type CountByName = Exclude<
   keyof People,
-  "tooSlow" | "degraded" | "sold" | "missing" | "twice" | "messages" | "lostUntilMs"
+  "tooSlow" | "degraded" | "sold" | "kept" | "missing" | "twice" | "messages" | "lostUntilMs"
 >;
 
 /** How users fared in a run with a change and another seed, and in the unchanged run with that seed; older results lack the seed and the latter. */

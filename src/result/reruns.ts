@@ -32,6 +32,7 @@ export const rerunSchema = z.strictObject({
   tooSlow: peopleSchema.shape.tooSlow,
   degraded: peopleSchema.shape.degraded,
   sold: peopleSchema.shape.sold,
+  kept: peopleSchema.shape.kept,
   missing: peopleSchema.shape.missing,
   twice: peopleSchema.shape.twice,
   messages: peopleSchema.shape.messages,

@@ -34,7 +34,7 @@ budgets:
   expect(pauses).toEqual([
     matching(/^Cause: .+ at 10:01:00 and .+ at 10:02:00\. /),
     matching(/^Leaving out only .+ is not enough for the goals “p99” and “up”/),
-    matching(/^Leaving out only .+ met the goal “p99”\. That is not enough for the goal “up”: /),
+    matching(/^Leaving out only .+ met the goal “p99”\. That is not enough for the goal “up”\. /),
   ]);
   const partners = await answerTo(
     "why",
@@ -229,4 +229,38 @@ test("A fix that many runs miss narrowly does not probably meet its goal, and a 
     matching(/again after 5 s .+ Chance decides: with this change, \d+ of 20 runs missed the goal “carts”/),
   );
   expect((await answerTo("cure", text))[0]).toMatch(/again after 1 s .+ This meets the goal “carts”/);
+});
+
+test("A rollout without spare servers is given one before more servers are bought.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `traffic: {api: ${steady(60)}}
+requests: {api: {does: [call: app], timeout: 5s, retries: 0}}
+services: {app: {servers: 4, threads: 20, cores: 1, does: [logic: {exponential: 40ms}], start: {takes: 20s}}}
+faults: [{kind: restartServers, service: app, maxSurge: 0, maxUnavailable: 2, drain: 5s, at: 40s}]
+budgets: [{id: fast, figure: latency, step: api, max: 1s}]`,
+  );
+  expect(first).toMatch(/^What would help: a rolling update .+ \(maxUnavailable: 0, maxSurge: 1\)\. /);
+});
+
+test("A change with which an item no longer sells out sells less, too.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic:
+  browse: ${steady(30)}
+  buy: {rounds: [{name: drop, at: 60s, frames: [{after: 0s, rate: 0/s}, {after: 2s, rate: 70/s}, {after: 30s, rate: 50/s}, {after: 40s, rate: 0/s}]}]}
+items: {sneaker: {count: 1, stock: 500, hold: 20s}}
+requests:
+  browse: {does: [call: shop/browse], timeout: 3s, retries: 1}
+  buy: {does: [call: shop/buy], timeout: 5s, retries: 1, then: [{request: pay, share: 80%, after: {exponential: 10s}}]}
+  pay: {does: [call: shop/pay], timeout: 8s, retries: 1}
+services:
+  shop: {servers: 2, threads: 12, cores: 2, does: {browse: [logic: 10ms, read: 1], buy: [logic: 15ms, take: sneaker], pay: [logic: 10ms, call: psp, keep: sneaker]}}
+partners: {psp: {serviceTime: 1s, connections: 10}}
+budgets:
+  - {id: browse-ok, figure: availability, steps: [browse], min: 99.9%}
+  - {id: pay-ok, figure: availability, steps: [pay], min: 99%}`,
+  );
+  expect(all).not.toContainEqual(matching(/^What would help: admitting only /));
+  expect(all).toContainEqual(matching(/admitting only [^;]+ but sells less\)/));
 });

@@ -19,8 +19,8 @@ function regressionOf(
   const broken = regressedGoals(before, after);
   if (broken.length > 0) return `misses ${goalsText(broken)}`;
   // “Sold out” is an answer, too: a change that sells less would seem to help.
-  const sells = after.totalOf("sold");
-  if (sells > 0 && before.totalOf("sold") - sells > Math.max(SOLD * sells, REPORTED_MIN * k))
+  const sells = after.totalOf("kept");
+  if (before.totalOf("sold") > 0 && before.totalOf("kept") - sells > Math.max(SOLD * sells, REPORTED_MIN * k))
     return "sells less";
   if (after.losesMoreMessages(before)) return "loses or repeats more messages";
   if (isUnrecovered(after) && !isUnrecovered(before)) return "lets calls fail long after the fault";

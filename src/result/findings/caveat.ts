@@ -104,7 +104,7 @@ function lenientCheckText(result: Result): Sentence | undefined {
   );
   return (
     found &&
-    msg`the simulation assumes that the health checks of ${{ name: found.caller }} go on without ${{ name: found.to }}, as its requests do`
+    msg`the simulation assumes that the health checks of ${{ name: found.caller }} pass without ${{ name: found.to }}, because its calls to that part have ${{ name: "`whenFailed`" }}`
   );
 }
 

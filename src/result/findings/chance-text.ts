@@ -15,7 +15,7 @@ export function chanceText(result: Result): Sentence {
   const { goals = [], seed = "", runs = 0, of = 0 } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
   if (runs >= (1 - TENTH) * of)
-    return msg`More runs give a verdict: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, ask “why”, or run it with ${{ name: `--seed=${seed}` }}.`;
+    return msg`More runs give a verdict: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
   // The line of the goals has named those that this run leaves undecided.
   const isNamed = result.goals?.some(({ id, isKept }) => isKept === null && goals.includes(id));
   const isSecond = !isNamed && result.goals?.some(({ isKept }) => isKept === false);

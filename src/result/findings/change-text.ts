@@ -273,10 +273,11 @@ function partText(
 ): Sentence {
   const isClose = missed.length === 0 && without.closeGoals.some((id) => !goals.includes(id));
   const tooLittle = msg`${isClose ? "may not be" : "is not"} enough for ${{ name: goalsText(ofWhole) }}`;
+  // After two verdicts, a colon would tie the count to the second one.
   const counts =
     without.effect === "none"
       ? ["."]
-      : msg`${without.after.value === 0 ? ", although" : ":"} ${outcomeAndGoals(result, without, [], { beforeHarm: "And" })}`;
+      : msg`${goals.length > 0 ? ". Without that," : without.after.value === 0 ? ", although" : ":"} ${outcomeAndGoals(result, without, [], { beforeHarm: "And" })}`;
   const met = goals.length === 0 ? [] : msg`${{ name: verdictText("cause", without, goals) }}. That `;
   return msg`Leaving out only ${what} ${met}${tooLittle}${counts}`;
 }
@@ -468,7 +469,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
     ...(changed.set.some((set) => set.includes(".scaling.max=")) &&
     changed.set.some((set) => set.includes(".servers=")) &&
     !plainText(what).includes("a maximum of")
-      ? [["The command raises the limits of the scaling rule, too."]]
+      ? [["The maximum of the scaling rule has to rise, too."]]
       : []),
     ...whyTimeoutText(result, changed.set),
     ...(plainText(what).includes("a pool of") ? [] : smallerPoolsText(result, changed.set)),

@@ -183,7 +183,7 @@ function missingText(result: Result, { count: all, missing, queue }: FindingOf<"
   if (missing === undefined) return [];
   const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
   const late = minus(all, missing);
-  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and ${count(late)} arrived late.`;
+  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and about ${count(late)} arrived late.`;
 }
 
 /** Beside a goal that counts late messages, a queue keeps its default limit, even if a goal on their age allows far more. */

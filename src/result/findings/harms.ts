@@ -319,7 +319,7 @@ function whyUndecided(result: Result, goals: readonly Goal[]): string | undefine
     // More runs may follow, and all miss the goal.
     return isWithin
       ? `this run meets ${them}${note}, but one with other random numbers may not`
-      : `this run misses ${them}${note}, but a verdict takes more runs`;
+      : `one run is not enough to be sure, although this run misses ${them}${note}`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
   const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);

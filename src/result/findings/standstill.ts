@@ -1,4 +1,4 @@
-import { greatest, median } from "d3-array";
+import { greatest, max, median, sum } from "d3-array";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { minus, msg, type Sentence, withText, withTimeText } from "../message.ts";
@@ -11,6 +11,8 @@ import { startOf, windowAt } from "./moments/moment.ts";
 
 /** A standstill lasts at least this long [ms], and would usually have had this many answers. */
 const [LASTS_MS, ANSWERS_MIN] = [3000, 30];
+/** A standstill is one of failures if each waiting client fails more often than this. */
+const REPEATED = 2;
 
 /**
  * The longest time without any answer, if clients sat it out. Closed clients send nothing meanwhile, so shares and percentiles hardly
@@ -48,5 +50,14 @@ export function standstillText(result: Result): Sentence | undefined {
     startOf(result, "stepWindowMs", longest.from),
     startOf(result, "stepWindowMs", longest.to),
   ];
-  return msg`from ${withTimeText(result, from)} on, ${requestNoun(result, longest.step)} had to wait: no answer came for ${withText(minus(to, from), (ms) => durationText(ms))}${hasClosedClients(result, longest.step) ? ". Their clients sent few other requests meanwhile, so the goals hardly count this wait" : ""}`;
+  const { step } = longest;
+  const [since, lasted] = [withTimeText(result, from), withText(minus(to, from), (ms) => durationText(ms))];
+  const isClosed = hasClosedClients(result, step);
+  const { refused, failed, inFlight } = series.steps[step];
+  const within = (counts: readonly number[]) => counts.slice(longest.from, longest.to);
+  // Clients that give up again and again do not sit the time out.
+  const isFailing = sum([...within(refused), ...within(failed)]) > REPEATED * (max(within(inFlight)) ?? 0);
+  if (isClosed && isFailing)
+    return msg`from ${since} on, all ${requestNoun(result, step)} failed for ${lasted}. Their clients wait for each failure, so the goals may count too few`;
+  return msg`from ${since} on, ${requestNoun(result, step)} had to wait: no answer came for ${lasted}${isClosed ? ". Their clients sent few other requests meanwhile, so the goals hardly count this wait" : ""}`;
 }

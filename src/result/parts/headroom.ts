@@ -78,9 +78,12 @@ export function headroomByPart(
         ? (whileFull(result, load, isIncluded) ?? ofBusiestConsumer(result, load, mean))
         : mean;
     if (found === undefined || found.full.value <= 0) return [];
+    const { fromMs, partWindowMs } = result.series;
     let [lost, lostIn] = [0, 0];
     load.lost.forEach((share, window) => {
-      if (share !== null && share > lost && isIncluded(window)) [lost, lostIn] = [share, window];
+      // After the traffic, a single request may be all that a window has.
+      const isTail = fromMs + window * partWindowMs >= result.clock.toMs && lost > LOST_MIN;
+      if (share !== null && share > lost && isIncluded(window) && !isTail) [lost, lostIn] = [share, window];
     });
     // A window in which a saturated part rejected requests was not busy by chance.
     if (load.kind.mayLag === undefined && lost > LOST_MIN && found.full.value < FULL) {

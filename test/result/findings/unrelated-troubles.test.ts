@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
 import { headline } from "../../../src/result/findings/headline.ts";
 import { plainText } from "../../../src/result/message.ts";
+import { headroomByPart } from "../../../src/result/parts/headroom.ts";
+import { run } from "../../../src/run/run.ts";
 import { answerAbout } from "../../ask/every-question.ts";
+import { scenarioOf } from "../../laws/small-night.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";
 
 const steady = (rate: number) => `{background: [{from: 0s, to: 3min, rate: ${rate}/s}]}`;
@@ -156,4 +159,31 @@ queues: {jobs: {consumers: 4, serviceTime: 20ms, loss: 1%}}
 budgets: [{id: age, figure: queueAge, queue: jobs, max: 30s}]`);
   expect(all).toContain("Goal missed: age. For the goal “age”, lost messages count as too old.");
   expect(all).toContainEqual(matching(/^Cause: the loss of 1 % of the messages of jobs\. /));
+});
+
+test("Closed clients whose requests fail quickly are not said to wait out the outage.", async () => {
+  const all = await sentencesOf(
+    `traffic: {k6: {closed: {clients: 30, think: 300ms}}}
+requests: {k6: {does: [call: api], timeout: 2s, retries: 0}}
+services:
+  api: {servers: 2, threads: 20, cores: 2, does: [logic: 10ms, call: auth], calls: {auth: {timeout: 500ms}}}
+  auth: {servers: 2, threads: 20, cores: 2, does: [logic: 5ms]}
+faults: [{kind: grayService, service: auth, silent: 100%, at: 60s, for: 30s}]
+budgets: [{id: errors, figure: availability, min: 90%}]`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/ on, all k6 requests failed for \d+ s\./));
+});
+
+test("A single request after the traffic is not the peak of a queue's rejections.", async () => {
+  const result = await run(
+    scenarioOf(
+      whole(`traffic: {tick: ${steady(30)}}
+requests: {tick: {does: [call: api], timeout: 3s, retries: 0}}
+services: {api: {servers: 2, threads: 20, cores: 1, does: [logic: 4ms, publish: kafka]}}
+queues: {kafka: {consumers: 8, partitions: 3, serviceTime: 120ms, depthMax: 400, whenFull: refuse}}`),
+    ),
+  );
+  expect(result.series.parts.queues?.kafka?.refusedShare).toContain(1);
+  expect(Math.max(...headroomByPart(result).map(({ lost }) => lost))).toBeCloseTo(0.23, 1);
 });

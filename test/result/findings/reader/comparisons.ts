@@ -575,7 +575,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The command raises the limits of the scaling rule, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
     () => true,
   ],
 ];

@@ -235,7 +235,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`But the simulation assumes that the health checks of (\S+) go on without (\S+), as its requests do`,
+    String.raw`But the simulation assumes that the health checks of (\S+) pass without (\S+), because its calls to that part have .whenFailed.`,
     ({ series }, from, to) =>
       Object.entries(series.parts.calls ?? {}).some(
         ([call, { failShare = [] }]) => call.startsWith(`${from} > ${to}`) && failShare.some(Boolean),
@@ -314,7 +314,7 @@ export const COUNTS: readonly Form<Json>[] = [
       "none is lost",
   ],
   [
-    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and ${COUNT} arrived late`,
+    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and about ${COUNT} arrived late`,
     (own, lost, slow) =>
       Object.values(own.books ?? {}).some(
         ({ missing = 0, late = 0 }) => isNear(lost, missing) && isNear(slow, late),
@@ -453,14 +453,14 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => between(own, own.clock.toMs, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
   ],
   [
-    `But from ${TIME} on, (.+) had to wait: no answer came for (.+)`,
+    `But from ${TIME} on, (?:all )?(.+) (?:had to wait: no answer came|failed) for (.+)`,
     (own, from, who, lasted) => {
       const { answered } = between(own, msAt(own, from), msAt(own, from) + msIn(lasted), kindsIn(own, who));
       return answered === 0 || `${answered} were answered`;
     },
   ],
   [
-    "Their clients sent few other requests meanwhile, so the goals hardly count this wait",
+    "Their clients sent few other requests meanwhile, so the goals hardly count this wait|Their clients wait for each failure, so the goals may count too few",
     (own) => JSON.stringify(own).includes('"closed":') || "no clients wait for their answers",
   ],
   [
