@@ -231,16 +231,18 @@ test("A fix that many runs miss narrowly does not probably meet its goal, and a 
   expect((await answerTo("cure", text))[0]).toMatch(/again after 1 s .+ This meets the goal “carts”/);
 });
 
-test("A rollout without spare servers is given one before more servers are bought.", async () => {
-  const [first] = await answerTo(
+test("A surge and a balancer that spares warming servers are tried together.", async () => {
+  const all = await answerTo(
     "cure",
     `traffic: {api: ${steady(60)}}
 requests: {api: {does: [call: app], timeout: 5s, retries: 0}}
-services: {app: {servers: 4, threads: 20, cores: 1, does: [logic: {exponential: 40ms}], start: {takes: 20s}}}
+services: {app: {servers: 4, threads: 20, cores: 1, does: [logic: {exponential: 40ms}], start: {takes: 20s, slower: 3, for: 20s}}}
 faults: [{kind: restartServers, service: app, maxSurge: 0, maxUnavailable: 2, drain: 5s, at: 40s}]
-budgets: [{id: fast, figure: latency, step: api, max: 1s}]`,
+budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency, step: api, max: 1s}]`,
   );
-  expect(first).toMatch(/^What would help: a rolling update .+ \(maxUnavailable: 0, maxSurge: 1\)\. /);
+  expect(all).toContainEqual(
+    matching(/^What would help: a rolling update .+, and a load balancer .+ This meets the goals /),
+  );
 });
 
 test("A change with which an item no longer sells out sells less, too.", async () => {

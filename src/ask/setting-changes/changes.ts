@@ -1,3 +1,5 @@
+import { cross } from "d3-array";
+import { pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { missingTimeouts } from "./blocking-calls.ts";
@@ -8,6 +10,7 @@ import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { databaseFailover, fasterFailovers } from "./failover.ts";
+import { changesText } from "./fixes.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
 import { lossyChanges } from "./lossy.ts";
@@ -25,11 +28,13 @@ import { outlastsItsCause } from "./trouble.ts";
  */
 export function settingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const [calls, queues] = [callChanges(scenario, result), queueAndRetryChanges(scenario, result)];
+  const [operators, warmUp] = [operatorChanges(scenario, result), warmUpChanges(scenario)];
   return [
     ...badServerChanges(scenario, result),
-    ...operatorChanges(scenario, result),
+    ...operators,
     ...scalingAndHealthChanges(scenario, result),
-    ...warmUpChanges(scenario),
+    ...warmUp,
+    ...surgesWithWarmUp(operators, warmUp),
     ...sharedCaches(scenario, result),
     ...lostCallChanges(scenario, result),
     ...failedCallChanges(scenario),
@@ -55,3 +60,18 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...userRetryChanges(scenario, result),
   ];
 }
+
+/** A surge has a condition, so the search would not combine it. But its new servers are still slow while they warm up. */
+const surgesWithWarmUp = (
+  operators: readonly SettingChange[],
+  warmUp: readonly SettingChange[],
+): SettingChange[] =>
+  cross(
+    operators.filter(({ sets }) => sets.some((set) => pathOf(set).endsWith(".maxSurge"))),
+    warmUp,
+    (surge, balancer) => ({
+      ...surge,
+      sets: [...surge.sets, ...balancer.sets],
+      what: changesText([surge, balancer]),
+    }),
+  );

@@ -48,15 +48,7 @@ type FaultOf<Kind> = Extract<Fault, { kind: Kind }>;
 /** A restart in more and smaller batches. */
 function smallerBatches(
   scenario: Scenario,
-  {
-    at,
-    batches,
-    maxSurge,
-    maxUnavailable,
-    service: name,
-    region = "",
-    for: lasts = 0,
-  }: FaultOf<"restartServers">,
+  { at, batches, maxUnavailable, service: name, region = "", for: lasts = 0 }: FaultOf<"restartServers">,
   key: string,
 ): SettingChange[] {
   if (batches === undefined)
@@ -64,8 +56,8 @@ function smallerBatches(
       ? []
       : [
           {
-            what: `a rolling update of ${name} that keeps all servers (maxUnavailable: 0${maxSurge === 0 ? ", maxSurge: 1" : ""})`,
-            sets: [`${key}.maxUnavailable=0`, ...(maxSurge === 0 ? [`${key}.maxSurge=1`] : [])],
+            what: `a rolling update of ${name} that keeps all servers (maxUnavailable: 0)`,
+            sets: [`${key}.maxUnavailable=0`],
           },
         ];
   const service = scenario.services?.[name];

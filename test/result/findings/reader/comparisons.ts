@@ -422,7 +422,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     "(?:A warning from the runs? with (?:and without )?this change:|Also,(?!.* would have )) (.+)",
     ({ changed }, warnings) => isWarningOf(changed, warnings),
   ],
-  ["Their clients sent few other requests meanwhile, .+", () => true],
+  ["Their clients (?:sent few other requests meanwhile|wait for each failure), .+", () => true],
   [
     "(Most|All) (.+) would still have gone unanswered",
     ({ changed }, many, who) => {
