@@ -283,13 +283,17 @@ function partText(
 }
 
 /** What else the runs show about a cause. */
-export function contextText({ goals = [] }: Result, finding: FindingOf<"cause">): Sentence[] {
-  const { partner, isPartnerFirst, hasOwnGoals, missed, without } = finding;
+export function contextText(result: Result, finding: FindingOf<"cause">): Sentence[] {
+  const { goals = [] } = result;
+  const { partner, isPartnerFirst, hasOwnGoals, recoveredMs, missed, without } = finding;
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const counted = without.measure === "unanswered" ? "losses" : COUNTED[without.measure];
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
+    ...(recoveredMs === undefined
+      ? []
+      : [msg`The outage would then have ended by ${withTimeText(result, recoveredMs)}.`]),
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
     ...(partner === undefined || isPartnerFirst
       ? []
@@ -301,12 +305,7 @@ export function contextText({ goals = [] }: Result, finding: FindingOf<"cause">)
 }
 
 /** No sentence if the outage began during its cause, and ended with it. */
-export function lastingText(
-  result: Result,
-  { overMs, recoveredMs, afterMs, faults }: FindingOf<"cause">,
-): Sentence[] {
-  if (recoveredMs !== undefined)
-    return [msg`The outage would then have ended by ${withTimeText(result, recoveredMs)}.`];
+export function lastingText(result: Result, { overMs, afterMs, faults }: FindingOf<"cause">): Sentence[] {
   if (overMs !== undefined)
     return [
       msg`The ${faults.length > 1 ? "last fault" : faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,
