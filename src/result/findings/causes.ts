@@ -313,7 +313,11 @@ function withContext(result: Result, causes: readonly FindingOf<"cause">[]): Fin
     );
     // If a single part has a sentence, and meets a goal, that part is a cause of its own.
     const parts = causes.filter((part) => whole !== undefined && isWithin(part.without, whole.without));
-    if (whole && (cause.goals.length === 0 || parts.length > 1))
+    // "Another cause" needs its first cause.
+    const isFirst = causes.some(
+      (other) => other.rest !== undefined && isWithin(cause.without, other.without),
+    );
+    if (whole && !isFirst && (cause.goals.length === 0 || parts.length > 1))
       return {
         ...cause,
         whole: { ...whole, goals: whole.goals.filter((goal) => !cause.goals.includes(goal)) },

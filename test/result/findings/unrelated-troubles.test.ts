@@ -5,7 +5,8 @@ import { headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { run } from "../../../src/run/run.ts";
 import { answerAbout } from "../../ask/every-question.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
-import { matching, resultOf, sentencesOf } from "./claims-of.ts";
+import { explained, matching, refuted, resultOf, sentencesOf } from "./claims-of.ts";
+import { variedSystem } from "./varied-system.ts";
 
 const steady = (rate: number) => `{background: [{from: 0s, to: 3min, rate: ${rate}/s}]}`;
 const IMPATIENT = "client: {timeout: {wifi: 3s, cellular: 3s}, retries: 0}";
@@ -186,4 +187,11 @@ queues: {kafka: {consumers: 8, partitions: 3, serviceTime: 120ms, depthMax: 400,
   );
   expect(result.series.parts.queues?.kafka?.refusedShare).toContain(1);
   expect(Math.max(...headroomByPart(result).map(({ lost }) => lost))).toBeCloseTo(0.23, 1);
+});
+
+test("The first cause of another one is not told as a mere part of a larger cause.", async () => {
+  const read = (set: readonly string[]) => scenarioOf(variedSystem("y/38"), set);
+  const own = await explained(read, false);
+  expect(own.findings.map(({ text }: { text: string }) => text)).toContainEqual(matching(/^Another cause: /));
+  expect(await refuted(own, read)).toEqual([]);
 });

@@ -503,7 +503,7 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
   [
-    "Other random numbers (?:confirm (?:(?:the gain from )?(?:the fix|these fixes)|the causes?) in (?:one|two|three) more runs?|were not tried)",
+    "Other random numbers (?:confirm (?:(?:the gain from )?(?:the fix|these fixes)|the causes?) in (?:one|two|three|four|five|six) more runs?|were not tried)",
     () => true,
   ],
 ];
