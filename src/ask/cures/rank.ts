@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { isWithin } from "../../result/findings/causes.ts";
+import { isWithin } from "../../result/findings/causes/tried.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";

@@ -1,9 +1,10 @@
 import { timeOfDay } from "../../result/clock-text.ts";
 import type { Cure } from "../../result/cures.ts";
 import type { AnswerFinding } from "../../result/findings/answer-text.ts";
-import { conditionsText, doubtText, effectText } from "../../result/findings/change-text.ts";
+import { doubtText } from "../../result/findings/change-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { harmful, remedies } from "../../result/findings/remedies.ts";
+import { conditionsText, effectText } from "../../result/findings/remedy-text.ts";
 import { messagesText } from "../../result/findings/switch-text.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, joined, plainText } from "../../result/message.ts";

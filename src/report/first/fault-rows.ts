@@ -1,7 +1,7 @@
 import { least } from "d3-array";
 import { accountsOf, ownAccount, sumOf } from "../../result/findings/accounts.ts";
 import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
-import { isWithin } from "../../result/findings/causes.ts";
+import { isWithin } from "../../result/findings/causes/tried.ts";
 import { kinds, lateWords } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";

@@ -1,6 +1,6 @@
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { smallestOf } from "../../result/findings/causes.ts";
-import { withoutText } from "../../result/findings/change-text.ts";
+import { withoutText } from "../../result/findings/cause-text.ts";
+import { smallestOf } from "../../result/findings/causes/context.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { atScaleText } from "../../result/findings/finding-text.ts";
 import { byCertainty } from "../../result/findings/verdict-text.ts";

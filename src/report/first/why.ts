@@ -1,20 +1,11 @@
-import {
-  conditionsText,
-  contextText,
-  doubtText,
-  ifText,
-  lastingText,
-  otherSeedText,
-  outcome,
-  overText,
-  withoutText,
-  worseText,
-} from "../../result/findings/change-text.ts";
+import { contextText, lastingText, otherSeedText, withoutText } from "../../result/findings/cause-text.ts";
+import { doubtText, outcome, overText, worseText } from "../../result/findings/change-text.ts";
 import { type Comparison, type Measure, recounted } from "../../result/findings/comparison.ts";
 import { kinds, lateWords, pairOf } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { findingText } from "../../result/findings/finding-text.ts";
 import { findingsOf } from "../../result/findings/findings.ts";
+import { conditionsText, ifText } from "../../result/findings/remedy-text.ts";
 import { goalsText as namedGoals, verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { budgetOf } from "../../result/first/goal-words.ts";

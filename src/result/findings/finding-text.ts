@@ -28,18 +28,10 @@ import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
+import { cause, moreText, outcomeAndGoals, possibleCause, sameText } from "./cause-text.ts";
 import { mayBeLuckyRun } from "./caveat.ts";
 import { chanceText } from "./chance-text.ts";
-import {
-  cause,
-  effectText,
-  moreText,
-  outcomeAndGoals,
-  overText,
-  possibleCause,
-  remedy,
-  sameText,
-} from "./change-text.ts";
+import { overText } from "./change-text.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 import { savedBy } from "./comparison.ts";
 import {
@@ -57,6 +49,7 @@ import {
 } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import type { HarmAtTime } from "./harm-at-time.ts";
+import { effectText, remedy } from "./remedy-text.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** Losses during this share of a run have no time of their own. */

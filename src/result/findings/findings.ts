@@ -1,7 +1,8 @@
 import { group, min } from "d3-array";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
-import { causes, goalsLeft } from "./causes.ts";
+import { causes } from "./causes/causes.ts";
+import { goalsLeft } from "./causes/unexplained.ts";
 import {
   comparisonOf,
   type Finding,

@@ -1,0 +1,191 @@
+import { amountText } from "../bill.ts";
+import { NO_ANSWER_COUNTS } from "../figure-text.ts";
+import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
+import { joined, msg, plainText, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
+import { scenarioValue, textMember } from "../resolved.ts";
+import type { Goal, Result } from "../result.ts";
+import { caveatsOf } from "./caveat.ts";
+import {
+  alsoText,
+  doubtText,
+  hasSeedWithOutage,
+  hasSeedWithoutHarm,
+  outcome,
+  verdict,
+  worseText,
+} from "./change-text.ts";
+import type { Comparison } from "./comparison.ts";
+import { areManyRequests, count, kinds, pairOf, TENTH } from "./count-text.ts";
+import type { FindingOf } from "./finding.ts";
+import { doneTwiceText, smallerPoolsText, smallerStockText, whyTimeoutText } from "./side-effect-text.ts";
+import { goalsText, verdictText } from "./verdict-text.ts";
+
+export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
+  joined(
+    [
+      msg`What would help: ${finding.what}${ifText(finding)}.`,
+      effectText(result, finding),
+      ...conditionsText(result, finding),
+      // The number of unlucky runs, or the cause, has said that the harm depends on chance.
+      ...((finding.chance && !hasSeedWithOutage(finding.changed)) ||
+      (result.reruns?.length && hasSeedWithoutHarm(finding.changed))
+        ? []
+        : doubtText(finding.changed, "remedy")),
+    ],
+    " ",
+  );
+
+/** The condition of a remedy comes before its effect, so that nobody reads it as one of the verdict. */
+export function ifText({ what, condition }: FindingOf<"remedy">): Sentence {
+  if (condition === undefined) return [];
+  const isLong = `${plainText(what)} ${condition}`.split(" ").length > WORDS_MAX;
+  return msg`${isLong ? ". This works only if" : ", provided that"} ${{ name: isLong ? condition.replaceAll(", and that ", ", and if ") : condition }}`;
+}
+
+/** A change and its condition get a sentence each if they have more words together. */
+const WORDS_MAX = 25;
+
+/** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */
+export function effectText(result: Result, finding: FindingOf<"remedy"> | FindingOf<"harmful">): Sentence {
+  const { changed, goals } = finding;
+  const isBad =
+    finding.kind === "remedy" && [...finding.missed, ...finding.undecided, ...finding.broken].length > 0;
+  // "But" follows good news only.
+  const beforeHarm = isBad ? "And" : "But";
+  // A verdict follows the gain, because "this" after a harm would refer to the harm.
+  const counts = (word: string, verdicts: readonly Sentence[] = []) => [
+    ...(changed.effect === "none"
+      ? verdicts
+      : [msg`${word} ${outcome(result, changed)}.`, ...alsoText(result, changed, verdicts)]),
+    ...(changed.effect === "worse"
+      ? []
+      : worseText(result, changed, changed.effect === "none" ? word : beforeHarm)),
+  ];
+  if (finding.kind === "harmful")
+    return joined(
+      [...counts("With it,"), ...verdict(goals.length === 0 ? "" : `misses ${goalsText(goals)}`)],
+      " ",
+    );
+  const met = goals.filter((goal) => !finding.chance?.goals.includes(goal));
+  const verdicts = [
+    ...(isOnlyPutOff(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
+    ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
+    ...byLossesText(result, finding),
+    ...byRepeatsText(result, finding),
+  ];
+  // A change that sheds requests on purpose is told by their kind.
+  const harms =
+    changed.effect === "worse" && changed.worse.length > 0
+      ? worseText(result, changed, beforeHarm)
+      : counts(beforeHarm);
+  return joined(
+    changed.effect === "better"
+      ? counts("Then", [...verdicts, ...stillLostText(result, changed)])
+      : [...verdicts, ...harms, ...stillLostText(result, changed)],
+    " ",
+  );
+}
+
+/** A change that meets a goal or ends slow answers, but leaves an outage as it is, has to say so. */
+function stillLostText(result: Result, { sameLost: after }: Comparison): Sentence[] {
+  return after !== undefined && areManyRequests(result, after)
+    ? [msg`${count(after)} requests would still have gone unanswered.`]
+    : [];
+}
+
+/** Why a goal on latency is still missed, although hardly any answer is slow. */
+function byLossesText({ goals = [] }: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {
+  const goal = goals.find(({ id }) => id === changed.limit?.id && missed.includes(id));
+  return goal?.text.includes(NO_ANSWER_COUNTS) && changed.after.value < TENTH * changed.before.value
+    ? [["Unanswered requests count as too slow."]]
+    : [];
+}
+
+/** Why a goal on the age of messages is still missed, although no message is late. */
+function byRepeatsText(result: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {
+  const hasCopies = (goal: Goal) => {
+    const queue = textMember(budgetOf(result, goal) ?? {}, "queue") ?? "";
+    return (
+      figureOfGoal(result, goal) === "queueAge" &&
+      scenarioValue(result, "queues", queue, "visibilityTimeout") !== undefined
+    );
+  };
+  const isOfCopies = result.goals?.some((goal) => missed.includes(goal.id) && hasCopies(goal));
+  return changed.measure === "late" && changed.after.value === 0 && isOfCopies
+    ? [["That goal also counts copies that are delivered again after the visibility time-out."]]
+    : [];
+}
+
+/** Whether a change leaves no harm in its run, and meets no goal because of a growing backlog. The backlog has to come before that verdict. */
+const isOnlyPutOff = ({ changed, goals, unsettled }: FindingOf<"remedy">): boolean =>
+  unsettled !== undefined && goals.length === 0 && changed.effect === "better" && changed.after.value === 0;
+
+/** What else a reader has to know of a remedy: its price and its limits. */
+export function conditionsText(result: Result, finding: FindingOf<"remedy">): Sentence[] {
+  const { what, cost, changed, isForThisOnly, smaller, goals, missed, undecided, broken } = finding;
+  const { degraded, unsettled, caveat, stillFailing, chance } = finding;
+  return [
+    ...(chance === undefined ? [] : [chance.text]),
+    ...(degraded === undefined
+      ? []
+      : [
+          degradedText(
+            result,
+            degraded,
+            missed.length + undecided.length + changed.worse.length > 0 ? "And" : "But",
+          ),
+        ]),
+    ...(stillFailing.steps.length === 0
+      ? []
+      : [
+          msg`${stillFailing.areAll ? "All" : "Most"} ${kinds(result, stillFailing.steps)} would still have gone unanswered.`,
+        ]),
+    ...(unsettled === undefined || isOnlyPutOff(finding)
+      ? []
+      : [
+          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
+        ]),
+    ...(caveat === undefined ? [] : [warningOfChange(result, caveat)]),
+    ...(cost === undefined
+      ? []
+      : [msg`It costs ${withText(cost.amount, amountText)} ${{ name: cost.unit }} more.`]),
+    // The bill counts the maximum.
+    ...(changed.set.some((set) => /\.scaling\.(min|target)=/.test(set)) && cost === undefined
+      ? [["The added servers cost money in quiet hours, too."]]
+      : []),
+    ...(changed.set.some((set) => set.includes(".scaling.max=")) &&
+    changed.set.some((set) => set.includes(".servers=")) &&
+    !plainText(what).includes("a maximum of")
+      ? [["The maximum of the scaling rule has to rise, too."]]
+      : []),
+    ...whyTimeoutText(result, changed.set),
+    ...(plainText(what).includes("a pool of") ? [] : smallerPoolsText(result, changed.set)),
+    ...smallerStockText(result, changed.set),
+    ...doneTwiceText(result, changed.set),
+    ...(smaller !== undefined &&
+    unsettled === undefined &&
+    !changed.unconfirmedGoals?.length &&
+    !goals.some((goal) => changed.closeGoals.includes(goal)) &&
+    missed.length + undecided.length === 0 &&
+    (goals.length > 0 || changed.after.value === 0)
+      ? [msg`${smaller} may be enough.`]
+      : []),
+    // The change may be to shorten the trouble, or to leave it out.
+    ...(isForThisOnly && !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
+      ? [["This change helps less if the trouble is longer or worse."]]
+      : []),
+  ];
+}
+
+/** A remedy is not charged with answers that were degraded without it, too. */
+function degradedText(result: Result, now: SourcedNumber, word: string): Sentence {
+  const before = sumAt(result, "totals", "*", "answered", "degraded");
+  const [is, was] = pairOf(now, before);
+  return before.value > TENTH * now.value
+    ? msg`${word} more answers would have been degraded: ${is} instead of ${was}.`
+    : msg`${word} ${count(now)} requests would have got a degraded answer.`;
+}
+
+/** A remedy is not charged with a warning that the unchanged run has, too. */
+const warningOfChange = (result: Result, caveat: string): Sentence =>
+  msg`A warning from the run${caveatsOf(result).some(({ text }) => text === caveat) ? "s with and without" : " with"} this change: ${{ name: caveat }}.`;

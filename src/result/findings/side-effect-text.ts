@@ -1,0 +1,69 @@
+import { least } from "d3-array";
+import { constant, msg, type Sentence, withText } from "../message.ts";
+import { wholeText } from "../number-text.ts";
+import { scenarioValue } from "../resolved.ts";
+import type { Result } from "../result.ts";
+import { neverReturn } from "./blocked-threads.ts";
+
+/** The smallest of the pools that shrink because their service gets more servers. No sentence if none does. */
+export function smallerPoolsText(result: Result, all: readonly string[]): Sentence[] {
+  const sizes = all.flatMap((change) => {
+    const [, from = "", to = "", size] = /^services\.([^.]+)\.calls\.([^.]+)\.pool=(\d+)$/.exec(change) ?? [];
+    const isSmaller =
+      all.some((other) => other.startsWith(`services.${from}.servers=`)) &&
+      scenarioValue(result, "services", to, "maxConnections") !== undefined &&
+      Number(size) < Number(scenarioValue(result, "services", from, "calls", to, "pool"));
+    return isSmaller ? [{ from, to, size: Number(size) }] : [];
+  });
+  const pool = least(sizes, ({ size }) => size);
+  return pool === undefined
+    ? []
+    : [
+        msg`The change includes a pool of only ${withText(constant(pool.size), String)} for each server, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined ? "" : " when the autoscaler adds servers"}.`,
+      ];
+}
+
+/** More rows of an item share its stock, and a remainder is left over. */
+export const smallerStockText = (result: Result, all: readonly string[]): Sentence[] =>
+  all.flatMap((change) => {
+    const [, item = "", each] = /^items\.([^.]+)\.stock=(\d+)$/.exec(change) ?? [];
+    const rows = all.find((other) => other.startsWith(`items.${item}.count=`))?.split("=")[1];
+    const own = (key: string) => Number(scenarioValue(result, "items", item, key));
+    const [now, before] = [Number(rows) * Number(each), own("count") * own("stock")];
+    if (!(now < before)) return [];
+    const [is, was] = [now, before].map((units) => withText(constant(units), wholeText));
+    return [
+      msg`Equal rows hold only ${is ?? ""} of the ${was ?? ""} ${{ name: item }}, so the run lacks the rest.`,
+    ];
+  });
+
+/** The calls whose time-outs these overrides set. */
+const timedCalls = (all: readonly string[]) =>
+  all.flatMap((change) => {
+    const [, from, to, time = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout=(.+)/.exec(change) ?? [];
+    const ms = Number.parseFloat(time) * (time.endsWith("ms") ? 1 : time.includes("min") ? 60_000 : 1000);
+    return from === undefined || to === undefined ? [] : { from, to, ms };
+  });
+
+/** Beside a change of another part, a time-out would seem to have nothing to do with the harm. */
+export function whyTimeoutText(result: Result, all: readonly string[]): Sentence[] {
+  const call = timedCalls(all).find(({ from, to }) => neverReturn(result, from, to));
+  return call === undefined || all.every((change) => change.includes(`.calls.${call.to}.`))
+    ? []
+    : [msg`The time-out frees the threads of ${{ name: call.from }} that wait for lost calls.`];
+}
+
+/** A partner goes on with a call that its caller has given up. With a retry or a fallback, a customer may then pay twice. */
+export function doneTwiceText(result: Result, all: readonly string[]): Sentence[] {
+  const [partner] = timedCalls(all).flatMap(({ from, to, ms }) => {
+    const term = (...path: string[]) => scenarioValue(result, "services", from, "calls", to, ...path);
+    const isRetried = Number(term("retries")) > 0 && !all.includes(`services.${from}.calls.${to}.retries=0`);
+    const isRepeated = isRetried || term("whenFailed", "call") !== undefined;
+    // With a longer time-out, fewer calls are repeated than before.
+    const isLonger = ms > Number(term("timeout") ?? Number.POSITIVE_INFINITY);
+    return isRepeated && !isLonger && scenarioValue(result, "partners", to) !== undefined ? to : [];
+  });
+  return partner === undefined
+    ? []
+    : [msg`If ${{ name: partner }} completes a call that has timed out, its work is done twice.`];
+}
