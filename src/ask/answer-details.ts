@@ -12,8 +12,8 @@ import type { Trials } from "./trials.ts";
 export interface Experiment {
   readonly trials: Trials;
   readonly scenario: Scenario;
-  /** Returns the command that runs the scenario with these overrides. */
-  readonly commandOf: (sets: readonly string[]) => string;
+  /** Returns the command that runs the scenario with these overrides, by default with its first seed. */
+  readonly commandOf: (sets: readonly string[], seed?: string) => string;
   /** The alerting rules, for the question on alerts. */
   readonly alerts?: AlertInputs | undefined;
 }

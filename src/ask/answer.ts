@@ -1,14 +1,19 @@
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import { answerRecords } from "../result/findings/answer-text.ts";
+import { seedsOf } from "../result/seeds.ts";
 import { scenarioHash } from "../scenario/canonical.ts";
 import { type Experiment, trialRecord } from "./answer-details.ts";
-import { doubtsAboutOwnRun } from "./doubts.ts";
+import { SEEDS_MAX } from "./base-run.ts";
+import { doubtsAboutOwnRun, unluckyRuns } from "./doubts.ts";
 import { addedGoals } from "./goals.ts";
 import { QUESTIONS } from "./questions.ts";
 
 /** Answers a question about a scenario, as one document. */
-export async function answer(question: keyof typeof QUESTIONS, experiment: Experiment): Promise<AskResult> {
+export async function answer(question: keyof typeof QUESTIONS, asked: Experiment): Promise<AskResult> {
+  // A lucky run has no harm to explain, and every fix would seem useless in it.
+  const unlucky = "isAboutRun" in QUESTIONS[question] ? await unluckyRuns(asked.trials) : undefined;
+  const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky.seed);
   const { trials, scenario, commandOf } = experiment;
   const { answer } = await QUESTIONS[question].load();
   const { tone, findings, tries, more } = await answer(experiment);
@@ -19,6 +24,7 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
   const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
   const records = [
+    ...(unlucky && tries.length > 0 ? answerRecords({ kind: "unlucky", ...unlucky }) : []),
     ...found.filter(({ kind }) => !(isMissed && ["noneMissed", "undecided"].includes(kind))),
     ...doubts,
   ];
@@ -36,7 +42,7 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
       sha256: scenarioHash(scenario),
     },
     question,
-    tone: doubts.length === 0 ? tone : "warn",
+    tone: doubts.length === 0 && unlucky === undefined ? tone : "warn",
     headline,
     told,
     findings: records,
@@ -46,3 +52,10 @@ export async function answer(question: keyof typeof QUESTIONS, experiment: Exper
     events: trials.events,
   };
 }
+
+/** The same experiment, as `--seed` would set it up. */
+const withSeed = (asked: Experiment, seed: string): Experiment => ({
+  ...asked,
+  trials: asked.trials.on([], seedsOf(seed, SEEDS_MAX)),
+  commandOf: (sets) => asked.commandOf(sets, seed),
+});

@@ -3,8 +3,8 @@ import type { AnswerDetails, Experiment } from "./answer-details.ts";
 interface Question {
   /** What it asks, for `hongbao ask --help`. */
   readonly asks: string;
-  /** Whether the run's report contains its answer. */
-  readonly isOnPage?: boolean;
+  /** Whether it is about the harm of a single run, whose report then contains the answer. */
+  readonly isAboutRun?: boolean;
   /** Loads its search, so that the command line starts without it. */
   readonly load: () => Promise<{ readonly answer: (experiment: Experiment) => Promise<AnswerDetails> }>;
 }
@@ -13,12 +13,12 @@ interface Question {
 export const QUESTIONS = {
   why: {
     asks: "which fault or bottleneck caused each missed goal?",
-    isOnPage: true,
+    isAboutRun: true,
     load: () => import("./why.ts"),
   },
   cure: {
     asks: "which changes would meet the missed goals? Cheapest first",
-    isOnPage: true,
+    isAboutRun: true,
     load: () => import("./cure.ts"),
   },
   room: {
@@ -35,7 +35,7 @@ export const QUESTIONS = {
   },
   plan: {
     asks: "which action should operators take, how soon, and which never?",
-    isOnPage: true,
+    isAboutRun: true,
     load: () => import("./plan/plan.ts"),
   },
   settings: {

@@ -1,7 +1,9 @@
 import { sum } from "d3-array";
 import { billLines } from "./bill.ts";
 import { timeOfDay } from "./clock-text.ts";
-import type { Finding, Moment, Question } from "./findings/finding.ts";
+import { mayBeLuckyRun } from "./findings/caveat.ts";
+import { chanceText, isLuckyRun } from "./findings/chance-text.ts";
+import type { Finding, Moment } from "./findings/finding.ts";
 import { findingText } from "./findings/finding-text.ts";
 import { findingsOf, firstFindings, momentsOf } from "./findings/findings.ts";
 import { describedIn } from "./first/about.ts";
@@ -37,16 +39,20 @@ const COLUMNS_MAX = 80;
 const CHAIN_MIN = 4;
 
 /**
- * The beginning of the summary: what happened. No experiment changes it, so it can be printed before the search for causes.
+ * The beginning of the summary: what happened. If `isOpeningFinal`, it can be printed before the search for causes.
  *
  * @param colour whether to mark the first sentence with terminal colours
  */
 export function opening(result: Result, colour: boolean): string {
   const { tone } = judgementOf(result);
-  const [first = [], ...others] = findingLines(result, ["what"]);
+  const [first = [], ...others] = openingLines(result);
   const marked = colour ? first.map((line) => `\u001b[1;${COLOURS[tone]}m${line}\u001b[0m`) : first;
   return `${[...marked, ...others.flat()].join("\n")}\n`;
 }
+
+/** Whether no experiment changes the opening. Other seeds may show that a run which meets all goals was lucky. */
+export const isOpeningFinal = (result: Result): boolean =>
+  !(result.goals?.every(({ isKept }) => isKept === true) && mayBeLuckyRun(result)) || hasPackets(result);
 
 /** The result on one screen. */
 export const summary = (result: Result, options: SummaryOptions): string =>
@@ -61,14 +67,14 @@ export function details(
   { file = "FILE", notes = [], footer = [] }: Omit<SummaryOptions, "colour">,
 ): string {
   const { tone, who } = judgementOf(result);
-  const begin = findingLines(result, ["what"]).flat();
+  const begin = openingLines(result).flat();
   const explained = firstFindings(result, ["why", "help", "sure"]);
   const textsOf = (isWanted: (kind: Finding["kind"]) => boolean) =>
     explained.filter(({ kind }) => isWanted(kind)).map((finding) => plainText(findingText(result, finding)));
   const isOfSearch = (kind: Finding["kind"]) => kind === "notFound" || kind === "tried";
   // Seeds that miss goals come right after the verdict.
   const texts = [
-    ...textsOf((kind) => kind === "otherSeeds"),
+    ...textsOf((kind) => kind === "otherSeeds" && !isLuckyRun(result)),
     ...textsOf((kind) => !isOfSearch(kind) && !["certainty", "standby", "otherSeeds"].includes(kind)),
   ];
   // How sure it is mostly fits into the last line.
@@ -108,9 +114,12 @@ export function details(
   return `${[...found, ...search, ...next, "", titleOf(result), ...about, ...picture, ...chain, ...table, ...money, ...answered, ...more, ...end].join("\n")}\n`;
 }
 
-/** The first findings on some questions, each in lines. */
-const findingLines = (result: Result, questions: readonly Question[]): string[][] =>
-  firstFindings(result, questions).map((finding) => wrapped(plainText(findingText(result, finding))));
+/** The findings of the opening, each in lines. */
+const openingLines = (result: Result): string[][] =>
+  [
+    ...(isLuckyRun(result) ? [chanceText(result)] : []),
+    ...firstFindings(result, ["what"]).map((finding) => findingText(result, finding)),
+  ].map((text) => wrapped(plainText(text)));
 
 /** The commands that try the remedies shown, or the one that finds out more. */
 function nextLines(result: Result): string[] {

@@ -17,10 +17,13 @@ faults: [{kind: grayService, service: auth, slower: 3, at: 40s, for: 15s}]
 switches: [{name: shed, set: access.admit, to: 30%}]
 budgets: [{id: avail, figure: availability, min: 70%}]`;
 
-test("A plan does not judge switches by a lucky run, but names a seed that needs them.", async () => {
+test("A plan does not judge switches by a lucky run, but by a run that needs them.", async () => {
   const { ask, refuted } = questioned(login(5));
   const answer = await ask("plan");
-  expect(answer.headline).toMatch(/^This run misses no goal, but other runs do\. .+ --seed=1\/\d+\.$/);
+  expect(answer.headline).toMatch(
+    /^The scenario misses the goal “avail” in \d+ of 20 runs\. .+ --seed=1\/\d+\.$/,
+  );
+  expect(answer.told[0]).toMatch(/^What would help: .*shed/);
   expect(answer.told.join()).not.toContain("Do not use");
   expect(await refuted(answer)).toEqual([]);
 }, 300_000);

@@ -100,7 +100,8 @@ services:
   gpu: {servers: 4, threads: 8, queue: 500, does: [wait: {lognormal: {median: 7s, p99: 22s}}]}
 budgets: [{id: up, figure: availability, min: 99%}]`);
   const answer = await ask("why");
-  expect(answer.headline).toMatch(/^Chance decides: the scenario misses the goal “up” in \d+ of 20 runs\./);
+  expect(answer.headline).toMatch(/^The scenario misses the goal “up” in \d+ of 20 runs\./);
+  expect(answer.told[0]).toMatch(/^Cause: /);
   expect(await refuted(answer)).toEqual([]);
 });
 

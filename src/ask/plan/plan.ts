@@ -13,7 +13,6 @@ import type { Switch } from "../../scenario/scenario.ts";
 import { notesOnGivenUp } from "../../scenario/services/given-up.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { cureRecord } from "../cures/cure-list.ts";
-import { unluckyRuns } from "../doubts.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { combinedText, switchText, thrownText } from "../switches.ts";
 import { findPlan, type SwitchEffect } from "./find-plan.ts";
@@ -22,14 +21,11 @@ import { findPlan, type SwitchEffect } from "./find-plan.ts";
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { fromMs, toMs } = trials.setup.window;
   const [at = "", to] = [fromMs, toMs].map((ms) => timeOfDay(scenario.run.from, ms));
-  const without = (finding: AnswerFinding): AnswerDetails => ({
-    ...{ tone: "warn", findings: [finding], tries: [] },
+  if (scenario.switches?.length !== 0) return rehearsed({ trials, scenario });
+  return {
+    ...{ tone: "warn", findings: [{ kind: "lacking", what: "switches" }], tries: [] },
     more: { plan: { at, to, harmless: [], switches: [] } },
-  });
-  if (scenario.switches?.length === 0) return without({ kind: "lacking", what: "switches" });
-  // In a lucky run, every switch would seem useless or harmful.
-  const unlucky = await unluckyRuns(trials);
-  return unlucky ? without({ kind: "lucky", all: [unlucky.seed] }) : rehearsed({ trials, scenario });
+  };
 }
 
 async function rehearsed({

@@ -117,13 +117,13 @@ const higherMaximums = (scenario: Scenario): SettingChange[] =>
   }));
 
 /** Factor on a target that lost servers kept out of reach. */
-const LOWER = 3 / 4;
+const TARGET_FACTOR = 3 / 4;
 
 const lowerTargets = ({ services = {} }: Scenario, { timeline }: Result): SettingChange[] =>
   partsWith(timeline, ({ kind }) => kind === "scaleMissed").flatMap((name) => {
     const { target } = services[name]?.scaling ?? {};
     if (target === undefined) return [];
-    const lower = Math.floor(100 * LOWER * target) / 100;
+    const lower = Math.floor(100 * TARGET_FACTOR * target) / 100;
     return {
       what: `a scaling target of ${percentText(lower)} for ${name} instead of ${percentText(target)}`,
       sets: [`services.${name}.scaling.target=${share.print(lower)}`],

@@ -107,27 +107,28 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       version: buildVersion(),
       ...{ store, executor, signal, runsMax, eventsMax, onFinding },
     });
-    const commandOf = (set: readonly string[]): string => {
+    const [firstSeed = ""] = seeds;
+    const commandOf = (set: readonly string[], seed = firstSeed): string => {
       const changed = mergeOverrides(sets, set).flatMap((override) => ["--set", override]);
-      const [seed = ""] = seeds;
       return replayCommand(file, [`--seed=${seed}`, ...changed, ...judged.flags]);
     };
     try {
-      const isOnPage = !flag(args, "no-report") && "isOnPage" in QUESTIONS[question];
+      const isOnPage = !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question];
       // The report's run comes first, so that the search can reuse it.
-      const result = isOnPage ? await trials.result() : undefined;
+      if (isOnPage) await trials.result();
       const { Promtool } = await import("../../ask/alerts/promtool.ts");
       const alerts = inputs && { ...inputs, promtool: new Promtool(signal) };
       const found = await answer(question, { trials, scenario, commandOf, alerts });
       endProgress();
       await deliver(found, folder, flag(args, "json"), terminal);
-      if (result !== undefined) {
+      if (isOnPage) {
+        const seed = found.tries[0]?.seeds[0] ?? firstSeed;
         const { writeAnswersReport } = await import("../answers-report.ts");
         const command = repeatCommand({
-          ...{ file, seed: seeds[0] ?? "", k: setup.window.k, sets },
+          ...{ file, seed, k: setup.window.k, sets },
           ...{ from: textOption(args, "from"), to: textOption(args, "to") },
         });
-        const reportResult = { ...result, command };
+        const reportResult = { ...(await trials.on([], [seed]).result()), command };
         await writeAnswersReport(reportResult, found, {
           folder,
           questions: WORDS,

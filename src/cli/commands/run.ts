@@ -151,12 +151,14 @@ async function runArchitecture(
       context,
       progress,
     );
-    if (!flag(args, "json")) await printOpening(simulated, terminal, progress);
+    const isEarly = (await import("../../result/summary.ts")).isOpeningFinal(simulated);
+    if (isEarly && !flag(args, "json")) await printOpening(simulated, terminal, progress);
     const [explained, unexplained] = await withWhy(scenario, stoppable, simulated, {
       args,
       context,
       progress,
     });
+    if (!isEarly && !flag(args, "json")) await printOpening(explained, terminal, progress);
     progress?.note("writing the result and its report");
     const command = commandOf(file, scenario, options, args);
     const written = await write(
@@ -341,7 +343,7 @@ async function write(
   }
 }
 
-/** Prints what happened, before the search for causes, which does not change it. */
+/** Prints what happened. */
 async function printOpening(
   result: Result,
   { stdout, env }: Context["terminal"],

@@ -32,6 +32,8 @@ export type AnswerFinding =
       readonly threads: string;
       readonly downMs: number | null;
     }
+  /** The answer is about the run with another seed, because the scenario's own run misses no goal. */
+  | ({ readonly kind: "unlucky" } & NonNullable<Result["missedByChance"]>)
   /** Why the met goals of a run say less than they seem to. */
   | { readonly kind: "caveat"; readonly run: string; readonly caveat: string }
   /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
@@ -120,7 +122,7 @@ const LISTED = {
   noFix: (all) => `The following settings fix no goal, from an eighth to 8 times their value: ${names(all)}.`,
   /** Goals that more or faster retries meet, or more room to wait in. */
   risky: (all, values) =>
-    `Not advised, because it can prolong an overload: ${values}. A run with it met ${goals(all)}.`,
+    `Not advised, because it can prolong an overload: ${values}. Runs with such a value met ${goals(all)}.`,
   /** Settings whose range has only the current value. */
   noLeeway: (all) => `Keep ${names(all)}: other values may do harm.`,
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
@@ -130,9 +132,6 @@ const LISTED = {
   /** Goals that set a limit, although they only warn. */
   limitingWarning: (all) =>
     `Missing ${goals(all)} is only a warning. For the limit of the other goals, add ${all.map((id) => `--set budgets.${id}.severity=off`).join(" ")}`,
-  /** A seed with which the scenario misses goals that its own run meets. */
-  lucky: ([seed]) =>
-    `This run misses no goal, but other runs do. To see which switch helps then, ask again with --seed=${seed}.`,
   /** Calls and requests that a fault loses. */
   endless: (all) => `${capitalised(names(all))} have no time-out, so they wait forever for a lost answer.`,
   /** Goals with too few requests for a figure. */
@@ -232,6 +231,8 @@ function answerText(finding: AnswerFinding): string | string[] {
       return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
       return finding.isClear ? "These runs miss no goal." : "No goal is clearly missed.";
+    case "unlucky":
+      return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs. This answer is about one of the runs with a miss: --seed=${finding.seed}.`;
     case "caveat":
       return `A warning from ${finding.run}: ${finding.caveat}.`;
     case "tipping":

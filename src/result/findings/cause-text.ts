@@ -68,7 +68,7 @@ function partText(
 /** What else the runs show about a cause. */
 export function contextText(result: Result, finding: FindingOf<"cause">): Sentence[] {
   const { goals = [] } = result;
-  const { partner, isPartnerFirst, hasOwnGoals, recoveredMs, missed, without } = finding;
+  const { partner, isPartnerFirst, recoveredMs, missed, without } = finding;
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const counted = without.measure === "unanswered" ? "losses" : COUNTED[without.measure];
@@ -80,7 +80,7 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
     ...(partner === undefined || isPartnerFirst
       ? []
-      : [msg`${without.fewerLost || hasOwnGoals ? `The ${counted}` : "This harm"} also needed ${partner}.`]),
+      : [msg`The ${counted} came from two causes together: this one, and ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),

@@ -10,12 +10,18 @@ export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
   return msg`${runs("runs")} of ${runs("of")} runs`;
 }
 
+/** Whether a run meets all goals, although most other runs miss one. Its own verdict would then mislead. */
+export function isLuckyRun({ goals = [], missedByChance }: Result): boolean {
+  const { runs = 0, of = 0 } = missedByChance ?? {};
+  return 2 * runs > of && goals.every(({ isKept }) => isKept === true);
+}
+
 /** The goals that other seeds miss, although the run itself does not. */
 export function chanceText(result: Result): Sentence {
   const { goals = [], seed = "", runs = 0, of = 0 } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
-  if (runs >= (1 - TENTH) * of)
-    return msg`More runs give a verdict: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
+  if (isLuckyRun(result) || runs >= (1 - TENTH) * of)
+    return msg`${isLuckyRun(result) ? "This run was lucky" : "More runs give a verdict"}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
   // The line of the goals has named those that this run leaves undecided.
   const isNamed = result.goals?.some(({ id, isKept }) => isKept === null && goals.includes(id));
   const isSecond = !isNamed && result.goals?.some(({ isKept }) => isKept === false);

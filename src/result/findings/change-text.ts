@@ -159,11 +159,10 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
       msg`But the system can also fail without it: a run with other random numbers still had ${count(after)} ${counted}.`,
     ];
   const [is, was] = pairOf(after, before);
-  const [unchanged, changed] =
-    of === "cause" ? ["with this cause", "without it"] : ["without this change", "with it"];
-  const harm = msg`${was} ${counted}`;
+  const [what, unchanged, changed] =
+    of === "cause" ? ["cause", "with", "without"] : ["change", "without", "with"];
   return [
-    msg`A run with other random numbers had ${harm} ${unchanged}, and ${after.value === before.value ? "as many" : is} ${changed}.`,
+    msg`The effect of this ${what} depends on chance: another run had ${was} ${counted} ${unchanged} it, and ${after.value === before.value ? "as many" : is} ${changed} it.`,
   ];
 }
 

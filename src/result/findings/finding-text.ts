@@ -12,7 +12,6 @@ import {
   capitaliseSentence,
   constant,
   joined,
-  minus,
   msg,
   plainText,
   type Sentence,
@@ -172,11 +171,10 @@ function confirmedText(finding: FindingOf<"certainty">): string {
 export const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");
 
 /** Follows the count of late messages, which includes the missing ones. */
-function missingText(result: Result, { count: all, missing, queue }: FindingOf<"late">): Sentence {
+function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
   if (missing === undefined) return [];
   const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
-  const late = minus(all, missing);
-  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and about ${count(late)} arrived late.`;
+  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and the others arrived late.`;
 }
 
 /** Beside a goal that counts late messages, a queue keeps its default limit, even if a goal on their age allows far more. */
@@ -238,7 +236,8 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     areAlike(finding) && during.length === spells.length
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
-  if (finding.isStandstill) sentences.push(["Nearly all others had to wait until the outage was over."]);
+  if (finding.isStandstill && spells[0] !== undefined)
+    sentences.push(msg`Nearly all others were still waiting at ${withTimeText(result, spells[0].toMs)}.`);
   if (finding.stalledUntilMs !== undefined)
     sentences.push(msg`Hardly any answer came until ${withTimeText(result, finding.stalledUntilMs)}.`);
   if (finding.later !== undefined)

@@ -191,8 +191,6 @@ export type Finding = {
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence; readonly isMain?: boolean };
       /** Another cause in the list, if nearly no harm is left without either of them. */
       readonly partner?: Sentence | undefined;
-      /** Whether it meets goals that are still missed without its partner. */
-      readonly hasOwnGoals?: boolean;
       /** Whether the partner comes earlier in the list, and has named this cause. */
       readonly isPartnerFirst?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */

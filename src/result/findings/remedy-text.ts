@@ -68,7 +68,7 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     );
   const met = goals.filter((goal) => !finding.chance?.goals.includes(goal));
   const verdicts = [
-    ...(isOnlyPutOff(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
+    ...(onlyDelaysHarm(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
     ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
     ...byLossesText(result, finding),
     ...byRepeatsText(result, finding),
@@ -117,7 +117,7 @@ function byRepeatsText(result: Result, { changed, missed }: FindingOf<"remedy">)
 }
 
 /** Whether a change leaves no harm in its run, and meets no goal because of a growing backlog. The backlog has to come before that verdict. */
-const isOnlyPutOff = ({ changed, goals, unsettled }: FindingOf<"remedy">): boolean =>
+const onlyDelaysHarm = ({ changed, goals, unsettled }: FindingOf<"remedy">): boolean =>
   unsettled !== undefined && goals.length === 0 && changed.effect === "better" && changed.after.value === 0;
 
 /** What else a reader has to know of a remedy: its price and its limits. */
@@ -140,7 +140,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
       : [
           msg`${stillFailing.areAll ? "All" : "Most"} ${kinds(result, stillFailing.steps)} would still have gone unanswered.`,
         ]),
-    ...(unsettled === undefined || isOnlyPutOff(finding)
+    ...(unsettled === undefined || onlyDelaysHarm(finding)
       ? []
       : [
           msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,

@@ -277,7 +277,7 @@ faults: [${gray("sales", "silent: 2%", 10, 5)}]
 `);
   expect(all).toContainEqual(
     matching(
-      / messages in the queue crm were not handled within 5 s\. Of these messages, \d+ were still not handled at the end, and about [\d,]+ arrived late\.$/,
+      / messages in the queue crm were not handled within 5 s\. Of these messages, \d+ were still not handled at the end, and the others arrived late\.$/,
     ),
   );
 });

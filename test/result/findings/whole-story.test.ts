@@ -40,7 +40,9 @@ faults:
   - {kind: grayPartner, partner: pages, failures: 100%, at: 5s, for: 45s}
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
-    matching(/^Cause: first failed\. .* This harm also needed the failing partner second\.$/),
+    matching(
+      /^Cause: first failed\. .* The losses came from two causes together: this one, and the failing partner second\.$/,
+    ),
   );
   expect(all).toContain("Cause: second failed. Without that, all pay requests would have been answered.");
 });

@@ -35,10 +35,10 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
     // If a single part has a sentence, and meets a goal, that part is a cause of its own.
     const parts = causes.filter((part) => whole !== undefined && isWithin(part.without, whole.without));
     // "Another cause" needs its first cause.
-    const isFirst = causes.some(
+    const isNamedBesideRest = causes.some(
       (other) => other.rest !== undefined && isWithin(cause.without, other.without),
     );
-    if (whole && !isFirst && (cause.goals.length === 0 || parts.length > 1))
+    if (whole && !isNamedBesideRest && (cause.goals.length === 0 || parts.length > 1))
       return {
         ...cause,
         whole: { ...whole, goals: whole.goals.filter((goal) => !cause.goals.includes(goal)) },
@@ -65,11 +65,7 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
     return {
       ...cause,
       ...(afterMs && { afterMs }),
-      ...(partner && {
-        partner: partner.what,
-        isPartnerFirst,
-        hasOwnGoals: cause.goals.some((goal) => !partner.goals.includes(goal)),
-      }),
+      ...(partner && { partner: partner.what, isPartnerFirst }),
       ...(overMs && { overMs }),
     };
   });

@@ -57,13 +57,13 @@ export function latenessUnexplained(
   tried: readonly Tried[],
 ): Finding[] {
   const late = lateMessageCount(result).value;
-  const isFirst = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
+  const isLargestHarm = late > Math.max(REPORTED_MIN * result.scale.k, unansweredRequests(result).value);
   const runs = tried.filter(({ comparison }) => proven.some((cause) => comparisonOf(cause) === comparison));
   const isExplained = runs.some(
     ({ rerun, comparison }) =>
       comparison.measure === "missing" || sum(Object.values(rerun.late)) < ALIKE * late,
   );
-  return isFirst && runs.length > 0 && !isExplained && !isLatenessAllowed(result)
+  return isLargestHarm && runs.length > 0 && !isExplained && !isLatenessAllowed(result)
     ? [{ question: "why", kind: "lossesUnexplained", weight: 0, harm: "late" }]
     : [];
 }

@@ -463,7 +463,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `A run with other random numbers had ${COUNT} .+ (?:without this change|with this cause), and (?:as many|${COUNT}) with(?:out)? it`,
+    `The effect of this (?:cause|change) depends on chance: another run had ${COUNT} .+ with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
     async (compared, was, now) => {
       const all = await withOtherSeeds(compared);
       return (
@@ -544,7 +544,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "(?:This harm|The losses|The (?:\\w+ )?(?:messages|answers)) also needed (.+)",
+    "The (?:losses|(?:\\w+ )?(?:messages|answers)) came from two causes together: this one, and (.+)",
     async (compared, what) => {
       const { own, changed, simulate } = compared;
       const { set } =

@@ -172,12 +172,13 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    "Nearly all others had to wait until the outage was over",
-    (own) => {
-      const { text = "" } = own.findings?.find((one) => one.text.includes(" had to wait until ")) ?? {};
+    `Nearly all others were still waiting at ${TIME}`,
+    (own, end) => {
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" were still waiting at ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
       const [from = 0, to = 0] = when.split(" to ").map((time) => msAt(own, time));
       const { answered, offered, lost } = between(own, from, to, kindsIn(own, who));
+      if (msAt(own, end) !== to) return "the outage ended at another time";
       return answered < 0.25 * (offered - lost) || `${answered} were answered meanwhile`;
     },
   ],
@@ -314,11 +315,10 @@ export const COUNTS: readonly Form<Json>[] = [
       "none is lost",
   ],
   [
-    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and about ${COUNT} arrived late`,
-    (own, lost, slow) =>
-      Object.values(own.books ?? {}).some(
-        ({ missing = 0, late = 0 }) => isNear(lost, missing) && isNear(slow, late),
-      ) || "no queue has as many",
+    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and the others arrived late`,
+    (own, lost) =>
+      Object.values(own.books ?? {}).some(({ missing = 0, late = 0 }) => isNear(lost, missing) && late > 0) ||
+      "no queue has as many",
   ],
   [
     "For the goals? .+, lost messages count as too old",

@@ -29,11 +29,12 @@ import {
   lostOf,
   msIn,
   ofBooks,
+  type Simulate,
   TIME,
   type Verdict,
 } from "./figures.ts";
 import { isLimit, isNoWorse, times } from "./limits.ts";
-import { falseClaims } from "./read-claims.ts";
+import { falseClaims, isMissedByChance } from "./read-claims.ts";
 import { failsLater, isOverloaded, isRecovery, staysDown } from "./recoveries.ts";
 import { troubleIn } from "./troubles.ts";
 
@@ -41,11 +42,25 @@ import { troubleIn } from "./troubles.ts";
 export async function falseAnswers(asked: Asked): Promise<string[]> {
   const wrong: string[] = [];
   const { findings = [] } = asked.answer;
+  if (findings[0]?.kind === "unlucky") return falseAboutOtherRun(asked, findings[0].text);
   for (const [i, { kind, text, set }] of findings.entries()) {
     const verdict = await verdictOnFinding(asked, kind, text, set, findings[i - 1]?.set);
     if (verdict !== true) wrong.push(`${text} (${verdict})`);
   }
   return wrong;
+}
+
+/** An answer that begins by naming another seed is read with that seed. */
+async function falseAboutOtherRun(
+  { own, answer, simulate, isValid }: Asked,
+  text: string,
+): Promise<string[]> {
+  const verdict = await isMissedByChance(own, text, simulate);
+  if (verdict !== true) return [`${text} (${verdict})`];
+  const [, seed = ""] = /--seed=(.+)\.$/.exec(text) ?? [];
+  const withSeed: Simulate = (set, other) => simulate(set, { seed, k: own.scale.k, ...other });
+  const rest = { ...answer, findings: answer.findings?.slice(1) };
+  return falseAnswers({ answer: rest, own: await withSeed([]), simulate: withSeed, isValid });
 }
 
 /** @param before the change of the finding before */
@@ -237,13 +252,6 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "This run misses no goal, but other runs do\\. To see which switch helps then, ask again with --seed=(\\S+)",
-    async ({ own, simulate }, seed) => {
-      const misses = (run: Json) => goalsOf(run).some((goal) => verdictOn(run, goal) === false);
-      return (!misses(own) && misses(await simulate([], { seed, k: own.scale.k }))) || "both runs fare alike";
-    },
-  ],
-  [
     String.raw`Keep (\S+) (?:at (?!most))?([^(]+ \(now \S+\)): other values may do harm`,
     (asked, key, range) => isNoWorse(asked, `if ${key} is ${range}`),
   ],
@@ -298,7 +306,7 @@ const FORMS: readonly Form<Asked>[] = [
     },
   ],
   [
-    "Not advised, because it can prolong an overload: (.+)\\. A run with it met (the goals? .+)",
+    "Not advised, because it can prolong an overload: (.+)\\. Runs with such a value met (the goals? .+)",
     async (asked, changes, goals) => {
       for (const change of anyOf(changes)) {
         const run = await asked.simulate([change]);

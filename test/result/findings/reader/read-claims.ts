@@ -36,7 +36,7 @@ async function verdictsOn(
 ): Promise<Verdict[]> {
   if (question === "when")
     return [await checked(MOMENTS, { own, atMs: msAt(own, text.slice(0, 8)) }, text.slice(9))];
-  if (/^(?:Chance decides|More runs give a verdict)/.test(text))
+  if (/^(?:Chance decides|More runs give a verdict|This run was lucky)/.test(text))
     return [await isMissedByChance(own, text, simulate)];
   const [, standby] =
     /^No sufficient fix was found\. Consider a standby for (.+) \(not simulated\)\.$/.exec(text) ?? [];
@@ -54,7 +54,10 @@ async function verdictsOn(
   const hasCounts = / instead of [\d.,]+(?: \w+illion)?\.| would have been (?:answered|late)/.test(
     text.slice(text.indexOf(". ")),
   );
-  const isSaidSure = isSure && hasCounts && !/ random numbers| in this run, but not in every run/.test(text);
+  const isSaidSure =
+    isSure &&
+    hasCounts &&
+    !/ random numbers| depends on chance| in this run, but not in every run/.test(text);
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
     text.startsWith("What would help") ? await hasNoSideEffect(compared) : true,
@@ -63,7 +66,7 @@ async function verdictsOn(
 }
 
 /** The seed that the sentence names misses one of its goals, and the run itself misses none. */
-async function isMissedByChance(own: Json, text: string, simulate: Simulate): Promise<Verdict> {
+export async function isMissedByChance(own: Json, text: string, simulate: Simulate): Promise<Verdict> {
   const [, goals = "", seed = ""] = / misses (.+) in \d+ of \d+ runs\. .+ --seed=(.+)\.$/.exec(text) ?? [];
   const misses = (run: Json) =>
     run.goals?.some(({ id, isKept }) => isKept === false && goals.includes(`“${id}”`));
