@@ -30,7 +30,7 @@ import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
 import { onsetOfLosses } from "./setting-changes/trouble.ts";
-import { Sizing, sizeOf } from "./sizing.ts";
+import { Sizing } from "./sizing.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
 import { RunFailed, RunLimitError, Stopped, type Store, Trials } from "./trials.ts";
 import { triesOf } from "./why.ts";
@@ -236,11 +236,9 @@ async function confirmedSizes(
       const sets = size.setsOf(levers, factor);
       if (!(await isEnough(sets, cure.goals, true))) continue;
       const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
-      const cost = size.costOf({ levers, factor });
-      const more = levers.map((lever) => sizeOf(lever, factor, way.factor));
       list.add(
         outcome,
-        { ...cure, ...size.inWords(more), ...(cost === undefined ? {} : { cost }) },
+        { ...cure, ...size.recordOf({ levers, factor }, way.factor) },
         { ...one, way: { ...way, levers, factor } },
       );
       confirmed.push(...list.found);

@@ -1,4 +1,4 @@
-import { cross, greatest, least, sum } from "d3-array";
+import { cross, greatest, least } from "d3-array";
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { goalsText } from "../result/findings/verdict-text.ts";
@@ -8,7 +8,7 @@ import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
 import type { NumberParameter } from "../scenario/dials.ts";
-import { extraCost, sizeParametersOf } from "../scenario/levers.ts";
+import { sizeParametersOf } from "../scenario/levers.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { workRangeOf } from "../scenario/services/work-range.ts";
 import type { AnswerDetails, Experiment } from "./answer-details.ts";
@@ -18,14 +18,13 @@ import { CureList, type CureSearch, type Found } from "./cures/cure-list.ts";
 import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
 import { findSizes } from "./cures/find-sizes.ts";
+import { addBestPair, addCheaper, addTogether, type Change, sharesKey, wordsOf } from "./cures/pairs.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
 import { undecidedIn } from "./doubts.ts";
-import { resizeOverrides } from "./lacking.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
-import { mergeOverrides } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, riskyFindings, type Settings, settings } from "./setting-ranges.ts";
@@ -88,7 +87,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       } as const;
     }),
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
-    ...riskyFindings(risky, left),
+    // A retry that is advised for a part's errors must not be advised against as well.
+    ...riskyFindings(
+      risky.filter(({ set }) => !shown.some(({ cure }) => cure.set.map(pathOf).includes(pathOf(set)))),
+      left,
+    ),
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     growingIn(result, missed),
     ...undecidedIn(own),
@@ -130,8 +133,6 @@ const minimumText = (result: Result, { levers }: ResizeFix): string =>
   )
     ? " (as the autoscaler’s minimum)"
     : "";
-
-const wordsOf = ({ what, more }: Pick<Cure, "what" | "more">): string => what ?? plainText(sizesText(more));
 
 export const tryOf = ({ cure, outcome }: Found): AnswerDetails["tries"][number] => ({
   what: `with ${wordsOf(cure)}`,
@@ -229,6 +230,7 @@ export async function cure(
   await addBoth(search, isOnTop);
   if (!isQuick && own.isShort && untried.length === 0) {
     for (const first of partialFixes(list)) await addOnTop(search, first);
+    await addBestPair(search);
     await addCheaper(search);
   }
   const cures = await ranked(search);
@@ -372,42 +374,7 @@ async function addFor(search: CureSearch, first: Change, left: readonly string[]
   });
   const isEnough = alone !== undefined && missed.every((goal) => list.isKept(alone, goal));
   if (isEnough && list.add(alone, second.cure, second.way && { way: second.way })) return;
-  await addTogether(search, first, second.cure, (kept) => kept.some(isLeft));
-}
-
-/** Number of settings that are tried with fewer servers. */
-const SETTINGS_MAX = 2;
-
-/** If only more servers meet all goals, a setting that is no fix alone may save some of them. */
-async function addCheaper(search: CureSearch): Promise<void> {
-  const { trials, scenario, list } = search;
-  const areAll = (goals: readonly string[]) => list.missed.every((goal) => goals.includes(goal));
-  const [only, other] = list.found.filter(({ cure }) => cure.condition === undefined && areAll(cure.goals));
-  const [lever, second] = only?.way?.levers ?? [];
-  if (!lever?.key.endsWith(".servers") || other || second || list.missed.length === 0) return;
-  const bought = advisedAmount(lever, only?.way?.factor ?? 1) - lever.count;
-  const settings = list.partial.filter(({ condition, isFeltByUsers }) => !condition && !isFeltByUsers);
-  const before = list.found.length;
-  for (const share of [1 / 4, 1 / 2].filter((one) => one * bought >= 1))
-    for (const { what, sets } of settings.slice(0, SETTINGS_MAX)) {
-      const to = lever.count + Math.floor(share * bought);
-      const set = [...resizeOverrides(scenario, lever, to)];
-      const more = [{ what: lever.what, isCounted: true, from: lever.count, to, tooFew: lever.count }];
-      if (list.found.length > before || !trials.hasRunsToSpare) return;
-      const cost = extraCost(scenario, lever, to);
-      const alone = await trials.runIfAffordable({
-        sets: set,
-        k: list.own.trial.k,
-        seeds: list.own.seedsAtLimit,
-      });
-      // A reader would take it that the fewer servers need the setting.
-      if (alone && areAll(alone.goalsThatAre("kept"))) {
-        if (list.add(alone, { more, ...(cost && { cost }) }, { place: only?.place ?? 0 }))
-          list.found.splice(list.found.indexOf(only as Found), 1);
-        return;
-      }
-      await addTogether(search, { what, more: [], set: [...sets] }, { more, set, cost }, areAll);
-    }
+  await addTogether(search, first, second.cure, (outcome) => outcome.goalsThatAre("kept").some(isLeft));
 }
 
 /** If no change meets all missed goals, but two share them, tries both together. */
@@ -428,48 +395,11 @@ async function addBoth(search: CureSearch, isOnTop: boolean): Promise<void> {
       .find(([a, b]) => ![a, b].some((one) => areAll(goalsOf(one))) && areAll([a, b].flatMap(goalsOf))) ?? [];
   if (first === undefined || second === undefined) return;
   const before = found.length;
-  await addTogether(search, first, second, areAll);
+  await addTogether(search, first, second, (outcome) => areAll(outcome.goalsThatAre("kept")));
   // A change that answers more requests also publishes more messages, for which the other change was too small.
   const answering = least([first, second], ({ unanswered }) => unanswered) ?? first;
   const left = missed.filter((goal) => !answering.goals.includes(goal));
   if (found.length === before && !isOnTop) await addFor(search, answering, left);
-}
-
-type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;
-
-/** A second change of the same key would need other words. */
-const sharesKey = (first: Change, second: Change): boolean =>
-  second.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)));
-
-/** Adds two changes as one, if the goals that they meet together are worth it. */
-async function addTogether(
-  search: CureSearch,
-  first: Change,
-  second: Change,
-  isWorthIt: (kept: readonly string[]) => boolean,
-): Promise<void> {
-  const { trials, list, coarse, isQuick } = search;
-  if (sharesKey(first, second)) return;
-  const sets = mergeOverrides(first.set, second.set);
-  if (!trials.isValid(sets)) return;
-  const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;
-  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds });
-  if (outcome === undefined || !isWorthIt(outcome.goalsThatAre("kept"))) return;
-  if (await harmsQuietDay(search, sets, coarse)) return;
-  const both = [first, second];
-  const condition = [...new Set(both.flatMap((one) => one.condition ?? []))].join(", and that ");
-  const cost = sum(both, (one) => one.cost);
-  list.add(
-    outcome,
-    {
-      what: changesText(both.map((one) => ({ what: wordsOf(one) }))),
-      more: both.flatMap(({ more }) => more),
-      ...(condition && { condition }),
-      ...(cost > 0 && { cost }),
-      ...(second.isUntuned && { isUntuned: true }),
-    },
-    { place: -1 },
-  );
 }
 
 /** If there is no cure without a condition, adds the change without one that spares most requests. */

@@ -19,7 +19,7 @@ import {
   retriesUnderSuspicion,
   safeguardsUnderSuspicion,
 } from "./safeguard-suspects.ts";
-import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL } from "./spared.ts";
+import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./spared.ts";
 import {
   connectionsUnderSuspicion,
   cpuLimitsUnderSuspicion,
@@ -202,9 +202,9 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     if (rest === undefined) return false;
     const isMostLeft = (harm: "unanswered" | "late", name?: string) =>
       rest.people(harm, name) >= Math.max(REPORTED_MIN * k, as.people(harm, name) / 2);
-    // A rest of the same losses is no other trouble. But without a fault, a safeguard may only have reacted to a burst.
+    // A rest of the same losses is no other trouble. But without a fault, a safeguard or a scaling rule may only have reacted to a burst.
     const lacksTrigger =
-      suspects.some(({ isSafeguard }) => isSafeguard) &&
+      suspects.some(({ sinceMs }) => sinceMs !== undefined) &&
       !suspects.some((one) => isFault(one) || isAction(one) || isBurst(one));
     const isLost = lacksTrigger || stepsOf(result).some((step) => isMostLeft("unanswered", step));
     const isMissed = (goal: string) =>
@@ -214,11 +214,12 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
 
   /** Runs without a burst that leave no losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
   async function withoutAmplifiers(scale: number): Promise<Without[]> {
-    const lost = own.people("unanswered");
-    if (!own.isShort || lost < REPORTED_MIN * scale || !suspects.some(isFault)) return [];
+    const harm = lossOf(own);
+    const lost = own.people(harm ?? "unanswered");
+    if (!own.isShort || !harm || lost < REPORTED_MIN * scale || !suspects.some(isFault)) return [];
     const isNew = (one: Suspect) =>
       suspects.every(({ name }) => name !== one.name) && trials.isValid(one.sets);
-    const untried = [isBurst, isAction, isAmplifier].flatMap((isOfKind) =>
+    const untried = (harm === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier]).flatMap((isOfKind) =>
       stages.flat().filter((one) => isOfKind(one) && (isAmplifier(one) || !suspects.some(isOfKind))),
     );
     const found: Without[] = [];
@@ -226,7 +227,9 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       if (!isNew(suspect)) continue;
       const outcome = await trials.runIfAffordable({ sets: suspect.sets, k: scale, seeds: 1 });
       const left = isBurst(suspect) ? LOSS_SHARES.some : LOSS_SHARES.most;
-      if (outcome === undefined || outcome.people("unanswered") > left * lost) continue;
+      const savesMessages =
+        harm === "late" && (outcome?.totalOf("missing") ?? lost) < left * own.totalOf("missing");
+      if (outcome === undefined || (outcome.people(harm) > left * lost && !savesMessages)) continue;
       found.push({ suspects: [suspects.length], outcome });
       suspects = [...suspects, suspect];
     }

@@ -21,7 +21,7 @@ export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Su
     ...restarts(scenario, result),
     ...catchingUp(scenario, result),
     ...warmingUp(scenario, result),
-  ].map(({ name, sets, sinceMs }) => ({ ...suspectOf(name, sets), sinceMs, isSafeguard: true }));
+  ].map(({ name, sets, sinceMs }) => ({ ...suspectOf(name, sets), sinceMs }));
 
 const firstMs = ({ timeline }: Result, kind: string, part: string): number | undefined =>
   timeline.find((event) => event.kind === kind && event.part.split(":")[0] === part)?.atMs;

@@ -125,8 +125,25 @@ export class Sizing {
     this.timeouts = missingTimeouts(scenario);
   }
 
-  /** Enlarged sizes as a cure records them. */
-  inWords(more: Cure["more"]): Pick<Cure, "more" | "what"> {
+  /**
+   * Enlarged sizes as a cure records them, with their condition and price.
+   *
+   * @param tooFew the largest factor that was not enough
+   */
+  recordOf(
+    { levers, factor }: Pick<ResizeFix, "levers" | "factor">,
+    tooFew?: number,
+  ): Pick<Cure, "more" | "what" | "condition" | "cost"> {
+    const [condition] = levers.flatMap((lever) => conditionOf(this.scenario, lever) ?? []);
+    const cost = this.costOf({ levers, factor });
+    return {
+      ...this.inWords(levers.map((lever) => sizeOf(lever, factor, tooFew))),
+      ...(condition && { condition }),
+      ...(cost !== undefined && { cost }),
+    };
+  }
+
+  private inWords(more: Cure["more"]): Pick<Cure, "more" | "what"> {
     const isMinimum = (size: Cure["more"][number]) =>
       Object.entries(this.scenario.services ?? {}).some(
         ([name, { scaling }]) => size.what === `servers of ${name}` && scaling?.min === size.from,

@@ -17,6 +17,7 @@ import { faultNoun, namedFault } from "./edge/words.ts";
 import { limitsExceededBy, resizeOverrides, shieldedParts, undersizedParameters } from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts, TOO_SHORT } from "./setting-changes/blocking-calls.ts";
+import { shortVisibility } from "./setting-changes/consumers.ts";
 import { servicesWithCpuLimit } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
@@ -39,8 +40,6 @@ export interface Suspect {
   readonly isAction?: boolean;
   /** Whether it multiplies the harm of a fault, as retries do, and caches that start empty. */
   readonly isAmplifier?: boolean;
-  /** Whether it only reacts to some other trouble, as a circuit breaker does. */
-  readonly isSafeguard?: boolean;
   readonly sets: Overrides;
   /** Start of the fault, or the rule's first action. */
   readonly sinceMs?: number;
@@ -134,7 +133,9 @@ export function partsUnderSuspicion(
         ? lever.what
         : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
     const limits = exceeded.map((to) => roomyLimit(scenario, to));
-    return [{ ...suspectOf(name, [...sets, ...limits]), isMore: true }];
+    // A standby, or the consumers of a backlog, may reach a partner's rate limit only in a fault.
+    const isAmplifier = lever.key === `partners.${lever.name}.limit`;
+    return [{ ...suspectOf(name, [...sets, ...limits]), isMore: true, isAmplifier }];
   });
 }
 
@@ -242,13 +243,12 @@ export const queueLossesUnderSuspicion = ({ queues }: Scenario, { books = {} }: 
 
 /** Times that were too short: a visibility time-out that repeated messages, and a hold that expired before users paid. */
 export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
-  ...[...queuesByName(scenario.queues)].flatMap(([queue, { visibilityTimeout: ms }]) =>
-    ms === undefined || (result.books?.[queue]?.writtenTwice ?? 0) === 0
-      ? []
-      : suspectOf(`the visibility time-out of ${durationText(ms)} of ${queue}`, [
-          `queues.${queue}.visibilityTimeout=null`,
-        ]),
-  ),
+  ...shortVisibility(scenario, result).map(({ queue, ms }) => ({
+    ...suspectOf(`the visibility time-out of ${durationText(ms)} of ${queue}`, [
+      `queues.${queue}.visibilityTimeout=null`,
+    ]),
+    isAmplifier: true,
+  })),
   ...shortHolds(scenario, result).map(({ item, hold }) =>
     suspectOf(`the limit of ${durationText(hold)} on holds of ${item}`, [`items.${item}.hold=null`]),
   ),

@@ -24,10 +24,11 @@ interface SlowWork {
 /** The rare calls to a service or partner that are far slower than the others. Averages hide them, but they decide percentiles and block cores. */
 export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
   const { services = {}, partners = {} } = scenario;
+  const times = timesNeeded(scenario, meanMs);
   const ofServices = [...kindsOfWork(services)].map(([called, { service, work }]) => {
     const path = ["services", service, "does", ...called.split("/").slice(1)].join(".");
     const isCalled = (result.services?.[service]?.calls ?? 0) > 0;
-    return { called, slow: isCalled ? slowWorkOf(scenario, service, work, path) : [] };
+    return { called, slow: isCalled ? slowWorkOf(times, service, work, path) : [] };
   });
   const ofPartners = Object.entries(partners).map(([called, { serviceTime }]) => ({
     called,
@@ -45,12 +46,11 @@ export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Sus
 
 /** Rare steps with a `share`, and rare parts of the times of all steps. */
 function slowWorkOf(
-  scenario: Scenario,
+  { ofWork }: ReturnType<typeof timesNeeded>,
   service: string,
   work: readonly WorkStep[],
   path: string,
 ): SlowWork[] {
-  const { ofWork } = timesNeeded(scenario, meanMs);
   const isRare = ({ share = 1 }: WorkStep) => share > 0 && share <= RARE;
   const usualMs = ofWork(
     work.filter((step) => !isRare(step)),

@@ -53,6 +53,7 @@ export const cureSchema = z.strictObject({
   /** Answers slower than 10 s, by step; absent in older results. */
   waitedBy: z.record(z.string(), z.number().nonnegative()).optional(),
   tooSlow: peopleSchema.shape.tooSlow,
+  lostUntilMs: peopleSchema.shape.lostUntilMs,
   /** Number of answers that lack something; absent without any, and in older results. */
   degraded: z.number().nonnegative().optional(),
   /** Number of messages that are still late; absent if none are late in either run. */

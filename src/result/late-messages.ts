@@ -2,7 +2,7 @@ import { budgetFigure } from "./figures/budget-figures.ts";
 import { REPORTED_MIN } from "./loss-windows.ts";
 import { msg, plus, type Sentence, type SourcedNumber, sumAt, withText } from "./message.ts";
 import { countText } from "./number-text.ts";
-import { scenarioList, textMember } from "./resolved.ts";
+import { scenarioList, scenarioValue, textMember } from "./resolved.ts";
 import type { Result } from "./result.ts";
 import { hasPackets } from "./steps.ts";
 
@@ -81,5 +81,14 @@ export function isLatenessAllowed(result: Result): boolean {
     goals.some(
       ({ figure, isKept }) => (figure === "availability" || figure === "latency") && isKept === false,
     )
+  );
+}
+
+/** Whether a queue with a visibility time-out delivered messages again, whether or not its consumers recognised them. */
+export function hasVisibleCopies(result: Result, queue: string): boolean {
+  const { duplicatesStopped = 0, writtenTwice = 0 } = result.books?.[queue] ?? {};
+  return (
+    duplicatesStopped + writtenTwice > 0 &&
+    scenarioValue(result, "queues", queue, "visibilityTimeout") !== undefined
   );
 }

@@ -59,20 +59,23 @@ export function harmOfFault(
   const isMet = params.scenario.requests === undefined && rows.some((row) => ended(row, OUTSIDE) > 0);
   const met = isMet ? hurtInside(rows.slice(0, Math.ceil((span[1] - atMs) / BLAST_WINDOW_MS))) : [];
   const putOff = sum(rows.map((row) => row[INSIDE + END_LATER] ?? 0));
+  const lost: Harm = isMet
+    ? {
+        kind: 2 * putOff > sum(met) ? "putOff" : "unanswered",
+        ...{ fromMs: atMs, windowMs: BLAST_WINDOW_MS, counts: real(met) },
+      }
+    : unanswered({ series, clock: { ...params, start: "", endedMs: nowMs } }, span, isFaulty);
+  // An attempt that found no server may have been the last one of its request.
+  const again = params.k * missed > 2 * sum(lost.counts) ? missed : 0;
   const all: Harm[] = [
-    isMet
-      ? {
-          kind: 2 * putOff > sum(met) ? "putOff" : "unanswered",
-          ...{ fromMs: atMs, windowMs: BLAST_WINDOW_MS, counts: real(met) },
-        }
-      : unanswered({ series, clock: { ...params, start: "", endedMs: nowMs } }, span, isFaulty),
+    lost,
     ...late.map((group): Harm => ({ kind: "late", of: group.queue, ...inParts, counts: real(group.counts) })),
     // Their times are unknown, so they are spread over the fault.
     {
       kind: "again",
       fromMs: atMs,
       windowMs: Math.max(1, Math.min(untilMs, nowMs) - atMs),
-      counts: real([missed]),
+      counts: real([again]),
     },
     { kind: "stale", ...inParts, counts: counts.length > 0 ? oldReads(series, span) : [] },
   ];

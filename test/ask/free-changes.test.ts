@@ -283,7 +283,7 @@ requests:
 services: {db: {threads: 200, cores: 2, does: {read: [logic: 20ms], report: [logic: 500ms]}}}`);
   expect(first).toMatchObject({
     goals: ["answered"],
-    what: "the “stats” requests spread from 09:00:20 to 09:01:20",
+    what: "spreading the “stats” requests over 1 min instead of 10 s",
     set: ["traffic.stats.background.0.rate=1/s", "traffic.stats.background.0.to=09:01:20"],
   });
 });

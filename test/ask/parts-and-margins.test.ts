@@ -1,19 +1,6 @@
 import { expect, test } from "vitest";
 import { matching, sentencesOf } from "../result/findings/claims-of.ts";
-import { questioned } from "./every-question.ts";
-
-/** The sentences of an answer about a system that runs for some minutes. Runs must refute none of them. */
-async function answerTo(question: "why" | "cure", text: string, minutes = 3): Promise<string[]> {
-  const { ask, refuted } = questioned(
-    `version: 1\nname: small\ndefaults: neutral\nrun: {from: 2026-05-04 10:00, to: ${minutes}min}\n${text}`,
-  );
-  const answer = await ask(question);
-  expect(await refuted(answer)).toEqual([]);
-  return [answer.headline, ...answer.told];
-}
-
-const steady = (rate: number, minutes = 3) =>
-  `{background: [{from: 0s, to: ${minutes}min, rate: ${rate}/s}]}`;
+import { answerTo, steady } from "./some-minutes.ts";
 
 test("Two faults are never told as three causes.", async () => {
   const pauses = await answerTo(

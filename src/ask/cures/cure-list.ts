@@ -13,7 +13,7 @@ import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import type { PartialFix, SettingFix } from "../setting-changes/fixes.ts";
 import { isRegression } from "../setting-changes/regression.ts";
-import type { ResizeFix } from "../sizing.ts";
+import type { Lever, ResizeFix } from "../sizing.ts";
 import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
 
@@ -56,6 +56,8 @@ export class CureList {
   readonly sparing: SettingFix[] = [];
   /** The harmless changes that were tried alone. */
   readonly partial: PartialFix[] = [];
+  /** The sizes of parts that were saturated, or nearly so. */
+  lacking: readonly Lever[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */
   maybe: readonly ResizeFix[] = [];
   /** The changes that were tried, in words. */
@@ -201,6 +203,7 @@ export function cureRecord(
     missing = 0,
     twice = 0,
     tooSlow,
+    lostUntilMs,
   } = outcome.replications[0]?.people ?? {};
   const byStep = (counts: Readonly<Record<string, number>>) =>
     Object.fromEntries(stepsOf(result).map((step) => [step, Math.round(counts[step] ?? 0)]));
@@ -237,6 +240,7 @@ export function cureRecord(
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
     ...(tooSlow && { tooSlow }),
+    ...(lostUntilMs !== undefined && { lostUntilMs }),
     ...(own.totalOf("twice") + twice > 0 && { twice }),
     ...(outcome.totalOf("degraded") > 0 && { degraded: outcome.totalOf("degraded") }),
     ...(own.people("late") + outcome.people("late") > 0 && {

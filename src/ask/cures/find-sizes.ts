@@ -19,7 +19,6 @@ import {
   advisableSizes,
   advisedAmount,
   amountOf,
-  conditionOf,
   type Lever,
   lastResorts,
   MORE,
@@ -81,13 +80,14 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       : [{ levers: sizeParametersOf(scenario).filter(isOffered).filter(isUsed), factor: MOST }]),
     { levers: last, factor: MORE },
   ];
+  const fitted = (lever: SizeParameter) =>
+    withinLimits(scenario, withMaxKept(scenario, whereNeeded(scenario, lever, rooms)));
+  list.lacking = [...lacked, ...last, ...crowded].map(fitted).filter((lever) => size.isPossible(lever, MORE));
   for (const k of isQuick ? [coarse] : new Set([coarse, asked])) {
     list.compareWith((await trials.run([{ sets: [], k, seeds: 1 }]))[0] as TrialOutcome);
     const hopeless = k === coarse ? [] : await size.lostWithPlenty(list.open);
     for (const { levers: all, factor } of rounds) {
-      const levers = all.map((lever) =>
-        withinLimits(scenario, withMaxKept(scenario, whereNeeded(scenario, lever, rooms))),
-      );
+      const levers = all.map(fitted);
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
       if (all === last && list.left.length === 0) break;
@@ -204,18 +204,12 @@ async function addCheapest(
     if (!isUnpaid(way) && !isWorthBuying(outcome)) continue;
     if (levers.some((lever) => size.mayHarm(lever)) && (await harmsQuietDay(search, outcome.trial.sets, k)))
       continue;
-    const more = way.levers.map((lever) => sizeOf(lever, factor, tooFew));
-    const cost = size.costOf({ ...way, factor });
     const others =
       isQuick || size.timeouts.length > 0
         ? []
         : await equivalentSizes(search, size, { ...way, factor }, ranked.slice(place + 1), k);
-    const [condition] = way.levers.flatMap((lever) => conditionOf(scenario, lever) ?? []);
-    const how = {
-      ...size.inWords(more),
-      ...(condition && { condition }),
-      ...(cost === undefined ? {} : { cost }),
-    };
+    const how = size.recordOf({ levers, factor }, tooFew);
+    const { condition } = how;
     if (condition === undefined) await addFewerServers(search, size, way, factor);
     if (list.add(outcome, how, { way: { ...way, factor }, others }) && condition === undefined) return;
     const harm = rejectionOf(list.own, outcome);
@@ -285,7 +279,5 @@ async function addFewerServers(
   }
   if (fewest === undefined) return;
   const way = { levers, goals, factor: fewest.factor };
-  const cost = size.costOf(way);
-  const more = [sizeOf(lever, fewest.factor)];
-  list.add(fewest.outcome, { ...size.inWords(more), ...(cost === undefined ? {} : { cost }) }, { way });
+  list.add(fewest.outcome, size.recordOf(way), { way });
 }

@@ -1,6 +1,6 @@
 import { SEEDS_MAX } from "../base-run.ts";
 import { isRegression } from "../setting-changes/regression.ts";
-import { advisedAmount, Sizing, sizeOf } from "../sizing.ts";
+import { advisedAmount, Sizing } from "../sizing.ts";
 import { type CureSearch, cureRecord, type Found } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 
@@ -15,7 +15,7 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
   const { trials, scenario, list, coarse } = search;
   const { way, cure } = found;
   const [lever] = way?.levers ?? [];
-  const { unconfirmedGoals = [], condition, fitsOnlyThis } = cure;
+  const { unconfirmedGoals = [], fitsOnlyThis } = cure;
   const isRefuted = cure.missedByChance !== undefined || cure.mostlyMissed !== undefined;
   if (way === undefined || lever === undefined || !isRefuted || unconfirmedGoals.length === 0) return found;
   const { own } = list;
@@ -30,13 +30,7 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
     if (way.levers.some((one) => size.mayHarm(one)) && (await harmsQuietDay(search, sets, coarse))) break;
-    const cost = size.costOf({ ...way, factor });
-    const how = {
-      ...size.inWords(way.levers.map((one) => sizeOf(one, factor, way.factor))),
-      ...(condition && { condition }),
-      ...(fitsOnlyThis && { fitsOnlyThis }),
-      ...(cost !== undefined && { cost }),
-    };
+    const how = { ...size.recordOf({ ...way, factor }, way.factor), ...(fitsOnlyThis && { fitsOnlyThis }) };
     const safer = cureRecord(await trials.result(), own, outcome, { ...how, goals });
     return { ...found, cure: safer, outcome, way: { ...way, factor }, others: [] };
   }

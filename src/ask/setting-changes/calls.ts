@@ -185,18 +185,12 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const limits = calls.map((call) => timeoutFor(scenario, call));
   const changed = limits.find(({ sets }) => sets.length > 0);
   const sizes = `only ${places} ${places === 1 ? "thread" : "threads"} and a queue of ${places}`;
-  return [
-    {
-      what: changed
-        ? `a time-out of ${changed.text} for calls to ${to}, and ${sizes} at each of its servers`
-        : `${sizes} at each server of ${to}`,
-      sets: [
-        ...limits.flatMap(({ sets }) => sets),
-        `services.${to}.threads=${places}`,
-        `services.${to}.queue=${places}`,
-      ],
-    },
-  ];
+  const sets = [`services.${to}.threads=${places}`, `services.${to}.queue=${places}`];
+  const alone = { what: `${sizes} at each server of ${to}`, sets };
+  if (changed === undefined) return [alone];
+  const what = `a time-out of ${changed.text} for calls to ${to}, and ${sizes} at each of its servers`;
+  // A shorter time-out may fail calls that the short queue lets through in time.
+  return [alone, { what, sets: [...limits.flatMap((limit) => limit.sets), ...sets] }];
 }
 
 /** One change of several callers; none if nothing is left to change. */

@@ -1,3 +1,4 @@
+import { hasVisibleCopies } from "../../result/late-messages.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
@@ -54,18 +55,24 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
 /** A visibility time-out that is too short is tried this many times as long. */
 const VISIBILITY_FACTOR = 4;
 
-/** For queues whose messages were handled twice: a longer visibility time-out, and consumers that recognise a message. */
-export const withoutRepeats = ({ queues }: Scenario, { books = {} }: Result): SettingChange[] =>
-  [...queuesByName(queues)].flatMap(([name, { visibilityTimeout: ms, unrecognised }]): SettingChange[] => {
-    if (unrecognised === 0 || (books[name]?.writtenTwice ?? 0) === 0) return [];
-    const recognising = {
-      what: `skipping messages in the queue ${name} that were handled before`,
-      sets: [`queues.${name}.unrecognised=0%`],
-    };
-    if (ms === undefined) return [recognising];
-    const longer = {
-      what: `a visibility time-out of ${durationText(VISIBILITY_FACTOR * ms)} instead of ${durationText(ms)} for the queue ${name}`,
-      sets: [`queues.${name}.visibilityTimeout=${duration.print(VISIBILITY_FACTOR * ms)}`],
-    };
-    return [longer, recognising];
-  });
+/** Queues that delivered messages again, perhaps because their handling outlasted the visibility time-out [ms]. Recognised copies take time, too. */
+export const shortVisibility = ({ queues }: Scenario, result: Result): { queue: string; ms: number }[] =>
+  [...queuesByName(queues)].flatMap(([queue, { visibilityTimeout: ms }]) =>
+    ms === undefined || !hasVisibleCopies(result, queue) ? [] : { queue, ms },
+  );
+
+/** For queues that delivered messages again: a longer visibility time-out, and consumers that recognise a message. */
+export const withoutRepeats = (scenario: Scenario, result: Result): SettingChange[] => [
+  ...shortVisibility(scenario, result).map(({ queue, ms }) => ({
+    what: `a visibility time-out of ${durationText(VISIBILITY_FACTOR * ms)} instead of ${durationText(ms)} for the queue ${queue}`,
+    sets: [`queues.${queue}.visibilityTimeout=${duration.print(VISIBILITY_FACTOR * ms)}`],
+  })),
+  ...[...queuesByName(scenario.queues)]
+    .filter(
+      ([queue, { unrecognised }]) => unrecognised !== 0 && (result.books?.[queue]?.writtenTwice ?? 0) > 0,
+    )
+    .map(([queue]) => ({
+      what: `skipping messages in the queue ${queue} that were handled before`,
+      sets: [`queues.${queue}.unrecognised=0%`],
+    })),
+];

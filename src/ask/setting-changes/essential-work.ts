@@ -7,7 +7,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { asksSet, callsOfKinds, kindsOfWork, listsOf, serviceOf } from "../../scenario/services/work.ts";
 
 /** Whether requests are made for the sake of some work: it changes data or calls a partner, directly or through further calls. */
-function isEssential(
+export function isEssential(
   work: readonly WorkStep[],
   { services = {}, partners = {} }: Pick<Scenario, "services" | "partners">,
 ): boolean {

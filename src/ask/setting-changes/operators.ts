@@ -1,5 +1,5 @@
 import { timeOfDay } from "../../result/clock-text.ts";
-import { wholeText } from "../../result/number-text.ts";
+import { durationText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -61,7 +61,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
       ...(slower < part.rate / 2
         ? [
             {
-              what: `the “${name}” requests spread from ${clock(part.fromMs)} to ${clock(run.to)}`,
+              what: `spreading the “${name}” requests over ${durationText(run.to - part.fromMs)} instead of ${durationText(lasts)}`,
               sets: [`${key}.rate=${rate.print(slower)}`, `${key}.to=${clock(run.to)}`],
             },
           ]
@@ -69,7 +69,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
       ...(later >= part.toMs && isQuieterLater
         ? [
             {
-              what: `the “${name}” requests from ${clock(later)} on`,
+              what: `starting the “${name}” requests at ${clock(later)} instead of ${clock(part.fromMs)}`,
               sets: [`${key}.from=${clock(later)}`, `${key}.to=${clock(run.to)}`],
             },
           ]

@@ -5,11 +5,13 @@ import type { Result } from "../../result/result.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { usersTimeout } from "../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
-import { partsMet, serverCount } from "../../scenario/services/work.ts";
+import { kindsOfWork, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { twoDigits } from "../limit/edge.ts";
 import { type BlockingCalls, blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
+import { isDatabase, isEssential } from "./essential-work.ts";
 import { failsNowAndThen, partsHit } from "./trouble.ts";
 
 /** After this many failed calls in a row, callers avoid a server for a while. */
@@ -71,7 +73,7 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
   return blockingCalls(scenario, result).flatMap((calls) => {
     const [{ to = "" } = {}] = calls;
     if (!hit.has(to)) return [];
-    return [...oneRetry(scenario, to, calls), ...earlierRetries(scenario, calls)].map((change) => ({
+    return [...retriesAfterTimeouts(scenario, calls), ...earlierRetries(scenario, calls)].map((change) => ({
       ...change,
       ...conditionOfRepeats(scenario, to),
     }));
@@ -80,15 +82,11 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
 
 /** Where a part answers some calls with an error at once, callers call again. A second retry is tried, too, because the first often fails. */
 export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
-  [...partsHit({ faults: scenario.faults.filter(failsSomeAtOnce) })].flatMap((to) => {
-    const callers = callsTo(scenario, to).filter(({ terms }) => (terms?.retries ?? 0) === 0);
-    const withRetries = (retries: number): SettingChange => ({
-      what: `${retries === 1 ? "one retry" : `${retries} retries`} for calls to ${to}`,
-      sets: callers.map(({ from }) => `services.${from}.calls.${to}.retries=${retries}`),
-      ...conditionOfRepeats(scenario, to),
-    });
-    return callers.length === 0 ? [] : [withRetries(1), withRetries(2)];
-  });
+  [...partsHit({ faults: scenario.faults.filter(failsSomeAtOnce) })].flatMap((to) =>
+    [1, 2]
+      .flatMap((retries) => retriesOf(callsTo(scenario, to), retries))
+      .map((change) => ({ ...change, ...conditionOfRepeats(scenario, to) })),
+  );
 
 /** Whether a fault fails under half of the calls to all servers of a part. */
 const failsSomeAtOnce = (fault: Fault): boolean =>
@@ -124,24 +122,37 @@ function withoutSlowServers(scenario: Scenario, to: string, calls: readonly Bloc
   };
 }
 
-function oneRetry(scenario: Scenario, to: string, calls: readonly BlockingCalls[]): SettingChange[] {
-  const some = calls.filter(({ terms }) => (terms?.retries ?? 0) === 0);
-  const limits = some.map((call) => timeoutFor(scenario, call));
-  // A retry helps nobody once all users have given up.
-  const patienceMs = max(Object.keys(scenario.requests ?? {}), (step) =>
-    max(Object.values(usersTimeout(scenario, step))),
-  );
-  if (limits.every(({ ms }) => ms >= (patienceMs ?? Number.POSITIVE_INFINITY))) return [];
-  const timeout = limits.find(({ sets }) => sets.length > 0);
-  return [
-    {
-      what: `${timeout === undefined ? "" : `a time-out of ${timeout.text} and `}one retry for calls to ${to}`,
-      sets: [
-        ...limits.flatMap(({ sets }) => sets),
-        ...some.map(({ from }) => `services.${from}.calls.${to}.retries=1`),
-      ],
-    },
-  ];
+/** Retries by the callers that have none; no change if all have some. */
+function retriesOf(calls: readonly BlockingCalls[], retries: number): SettingChange[] {
+  const some = withoutRetries(calls);
+  return some.slice(0, 1).map(({ to }) => ({
+    what: `${retries === 1 ? "one retry" : `${retries} retries`} for calls to ${to}`,
+    sets: some.map(({ from }) => `services.${from}.calls.${to}.retries=${retries}`),
+  }));
+}
+
+const withoutRetries = (calls: readonly BlockingCalls[]) =>
+  calls.filter(({ terms }) => (terms?.retries ?? 0) === 0);
+
+/** A time-out of this length outlasts most delays of a network [ms]. It takes at most this share of the users' patience. */
+const GENEROUS = { ms: 1000, share: 1 / 4 };
+
+/** A retry after a time-out. A generous time-out comes first, because a tight one turns a small delay into an outage. */
+function retriesAfterTimeouts(scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] {
+  const patienceMs =
+    max(Object.keys(scenario.requests ?? {}), (step) => max(Object.values(usersTimeout(scenario, step)))) ??
+    Number.POSITIVE_INFINITY;
+  const generousMs = twoDigits(Math.min(GENEROUS.ms, GENEROUS.share * patienceMs));
+  const all = [generousMs, 0].flatMap((leastMs) => {
+    const limits = withoutRetries(calls).map((call) => timeoutFor(scenario, call, leastMs));
+    const timeout = limits.find(({ sets }) => sets.length > 0);
+    // A retry helps nobody once all users have given up.
+    return (limits.every(({ ms }) => ms >= patienceMs) ? [] : retriesOf(calls, 1)).map(({ what, sets }) => ({
+      what: timeout === undefined ? what : `a time-out of ${timeout.text} and ${what}`,
+      sets: [...limits.flatMap((limit) => limit.sets), ...sets],
+    }));
+  });
+  return all.filter(({ what }, i) => what !== all[i - 1]?.what);
 }
 
 /** Callers that retry already may wait too long for the attempt that was lost. */
@@ -151,11 +162,11 @@ const earlierRetries = (scenario: Scenario, calls: readonly BlockingCalls[]): Se
     calls.filter(({ terms }) => (terms?.retries ?? 0) > 0),
   );
 
-/** A partner may have done the work whose answer was lost or late, also behind the called service. */
-export const conditionOfRepeats = (
-  { services, partners }: Scenario,
-  to: string,
-): Pick<SettingChange, "condition"> =>
-  [to, ...partsMet([to], services)].some((part) => partners?.[part] !== undefined)
+/** The work whose answer was lost or late may have been done. That matters if it changes data, or reaches a partner or a database. */
+export function conditionOfRepeats(scenario: Scenario, to: string): Pick<SettingChange, "condition"> {
+  const kinds = [...kindsOfWork(scenario.services ?? {})].filter(([, { service }]) => service === to);
+  const calls = [to, ...kinds.map(([called]) => called)].map((call) => ({ call }));
+  return isEssential(calls, scenario) || isDatabase(to, scenario)
     ? { condition: `${to} recognises a repeated call` }
     : {};
+}

@@ -93,6 +93,7 @@ export function standbyLimits(scenario: Scenario, result: Result): SettingChange
       sets: [`partners.${name}.limit=${count}/s`],
       condition: `${name} agrees`,
     });
-    return [{ ...at(enough), less: { from: Math.ceil(limit), to: enough, at } }];
+    // A limit below the busiest window would be enough only by chance.
+    return [{ ...at(enough), less: { from: Math.ceil(Math.max(limit, peak)), to: enough, at } }];
   });
 }

@@ -150,12 +150,12 @@ function oneServerFirst(scenario: Scenario, fault: FaultOf<"grayService">, key: 
 }
 
 /** An online schema change, which works on a copy of the table, and locks it only to swap the two. */
-const shorterLock = ({ service, for: lasts }: FaultOf<"lockTable">, key: string): SettingChange[] =>
+const shorterLock = ({ service, work, for: lasts }: FaultOf<"lockTable">, key: string): SettingChange[] =>
   lasts !== undefined && lasts <= LOCKED_MS
     ? []
     : [
         {
-          what: `locking ${service} for only ${durationText(LOCKED_MS)}${lasts === undefined ? "" : ` instead of ${durationText(lasts)}`}`,
+          what: `locking ${work === undefined ? "the tables" : `the table of ${work}`} in ${service} for only ${durationText(LOCKED_MS)}${lasts === undefined ? "" : ` instead of ${durationText(lasts)}`}`,
           sets: [`${key}.for=${duration.print(LOCKED_MS)}`],
           condition: "the lock can be shortened, as in an online schema change",
         },

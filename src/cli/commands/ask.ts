@@ -138,7 +138,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
           context,
         });
         endProgress();
-        await terminal.stderr.write(`Also added to the run's report: ${join(folder, "report.html")}\n`);
+        await terminal.stderr.write(`A report of the run with this answer: ${join(folder, "report.html")}\n`);
       }
       return found.untried === undefined ? EXIT.ok : EXIT.undecided;
     } catch (error) {

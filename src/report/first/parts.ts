@@ -43,12 +43,9 @@ export function parts(view: View): Markup | null {
   const families = new Map<string, Headroom>();
   for (const room of rooms(view)) {
     const { family } = room.load.kind;
-    // Each saturated service or partner has a row.
-    const isOwn = hasNoHeadroom(room) && familyWord(result, family) === undefined;
-    const key = isOwn ? `${family}/${room.load.name}` : family;
-    const isShown =
-      families.has(key) || (!isOwn && [...families.keys()].some((one) => one.startsWith(`${family}/`)));
-    if (!isShown) families.set(key, room);
+    // Each service, partner and queue has a row. Of many parts of a kind, such as sets, only the busiest one has.
+    const key = familyWord(result, family) === undefined ? `${family}/${room.load.name}` : family;
+    if (!families.has(key)) families.set(key, room);
   }
   const found = [...families.values()]
     .filter((room, i) => i === 0 || hasNoHeadroom(room) || room.full.value >= IDLE)
@@ -122,17 +119,24 @@ const more = ({ result }: View): Markup | null =>
     : null;
 
 /** A payment provider is known by its name, but a set by its kind, because there are many sets. */
-function nameOf(result: Result, { load: { kind, part, name } }: Headroom): { name: string; more: string } {
+function nameOf(result: Result, room: Headroom): { name: string; more: string } {
+  const { kind, part, name } = room.load;
   const { family, one, what } = kind;
   const general = familyWord(result, family);
   return general === undefined
-    ? { name: partLabel(result, name), more: [one, what].filter(Boolean).join(", ") }
+    ? { name: partLabel(result, name), more: [one, what, sectionOf(result, room)].filter(Boolean).join(", ") }
     : {
         name: general,
         more: [partLabel(result, part).replace(`${general} `, ""), what]
           .filter((text) => text && text !== general)
           .join(", "),
       };
+}
+
+/** "busiest shard"; undefined if the figures are those of a whole part. */
+function sectionOf(result: Result, { load: { kind, part, name } }: Headroom): string | undefined {
+  if (kind.family !== "services" || part === name) return undefined;
+  return Number(scenarioValue(result, "services", name, "shards")) > 1 ? "busiest shard" : "busiest region";
 }
 
 const isLate = (result: Result, name: string): boolean =>
@@ -184,7 +188,12 @@ function busy(result: Result, room: Headroom): Sentence {
       : msg`at ${share} of the load at which messages become late${spilled}`;
   // A single server may be full and reject requests.
   const hasServers = Number(scenarioValue(result, "services", load.name, "servers")) > 1;
-  const ofAll = isFull || lost === 0 ? "" : hasServers ? " and all servers" : ", but full for moments";
+  const ofAll =
+    isFull || lost === 0
+      ? ""
+      : hasServers
+        ? ` and all ${sectionOf(result, room) ? "its " : ""}servers`
+        : ", but full for moments";
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
   // A part that is full for half of a window rejects requests in it.
   const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));

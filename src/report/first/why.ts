@@ -173,6 +173,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             [
               ...contextText(result, hasRow ? { ...finding, partner: undefined } : finding),
               ...mootText(finding),
+              ...withoutTrafficText(finding),
             ],
             hit,
           ),
@@ -219,7 +220,11 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   /** The column of missed goals leaves out those that the run leaves undecided. */
   function uncountedMissText({ missed, broken }: FindingOf<"remedy">): Sentence[] {
     const ids = [...missed, ...broken].filter((id) => undecidedIds.includes(id));
-    return ids.length === 0 ? [] : [msg`This misses ${{ name: namedGoals(ids) }}.`];
+    return ids.length === 0
+      ? []
+      : [
+          msg`This ${ids.length < missed.length + broken.length ? "also " : ""}misses ${{ name: namedGoals(ids) }}, which the last column does not count.`,
+        ];
   }
 
   function rerunOf({ set }: Comparison): Rerun | undefined {
@@ -241,6 +246,20 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     return ids.length === 0
       ? []
       : [msg`Without the fault, there is nothing to judge for ${{ name: namedGoals(ids) }}.`];
+  }
+
+  /** Without a kind of requests, its goals are neither met nor missed. */
+  function withoutTrafficText({ without }: FindingOf<"cause">): Sentence[] {
+    const { asked, onEdge = [] } = rerunOf(without) ?? {};
+    const ids = (result.goals ?? []).flatMap((goal) => {
+      const { step, steps = [step] } = budgetOf(result, goal) ?? {};
+      const isGone =
+        Array.isArray(steps) && steps.every((one) => typeof one === "string" && asked && !asked[one]);
+      return isGone && onEdge.includes(goal.id) ? [goal.id] : [];
+    });
+    return ids.length === 0
+      ? []
+      : [msg`Without them, there is nothing to judge for ${{ name: namedGoals(ids) }}.`];
   }
 
   /** A goal that is not met may be undecided. */

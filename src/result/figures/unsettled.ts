@@ -1,4 +1,5 @@
-import { countText, durationText } from "../number-text.ts";
+import { roundedCountText } from "../first/people-text.ts";
+import { durationText } from "../number-text.ts";
 import type { Figure } from "./figure.ts";
 
 /** A wait that grows by less than this share of the time is no lasting overload. */
@@ -40,9 +41,9 @@ function backlogsIn(figures: readonly Figure[]): Figure["unsettled"] {
     const grown = sum(({ grown: calls }) => calls);
     const chance = Math.sqrt(sum(({ steps, scatter }) => steps * scatter));
     if (sum(({ steps }) => steps) < STEPS_MIN || grown <= BACKLOG_ERRORS_MIN * chance) continue;
-    const more = countText((60_000 * grown) / sum(({ overMs }) => overMs), 2);
+    const more = roundedCountText(Math.ceil((60_000 * grown) / sum(({ overMs }) => overMs)));
     return {
-      why: `${more} more calls wait at ${name} each minute until the traffic ends`,
+      why: `the queue at ${name} is still growing when the traffic ends, by ${more} calls a minute`,
       endless: false,
     };
   }

@@ -66,7 +66,7 @@ const LISTED = {
   growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
   growing: (all, why = "") =>
-    `The unchanged run has no verdict on ${goals(all)}: ${why}. This answer counts that as a miss.`,
+    `The unchanged run has no verdict on ${goals(all)}: ${why}. Here ${all.length === 1 ? "that goal counts" : "these goals count"} as missed.`,
   /** Goals that the unchanged scenario misses, in an answer about other values. */
   missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
   /** Goals so close to their limits that any change may decide them. */

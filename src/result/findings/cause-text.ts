@@ -118,9 +118,10 @@ export function outcomeAndGoals(
         : msg`the system ${{ name: met }}.`;
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   // Without any loss, nobody needs to hear that the only goals are met.
-  // Of several changes, some may be needed only for a goal on latency or on messages. Other causes may meet only some of the goals.
+  // A count of answers does not decide a goal on latency or on messages, and of several changes, some may be needed only for that goal. Other causes may meet only some of the goals.
   const hasOtherGoal =
-    missed.some(({ unit }) => unit !== "share") && (comparison.set.length > 1 || missed.length > 1);
+    missed.some(({ unit }) => unit !== "share") &&
+    (measure === "unanswered" || comparison.set.length > 1 || missed.length > 1);
   // Beside another cause that is said to meet the goals, silence would read as a miss.
   const hasRival = result.reruns?.some(
     (other) =>

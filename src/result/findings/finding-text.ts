@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { figureText } from "../figure-text.ts";
-import { budgetOf } from "../first/goal-words.ts";
+import { budgetOf, COPIES_COUNT } from "../first/goal-words.ts";
 import { missingFeatureText } from "../first/left-out.ts";
 import { lowerCountText, numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
@@ -310,7 +310,7 @@ function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
   if (measured.good !== undefined)
     return msg` It took ${text(measured.value)} until ${withText(measured.good, (share) => figureText(share, "share"))} of the requests were answered${measured.isOfFull ? " in full" : ""} in every second, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.${measured.isBelowBefore ? " Some seconds before the fault were below that share, too." : ""}`;
-  return msg` ${capitalised(`${measured.period}the`)} ${measured.what} was ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} ${measured.value.value < measured.limit.value ? "needs" : "allows"} ${text(measured.limit)}.${measured.lossTime === undefined ? [] : msg` In this mean, an unanswered request counts as ${{ name: measured.lossTime }}.`}`;
+  return msg` ${capitalised(`${measured.period}the`)} ${measured.what} was ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} ${measured.value.value < measured.limit.value ? "needs" : "allows"} ${text(measured.limit)}.${measured.lossTime === undefined ? [] : msg` In this mean, an unanswered request counts as ${{ name: measured.lossTime }}.`}${measured.countsCopies ? ` ${COPIES_COUNT}` : ""}`;
 }
 
 /** Follows "missed" if a finer scale may decide differently. */

@@ -129,6 +129,7 @@ export type Finding = {
         readonly period: string;
         /** The time with which unanswered requests are part of a mean latency: "15 s". */
         readonly lossTime: string | undefined;
+        readonly countsCopies: boolean;
         /** Of a goal on recovery: the share of requests that a good second answers. */
         readonly good?: SourcedNumber;
         readonly isOfFull?: boolean;
@@ -254,6 +255,8 @@ export type Finding = {
       readonly undecided: readonly string[];
       /** Kinds of requests of which most still go unanswered, while others are answered. */
       readonly stillFailing: { readonly steps: readonly Step[]; readonly areAll: boolean };
+      /** Whether an outage lasts to the end of the run with it, too, although it saves requests. */
+      readonly isStillDown: boolean;
       /** Degraded answers with it, if it degrades clearly more answers. */
       readonly degraded?: SourcedNumber;
       /** Why a longer run with it would fare worse. */

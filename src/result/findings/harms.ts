@@ -3,7 +3,7 @@ import { LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../figure-text.ts"
 import { budgetFigure } from "../figures/budget-figures.ts";
 import { aloneText, partlyMet } from "../first/alone-text.ts";
 import { budgetNumber } from "../first/goal-scope.ts";
-import { budgetIdOf, budgetOf, figureNoun, isClaim } from "../first/goal-words.ts";
+import { budgetIdOf, budgetOf, countsCopies, figureNoun, isClaim } from "../first/goal-words.ts";
 import { mostReduced, muchReduced } from "../first/left-out.ts";
 import { peakOf } from "../first/peak.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
@@ -264,6 +264,7 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
       value,
       limit,
       lossTime,
+      countsCopies: countsCopies(result, goal),
       period: periodText(budgetOf(result, goal) ?? {}),
       ...(good && {
         good,

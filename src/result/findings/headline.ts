@@ -363,7 +363,7 @@ function spokenDuration(durationMs: number): string {
 }
 
 /** A minute is said from this share of it on. */
-const NEARLY_ONE = 0.8;
+const NEARLY_ONE = 0.88;
 /** Two minutes are said from this number of minutes on. */
 const NEARLY_TWO = 1.8;
 const UNITS = [

@@ -12,8 +12,9 @@ import { stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { chanceOfCure } from "./chance-text.ts";
 import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
-import { NAMED_MAX } from "./count-text.ts";
+import { NAMED_MAX, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import { hasLastingOutage } from "./harms.ts";
 import { isBeyond } from "./slow-answers.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -94,6 +95,11 @@ function found(result: Result): Finding[] {
           steps: failing,
           areAll: failing.every((step) => cure.unansweredBy?.[step] === cure.askedBy?.[step]),
         },
+        isStillDown:
+          changed.measure === "unanswered" &&
+          (cure.lostUntilMs ?? 0) >= result.clock.toMs &&
+          changed.after.value > TENTH * changed.before.value &&
+          hasLastingOutage(result),
         ...(isDegrading(result, cure) && { degraded: sumAt(result, "cures", at, "degraded") }),
         ...(cure.caveat !== undefined && { caveat: cure.caveat }),
         missed: (cure.missed ?? []).filter(wasBeyond),

@@ -1,9 +1,8 @@
 import { amountText } from "../bill.ts";
 import { NO_ANSWER_COUNTS } from "../figure-text.ts";
-import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
+import { COPIES_COUNT, countsCopies } from "../first/goal-words.ts";
 import { joined, msg, plainText, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
-import { scenarioValue, textMember } from "../resolved.ts";
-import type { Goal, Result } from "../result.ts";
+import type { Result } from "../result.ts";
 import { caveatsOf } from "./caveat.ts";
 import {
   alsoText,
@@ -103,17 +102,8 @@ function byLossesText({ goals = [] }: Result, { changed, missed }: FindingOf<"re
 
 /** Why a goal on the age of messages is still missed, although no message is late. */
 function byRepeatsText(result: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {
-  const hasCopies = (goal: Goal) => {
-    const queue = textMember(budgetOf(result, goal) ?? {}, "queue") ?? "";
-    return (
-      figureOfGoal(result, goal) === "queueAge" &&
-      scenarioValue(result, "queues", queue, "visibilityTimeout") !== undefined
-    );
-  };
-  const isOfCopies = result.goals?.some((goal) => missed.includes(goal.id) && hasCopies(goal));
-  return changed.measure === "late" && changed.after.value === 0 && isOfCopies
-    ? [["That goal also counts copies that are delivered again after the visibility time-out."]]
-    : [];
+  const isOfCopies = result.goals?.some((goal) => missed.includes(goal.id) && countsCopies(result, goal));
+  return changed.measure === "late" && changed.after.value === 0 && isOfCopies ? [[COPIES_COUNT]] : [];
 }
 
 /** Whether a change leaves no harm in its run, and meets no goal because of a growing backlog. The backlog has to come before that verdict. */
@@ -140,6 +130,9 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
       : [
           msg`${stillFailing.areAll ? "All" : "Most"} ${kinds(result, stillFailing.steps)} would still have gone unanswered.`,
         ]),
+    ...(finding.isStillDown && stillFailing.steps.length === 0
+      ? [["Requests would still have been failing at the end of the run."]]
+      : []),
     ...(unsettled === undefined || onlyDelaysHarm(finding)
       ? []
       : [

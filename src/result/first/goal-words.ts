@@ -7,6 +7,7 @@ import {
   roughFigureText,
 } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
+import { hasVisibleCopies } from "../late-messages.ts";
 import { listText } from "../listed.ts";
 import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../loss-windows.ts";
 import { type FormattedNumber, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
@@ -111,7 +112,7 @@ function bound({ result, goal: { max, unit }, place }: GoalPlace): FormattedNumb
   );
 }
 
-/** The run's figure; the range over seeds if it is uncertain. */
+/** The run's figure, with its estimated range over seeds if it is uncertain. */
 function figureOf({ result, goal: { value, max, min, unit, between, figure }, place }: GoalPlace): Sentence {
   if (value === null) return figure === "latency" ? ["too few requests"] : NO_DATA;
   const rough = (...path: Key[]) =>
@@ -120,7 +121,7 @@ function figureOf({ result, goal: { value, max, min, unit, between, figure }, pl
     );
   return between === undefined
     ? [rough("value")]
-    : msg`between ${rough("between", 0)} and ${rough("between", 1)}`;
+    : msg`${rough("value")} (in other runs perhaps ${rough("between", 0)} to ${rough("between", 1)})`;
 }
 
 const NO_DATA: Sentence = ["no data"];
@@ -422,3 +423,11 @@ const stepWords = ({ result, budget }: GoalContext): Sentence =>
 const queueWord = ({ result, budget }: GoalContext, key: string): Sentence => [
   { name: partLabel(result, textMember(budget, key)) },
 ];
+
+/** Whether a goal on the age of messages may be missed by copies alone, although no message is late. */
+export const countsCopies = (result: Result, goal: Goal): boolean =>
+  figureOfGoal(result, goal) === "queueAge" &&
+  hasVisibleCopies(result, textMember(budgetOf(result, goal) ?? {}, "queue"));
+
+export const COPIES_COUNT =
+  "That goal also counts copies that are delivered again after the visibility time-out.";

@@ -21,7 +21,7 @@ export function nextQuestion(result: Result): "cure" | "room" | undefined {
   const { goals = [] } = result;
   // The questions count a figure that keeps growing as a missed goal.
   const isGrowing = goals.some(({ unsettled }) =>
-    / longer and longer| queue grows| may miss it/.test(unsettled ?? ""),
+    / longer and longer| queue grows| still growing| may miss it/.test(unsettled ?? ""),
   );
   if (doubt !== undefined) return isGrowing && result.complete ? "cure" : undefined;
   if (goals.some(({ isKept }) => isKept === false)) return "cure";

@@ -56,7 +56,7 @@ function avoided(result: Result, faults: readonly FaultGroup[]): Reaction[] {
 function detourText(result: Result, { kind, part = "" }: Incident): string {
   if (LINES.has(kind)) return "Rerouted";
   if (hasPackets(result)) return "Sent new packets elsewhere";
-  return part.startsWith("set-") ? "Sent new work elsewhere" : "Took servers out of use";
+  return part.startsWith("set-") ? "Sent new work elsewhere" : "Health checks took servers out of use";
 }
 
 /** The fault that hit a part. */
@@ -91,7 +91,7 @@ function wentWithout(result: Result, faults: readonly FaultGroup[]): Reaction[] 
     const fault = faultAt(result, faults, (part) => part === to || part === `${caller} > ${to}`);
     const spans = failuresOf(result, call, fault?.atMs);
     if (spans.length === 0) return [];
-    const text = msg`Went on without ${{ name: partLabel(result, to) }}`;
+    const text = msg`When a call to ${{ name: partLabel(result, to) }} failed, ${{ name: partLabel(result, caller) }} went on without it`;
     return [{ text, spans: mergedSpans(spans), fault }];
   });
 }

@@ -28,7 +28,7 @@ test("A service that gets more work than its cores can do passes no budget, even
 test("A backlog is described by its calls, because only one of the service's servers may have too much work.", () => {
   const backlogs = [{ of: "db", grown: 800, overMs: 60_000, steps: 10, scatter: 1 }];
   const why = unsettledIn([{ backlogs } as unknown as Figure])?.why;
-  expect(why).toBe("800 more calls wait at db each minute until the traffic ends");
+  expect(why).toBe("the queue at db is still growing when the traffic ends, by 800 calls a minute");
 });
 
 test("A rate limit whose burst hides a lasting overload passes no budget.", async () => {

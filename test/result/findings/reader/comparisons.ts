@@ -415,6 +415,12 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
   [
+    "Requests would still have been failing at the end of the run",
+    ({ changed }) =>
+      between(changed, changed.clock.toMs - 10_000, Number.POSITIVE_INFINITY).lost > 0 ||
+      "none fails at the end",
+  ],
+  [
     `(?:But|And) ${COUNT} requests would have got a degraded answer`,
     ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
   ],

@@ -315,6 +315,10 @@ export const COUNTS: readonly Form<Json>[] = [
       "none is lost",
   ],
   [
+    "That goal also counts copies that are delivered again after the visibility time-out",
+    (own) => JSON.stringify(own.scenario.resolved).includes('"visibilityTimeout":') || "no queue has one",
+  ],
+  [
     `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and the others arrived late`,
     (own, lost) =>
       Object.values(own.books ?? {}).some(({ missing = 0, late = 0 }) => isNear(lost, missing) && late > 0) ||

@@ -183,7 +183,7 @@ const FORMS: readonly Form<Asked>[] = [
       ) || "no such part",
   ],
   [
-    "The unchanged run has no verdict on (the goals? .+?”): (.+)\\. This answer counts that as a miss",
+    "The unchanged run has no verdict on (the goals? .+?”): (.+)\\. Here (?:that goal counts|these goals count) as missed",
     ({ own }, goals, why) =>
       goalsIn(goals).every((id) => own.goals?.some((goal) => goal.id === id && goal.unsettled === why)) ||
       "the run gives another reason",

@@ -1,0 +1,183 @@
+import { least, sort, sum } from "d3-array";
+import type { Cure } from "../../result/cures.ts";
+import { plainText } from "../../result/message.ts";
+import { pathOf } from "../../result/override-path.ts";
+import { sizesText } from "../../result/sizes-text.ts";
+import { extraCost } from "../../scenario/levers.ts";
+import { SEEDS } from "../base-run.ts";
+import { resizeOverrides } from "../lacking.ts";
+import type { TrialOutcome } from "../outcome.ts";
+import { mergeOverrides, type Overrides } from "../overrides.ts";
+import { changesText } from "../setting-changes/fixes.ts";
+import { isRegression } from "../setting-changes/regression.ts";
+import { advisedAmount, type Lever, MORE, Sizing } from "../sizing.ts";
+import { MOST_ANSWERED_GOAL } from "../spared.ts";
+import type { CureSearch, Found } from "./cure-list.ts";
+import { harmsQuietDay } from "./quiet-day.ts";
+
+export type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;
+
+export const wordsOf = ({ what, more }: Pick<Cure, "what" | "more">): string =>
+  what ?? plainText(sizesText(more));
+
+/** A second change of the same key would need other words. */
+export const sharesKey = (first: Change, second: Change): boolean =>
+  second.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)));
+
+/** Adds two changes as one, if the goals that they meet together are worth it. */
+export async function addTogether(
+  search: CureSearch,
+  first: Change,
+  second: Change,
+  isWorthIt: (outcome: TrialOutcome) => boolean,
+): Promise<boolean> {
+  const { trials, list, coarse, isQuick } = search;
+  if (sharesKey(first, second)) return false;
+  const sets = mergeOverrides(first.set, second.set);
+  if (!trials.isValid(sets)) return false;
+  const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;
+  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds });
+  if (outcome === undefined || !isWorthIt(outcome)) return false;
+  if (await harmsQuietDay(search, sets, coarse)) return false;
+  // A condition stands behind both changes, so the change that it is about comes second.
+  const both = sort([first, second], (change) => conditionsIn(change));
+  const condition = [...new Set(both.flatMap((one) => one.condition ?? []))].join(", and that ");
+  const cost = sum(both, (one) => one.cost);
+  return list.add(
+    outcome,
+    {
+      what: changesText(both.map((one) => ({ what: wordsOf(one) }))),
+      more: both.flatMap(({ more }) => more),
+      ...(condition && { condition }),
+      ...(cost > 0 && { cost }),
+      ...(both.some(({ isUntuned }) => isUntuned) && { isUntuned: true }),
+    },
+    { place: -1 },
+  );
+}
+
+/** Maximum number of pairs that are tried if runs are quick, and otherwise. */
+const [PAIRS_MAX, SLOW_PAIRS_MAX] = [40, 10];
+/** Factors on a size that are tried once a pair has been found. */
+const SMALLER = [1.5, 2];
+
+/**
+ * If goals are left, tries pairs of all changes, the most promising first. Two changes may help only together, as more consumers do with a higher
+ * rate limit of the partner that they call.
+ */
+export async function addBestPair(search: CureSearch): Promise<void> {
+  const { trials, list } = search;
+  const { own, missed, left, found } = list;
+  if (left.length === 0 || !trials.hasRunsToSpare) return;
+  // Without any fix, a pair that halves the harm is news, too.
+  const wanted = found.length === 0 ? [...left, MOST_ANSWERED_GOAL] : left;
+  const goals = [...new Set([...missed, ...wanted])];
+  const run = async (...changes: Change[]) => {
+    const sets = changes.map(({ set }) => set).reduce<Overrides>(mergeOverrides, []);
+    return trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
+  };
+  const metIn = (outcome: TrialOutcome | undefined) =>
+    goals.filter((goal) => outcome && list.isKept(outcome, goal) && !isRegression(own, outcome));
+
+  const singles: (Candidate & { distance: number; met: readonly string[] })[] = [];
+  for (const { change, smaller } of candidates(search)) {
+    const alone = await run(change);
+    if (alone === undefined) continue;
+    const distance = sum(missed, (goal) => Math.max(0, alone.distanceOf(goal)));
+    singles.push({ change, smaller, distance, met: metIn(alone) });
+  }
+  const pairs = singles
+    .flatMap((a, i) => singles.slice(i + 1).map((b) => ({ a, b })))
+    .filter(({ a, b }) => !sharesKey(a.change, b.change));
+  const promising = sort(pairs, ({ a, b }) => a.distance + b.distance);
+  const helping = [];
+  for (const { a, b } of promising.slice(0, own.isQuick ? PAIRS_MAX : SLOW_PAIRS_MAX)) {
+    const met = metIn(await run(a.change, b.change));
+    const conditions = conditionsIn(a.change, b.change);
+    const areBothNeeded = [a, b].every((single) => met.some((goal) => !single.met.includes(goal)));
+    if (!areBothNeeded || !met.some((goal) => wanted.includes(goal))) continue;
+    helping.push({ a, b, met, conditions });
+    if (met.length === goals.length && conditions === 0) break;
+  }
+  const best = least(helping, (x, y) => y.met.length - x.met.length || x.conditions - y.conditions);
+  if (best === undefined) return;
+
+  const isEnough = (outcome: TrialOutcome | undefined) =>
+    best.met.every((goal) => metIn(outcome).includes(goal));
+  const smallest = async ({ change, smaller }: Candidate, beside: Change) => {
+    for (const variant of smaller) if (isEnough(await run(variant, beside))) return variant;
+    return change;
+  };
+  const first = await smallest(best.a, best.b.change);
+  const second = await smallest(best.b, first);
+  if (!(await addTogether(search, first, second, isEnough)))
+    await addTogether(search, best.a.change, best.b.change, isEnough);
+}
+
+const conditionsIn = (...changes: Change[]): number =>
+  sum(changes, ({ condition }) => Number(condition !== undefined));
+
+interface Candidate {
+  readonly change: Change;
+  /** Variants that may be enough, the smallest first. */
+  readonly smaller: readonly Change[];
+}
+
+/** The harmless settings, and the sizes of saturated parts. */
+function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
+  const size = new Sizing(trials, scenario, list.own, list.isKept);
+  const enlarged = (lever: Lever, factor: number): Change => ({
+    ...size.recordOf(
+      { levers: [lever], factor },
+      SMALLER.findLast((less) => less < factor),
+    ),
+    set: [...size.setsOf([lever], factor)],
+  });
+  return [
+    ...list.partial.map(({ what, sets, condition }) => ({
+      change: { what, condition, more: [], set: [...sets] },
+      smaller: [],
+    })),
+    ...list.lacking.map((lever) => ({
+      change: enlarged(lever, MORE),
+      smaller: SMALLER.map((factor) => enlarged(lever, factor)),
+    })),
+  ];
+}
+
+/** Number of settings that are tried with fewer servers. */
+const SETTINGS_MAX = 2;
+
+/** If only more servers meet all goals, a setting that is no fix alone may save some of them. */
+export async function addCheaper(search: CureSearch): Promise<void> {
+  const { trials, scenario, list } = search;
+  const areAll = (goals: readonly string[]) => list.missed.every((goal) => goals.includes(goal));
+  const [only, other] = list.found.filter(({ cure }) => cure.condition === undefined && areAll(cure.goals));
+  const [lever, second] = only?.way?.levers ?? [];
+  if (!lever?.key.endsWith(".servers") || other || second || list.missed.length === 0) return;
+  const bought = advisedAmount(lever, only?.way?.factor ?? 1) - lever.count;
+  const settings = list.partial.filter(({ condition, isFeltByUsers }) => !condition && !isFeltByUsers);
+  const before = list.found.length;
+  for (const share of [1 / 4, 1 / 2].filter((one) => one * bought >= 1))
+    for (const { what, sets } of settings.slice(0, SETTINGS_MAX)) {
+      const to = lever.count + Math.floor(share * bought);
+      const set = [...resizeOverrides(scenario, lever, to)];
+      const more = [{ what: lever.what, isCounted: true, from: lever.count, to, tooFew: lever.count }];
+      if (list.found.length > before || !trials.hasRunsToSpare) return;
+      const cost = extraCost(scenario, lever, to);
+      const alone = await trials.runIfAffordable({
+        sets: set,
+        k: list.own.trial.k,
+        seeds: list.own.seedsAtLimit,
+      });
+      // A reader would take it that the fewer servers need the setting.
+      if (alone && areAll(alone.goalsThatAre("kept"))) {
+        if (list.add(alone, { more, ...(cost && { cost }) }, { place: only?.place ?? 0 }))
+          list.found.splice(list.found.indexOf(only as Found), 1);
+        return;
+      }
+      await addTogether(search, { what, more: [], set: [...sets] }, { more, set, cost }, (outcome) =>
+        areAll(outcome.goalsThatAre("kept")),
+      );
+    }
+}

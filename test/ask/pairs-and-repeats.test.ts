@@ -1,0 +1,146 @@
+import { expect, test } from "vitest";
+import { matching, sentencesOf } from "../result/findings/claims-of.ts";
+import { answerTo, steady } from "./some-minutes.ts";
+
+const logins = `client: {retries: 0}
+traffic: {login: ${steady(30)}}
+requests: {login: {does: [call: auth]}}
+services:
+  auth:
+    servers: 2
+    threads: 30
+    cores: 2
+    does: [logic: 15ms, call: sms]
+    calls: {sms: {timeout: 3s, whenFailed: {call: spare}}, spare: {timeout: 3s}}
+partners: {sms: {serviceTime: 250ms, limit: 100/s}, spare: {serviceTime: 400ms, limit: 20/s, whenFull: refuse}}
+faults: [{kind: grayPartner, partner: sms, silent: 100%, at: 1min, for: 1min}]
+budgets:
+  - {id: up, figure: availability, min: 99%}
+  - {id: fast, figure: latency, step: login, quantile: 0.95, max: 2s}`;
+
+test("A setting and a size that meet a goal only together are found as a pair.", async () => {
+  const [first] = await answerTo("cure", logins);
+  expect(first).toMatch(
+    /^What would help: a circuit breaker .+, and .+ the rate limit of spare\. This works only if spare agrees\. .+ meets the goals “up” and “fast”\./,
+  );
+}, 120_000);
+
+const mails = `traffic: {order: ${steady(25)}}
+requests: {order: {does: [call: api]}}
+services: {api: {servers: 2, threads: 20, cores: 2, does: [logic: 10ms, publish: mails]}}
+queues: {mails: {consumers: 6, calls: smtp, retries: 3, retryPause: 2s}}
+partners: {smtp: {serviceTime: 200ms, limit: 30/s, whenFull: refuse}}
+faults: [{kind: stopConsumers, queue: mails, at: 30s, for: 40s}]
+budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]`;
+
+test("Two sizes of which neither helps alone are found as a pair.", async () => {
+  const [first] = await answerTo("cure", mails);
+  expect(first).toMatch(
+    /^What would help: \d+ consumers of mails instead of 6, and .+ the rate limit of smtp, provided that smtp agrees\./,
+  );
+}, 120_000);
+
+test("A rate limit that a backlog runs into is a cause of the messages that are given up.", async () => {
+  const all = await answerTo("why", mails.replace("consumers: 6", "consumers: 8"));
+  expect(all).toContainEqual(
+    matching(/^Cause: the rate limit of smtp\. .+ missing messages would have arrived/),
+  );
+});
+
+test("A retry of calls that change data has a condition, and a generous time-out.", async () => {
+  const all = await sentencesOf(`client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic: {transfer: ${steady(40, 1)}}
+requests: {transfer: {does: [call: bank]}}
+services:
+  bank: {threads: 20, does: [logic: 5ms, call: books]}
+  books: {threads: 40, does: [logic: 4ms, write: 1]}
+faults: [{kind: degradeCalls, from: bank, to: books, loss: 2%, at: 10s, for: 40s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  const retries = all.filter((text) => /^What would help: .*retry/.test(text));
+  expect(retries).toEqual([
+    matching(
+      /a time-out of 1 s and one retry for calls to books, provided that books recognises a repeated call\./,
+    ),
+  ]);
+});
+
+test("Retries that are advised are not advised against, and are tried together with the fix of another trouble.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic: {get: ${steady(70)}}
+requests: {get: {does: [call: api]}}
+services:
+  api: {servers: 6, threads: 20, cores: 1, does: [logic: {exponential: 44ms}, call: geo], calls: {geo: {timeout: 500ms}}}
+partners: {geo: {serviceTime: 40ms}}
+actions: [{set: services.api.servers, to: 3, at: 40s, for: 70s}]
+faults: [{kind: grayPartner, partner: geo, failures: 10%, at: 140s, for: 20s}]
+budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency, step: get, max: 1s}]`,
+  );
+  expect(all[0]).toMatch(
+    /^What would help: leaving out the change .+ for calls to geo.+ meets the goals “up” and “fast”/,
+  );
+  expect(all).not.toContainEqual(matching(/^Not advised.+calls\.geo\.retries/));
+}, 120_000);
+
+const videos = (servers: number, consumers: number) => `client: {retries: 0}
+traffic: {upload: ${steady(4, 4)}}
+requests: {upload: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 20, cores: 2, does: [logic: 20ms, publish: jobs]}
+  ffmpeg: {servers: ${servers}, threads: 6, cores: 4, does: [logic: {lognormal: {median: 2500ms, p99: 8s}}]}
+queues: {jobs: {consumers: {all: ${consumers}}, calls: ffmpeg, visibilityTimeout: 10s}}
+faults: [{kind: grayService, service: ffmpeg, slower: 3, at: 50s, for: 40s}]
+budgets: [{id: soon, figure: queueAge, queue: jobs, max: 30s}]`;
+
+test("Copies that consumers recognise still take their time, so the visibility time-out is a cause and a fix.", async () => {
+  const all = await sentencesOf(videos(4, 20), "to: 4min");
+  expect(all).toContainEqual(matching(/^Cause: the visibility time-out of 10 s of jobs\./));
+  expect(all).toContainEqual(matching(/^What would help: a visibility time-out of 40 s instead of 10 s/));
+});
+
+test("A goal on the age of messages that is missed without a late message says that it counts copies.", async () => {
+  expect(await sentencesOf(videos(8, 40), "to: 4min")).toContainEqual(
+    matching(/^Goal missed: soon\. The age .+ That goal also counts copies /),
+  );
+});
+
+test("A short queue is advised without a shorter time-out that would lose more requests.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {timeout: {wifi: 3s, cellular: 3s}, retries: 2}
+traffic: {view: ${steady(75, 2)}}
+requests: {view: {does: [call: catalog]}}
+services:
+  catalog: {servers: 3, threads: 100, does: [logic: 4ms, call: rows], calls: {rows: {timeout: 400ms, retries: 2}}}
+  rows: {threads: 150, queue: 500, cores: 2, does: [logic: {exponential: 16ms}]}
+faults: [{kind: grayService, service: rows, slower: 3, at: 30s, for: 15s}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    2,
+  );
+  expect(all).toContainEqual(
+    matching(/^What would help: only 4 threads and a queue of 4 at each server of rows\./),
+  );
+}, 120_000);
+
+test("A change that saves requests, but leaves the system down, says so.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {timeout: {wifi: 3s, cellular: 3s}, retries: 2}
+traffic: {product: ${steady(125, 2)}}
+requests: {product: {does: [call: web]}}
+services:
+  web:
+    servers: 2
+    threads: 50
+    does: [logic: 4ms, call: pg]
+    calls: {pg: {timeout: 1s, retries: 1, pool: 20, whenFull: wait, cache: {hit: 92%, entries: 5000, location: apart}}}
+  pg: {threads: none, cores: 1, does: [logic: {exponential: 20ms}]}
+faults: [{kind: loseCallCache, service: web, at: 20s, for: 1s}]
+budgets: [{id: up, figure: availability, min: 99.9%}]`,
+    2,
+  );
+  expect(all).toContainEqual(
+    matching(/^What would help: .+ Requests would still have been failing at the end of the run\./),
+  );
+}, 120_000);

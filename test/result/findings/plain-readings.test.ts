@@ -1,0 +1,108 @@
+import { expect, test } from "vitest";
+import { renderReport } from "../../../src/report/report.ts";
+import { headline } from "../../../src/result/findings/headline.ts";
+import { plainText } from "../../../src/result/message.ts";
+import { isOpeningFinal, opening, summary } from "../../../src/result/summary.ts";
+import { steady } from "../../ask/some-minutes.ts";
+import { matching, resultOf, sentencesOf } from "./claims-of.ts";
+
+const textOf = (page: string) => page.replace(/<[^>]+>/g, "").replace(/\s+/g, " ");
+
+test("The terminal begins with the luck of a run whose goal most other seeds miss, and says it once.", async () => {
+  const result = await resultOf(`client: {retries: 0}
+traffic: {buy: ${steady(20, 1)}}
+requests: {buy: {does: [call: shop]}}
+services: {shop: {servers: 1, threads: 24, does: [call: tax]}}
+partners: {tax: {serviceTime: 10ms}}
+faults: [{kind: grayPartner, partner: tax, silent: 10%, at: 10s, for: 10s}]
+budgets: [{id: up, figure: availability, min: 90%}]`);
+  const lucky = { ...result, missedByChance: { ...result.missedByChance, runs: 11 } };
+  expect(isOpeningFinal({ ...result, missedByChance: undefined })).toBe(false);
+  expect(opening(lucky, false)).toMatch(
+    /^This run was lucky: the scenario misses the goal “up” in 11 of 20 runs/,
+  );
+  expect(summary(lucky, { colour: false }).match(/11 of 20/g)).toHaveLength(1);
+  const rare = { ...result, missedByChance: { ...result.missedByChance, runs: 10 } };
+  expect(opening(rare, false)).toMatch(/^The goal was met in this run/);
+});
+
+test("Requests that found no server, and were not sent again, are told as unanswered.", async () => {
+  const { incidents } = await resultOf(`client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+traffic: {get: ${steady(50, 1)}}
+requests: {get: {does: [call: api]}}
+services: {api: {servers: 9, threads: 32, does: [logic: 20ms], health: {passive: {failures: 3}}}}
+faults: [{kind: loseIdc, idc: b, at: 20s, for: 20s}]`);
+  expect(incidents).toMatchObject([{ harm: { kind: "unanswered" } }]);
+});
+
+test("A cause of unanswered requests says that it also decides the only goal, if that is on latency.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {page: ${steady(45, 1)}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 4, threads: none, cores: 500m, does: [logic: {lognormal: {median: 28ms, p99: 150ms}}]}}
+faults: [{kind: loseServers, service: web, servers: 1, at: 10s, for: 45s}]
+budgets: [{id: fast, figure: latency, step: page, quantile: 95%, clock: service, max: 700ms}]`);
+  expect(all).toContainEqual(
+    matching(/^Cause: .+ all requests would have been answered\. This would have met the goal “fast”/),
+  );
+});
+
+test("The burst that a scaling rule followed too late is a cause beside that rule.", async () => {
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic:
+  feed:
+    background: [{from: 0s, to: 3min, rate: 40/s}]
+    rounds: [{name: push, at: 30s, frames: [{after: 0s, rate: 0/s}, {after: 5s, rate: 110/s}, {after: 90s, rate: 50/s}, {after: 120s, rate: 0/s}]}]
+requests: {feed: {does: [call: api]}}
+services:
+  api: {servers: 3, threads: 20, cores: 1, start: {takes: 40s}, scaling: {by: cores, target: 70%, min: 3, max: 12}, does: [logic: {exponential: 40ms}]}
+budgets: [{id: up, figure: availability, min: 99.5%}]`,
+    "to: 3min",
+  );
+  expect(all.filter((text) => text.startsWith("Cause: "))).toEqual([
+    matching(/^Cause: the burst /),
+    matching(/^Cause: the 40 s that new servers of api need to start/),
+  ]);
+});
+
+test("The report lists each busy service, and says if a figure is that of one shard.", async () => {
+  const result = await resultOf(`client: {retries: 0}
+traffic: {query: ${steady(80, 1)}}
+requests: {query: {does: [call: search]}}
+services:
+  search: {servers: 2, threads: 64, cores: 2, does: [logic: 3ms, all: [{call: index, shards: all}]], calls: {index: {timeout: 2s}}}
+  index: {shards: 4, servers: 8, threads: 8, cores: 2, does: [logic: {exponential: 12ms}]}
+faults: [{kind: grayService, service: index, servers: 1, slower: 10, at: 10s, for: 40s}]`);
+  const [section = ""] = /<section id="fullest".+?<\/section>/s.exec(renderReport(result)) ?? [];
+  expect(textOf(section)).toMatch(/indexservice, cores, busiest shard.+ and all its servers.+searchservice/);
+});
+
+test("A lock of all tables is not told as that of one, and 49 seconds are no minute.", async () => {
+  const result = await resultOf(
+    `client: {timeout: {wifi: 1s, cellular: 1s}, retries: 0}
+traffic: {page: ${steady(20, 2)}}
+requests: {page: {does: [call: db]}}
+services: {db: {threads: 10, queue: 0, does: [wait: 5ms]}}
+faults: [{kind: lockTable, service: db, at: 10s, for: 49s}]`,
+    "to: 2min",
+  );
+  expect(plainText(headline(result))).toMatch(/^All tables of db were locked: .*(49 seconds|\d requests)/);
+  expect(plainText(headline({ ...result, reruns: [] }))).toMatch(/^For 49 seconds, /);
+});
+
+test("The row of a run without some requests does not count their goal as met.", async () => {
+  const result = await resultOf(`traffic: {read: ${steady(30, 1)}, batch: {closed: {clients: 8, think: 10ms}}}
+requests:
+  read: {does: [call: api], timeout: 2s, retries: 0}
+  batch: {does: [call: api], core: false}
+services: {api: {servers: 2, threads: 20, does: [logic: 12ms, call: maps], calls: {maps: {timeout: 1s}}}}
+partners: {maps: {serviceTime: 100ms, limit: 50/s, whenFull: refuse}}
+budgets:
+  - {id: reads, figure: availability, steps: [read], min: 99.9%}
+  - {id: job, figure: goodput, steps: [batch], min: 10/s}`);
+  expect(textOf(renderReport(result))).toContain(
+    "Without them, there is nothing to judge for the goal “job”.",
+  );
+});
