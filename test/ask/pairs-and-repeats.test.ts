@@ -127,15 +127,15 @@ test("A change that saves requests, but leaves the system down, says so.", async
   const all = await answerTo(
     "cure",
     `client: {timeout: {wifi: 3s, cellular: 3s}, retries: 2}
-traffic: {product: ${steady(125, 2)}}
+traffic: {product: ${steady(250, 2)}}
 requests: {product: {does: [call: web]}}
 services:
   web:
-    servers: 2
+    servers: 4
     threads: 50
     does: [logic: 4ms, call: pg]
     calls: {pg: {timeout: 1s, retries: 1, pool: 20, whenFull: wait, cache: {hit: 92%, entries: 5000, location: apart}}}
-  pg: {threads: none, cores: 1, does: [logic: {exponential: 20ms}]}
+  pg: {threads: none, cores: 2, does: [logic: {exponential: 20ms}]}
 faults: [{kind: loseCallCache, service: web, at: 20s, for: 1s}]
 budgets: [{id: up, figure: availability, min: 99.9%}]`,
     2,

@@ -88,9 +88,11 @@ export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
       .map((change) => ({ ...change, ...conditionOfRepeats(scenario, to) })),
   );
 
-/** Whether a fault fails under half of the calls to all servers of a part. */
+/** Whether a fault fails under half of the calls to a part, or takes some of its servers, so that the next attempt may reach another one. */
 const failsSomeAtOnce = (fault: Fault): boolean =>
-  failsNowAndThen(fault) && "failures" in fault && (fault.failures ?? 0) > 0 && !areSomeBad(fault);
+  areSomeBad(fault)
+    ? fault.kind === "loseServers"
+    : failsNowAndThen(fault) && "failures" in fault && (fault.failures ?? 0) > 0;
 
 const areSomeBad = (fault: Fault): boolean =>
   (fault.kind === "grayService" || fault.kind === "loseServers") && (fault.servers ?? 0) > 0;

@@ -26,10 +26,11 @@ export function causes(result: Result): Finding[] {
   const tried = (result.reruns ?? []).flatMap((rerun, at): Tried[] => {
     const comparison = rerun.series === undefined ? compareRerun(result, at) : undefined;
     const left = groups.filter(({ places }) => places.some((place) => rerun.without.includes(place)));
-    const isSize = rerun.what !== undefined && !rerun.what.startsWith("without ");
+    const [, leftOut] = /^without (.*)/s.exec(rerun.what ?? "") ?? [];
+    const isSize = rerun.what !== undefined && leftOut === undefined;
     return comparison === undefined
       ? []
-      : [{ rerun, at, comparison, groups: left, isSize, goals: goalsMetIn(result, rerun) }];
+      : [{ rerun, at, comparison, groups: left, leftOut, isSize, goals: goalsMetIn(result, rerun) }];
   });
   // A change that turns late messages into missing ones shows no cause of their lateness.
   const helping = tried.filter(

@@ -92,13 +92,13 @@ export function causesOf(result: Result, changes: readonly Tried[], tried: reado
 
 function causeOf(
   result: Result,
-  { rerun, at, comparison, groups, goals }: Tried,
+  { rerun, at, comparison, groups, goals, leftOut = "" }: Tried,
   tried: readonly Tried[],
   hasOthers: boolean,
 ): FindingOf<"cause"> {
   const places = groups.flatMap((group) => group.places);
   const names = faultNames(result, groups);
-  const [left = "", more] = (rerun.what ?? "").replace(/^without /, "").split(/ and with (?=ten times )/);
+  const [left = "", more] = leftOut.split(/ and with (?=ten times )/);
   const clause =
     rerun.what === undefined && groups.length === 1
       ? groups.map((group) => clauseOf(result, group))[0]
@@ -183,7 +183,7 @@ function restOfFaults(result: Result, faults: readonly FaultGroup[]) {
 
 /** A change that is no fault has words only if a run has left it out alone. */
 function restOfChange(alone: Tried | undefined) {
-  const what = alone?.isSize ? undefined : alone?.rerun.what?.replace(/^without /, "");
+  const what = alone?.leftOut;
   return what === undefined ? undefined : { areSeveral: false, what: [{ name: what }] };
 }
 

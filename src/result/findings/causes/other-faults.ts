@@ -27,7 +27,7 @@ export function harmless(
   );
   if (unblamed.length === 0 || proof === undefined || savesFewMessages(result, proof)) return [];
   const { before, after } = proof.comparison;
-  const { what } = proof.rerun;
+  const what = proof.leftOut ?? proof.rerun.what;
   // Few losses are within chance even if all of them vanish.
   const isSame = after.value >= (1 - ENOUGH) * before.value;
   const missed = isSame && before.value > 0 ? [] : stillMissed(result, proof.rerun);
@@ -45,7 +45,7 @@ export function harmless(
       what:
         what === undefined
           ? proof.groups.map((group) => faultName(result, group))
-          : [[{ name: what.replace(/^without /, "").replace(", and ", " and without ") }]],
+          : [[{ name: what.replace(", and ", " and without ") }]],
       faults: unblamed.flatMap(({ places }) => places),
     },
   ];

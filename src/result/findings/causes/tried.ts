@@ -29,6 +29,8 @@ export interface Tried {
   readonly at: number;
   readonly comparison: Comparison;
   readonly groups: readonly FaultGroup[];
+  /** What it leaves out, as a noun; undefined if that is only faults, or nothing. */
+  readonly leftOut: string | undefined;
   readonly isSize: boolean;
   /** Missed goals that it meets. */
   readonly goals: readonly string[];
