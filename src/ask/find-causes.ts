@@ -25,6 +25,7 @@ import {
   cpuLimitsUnderSuspicion,
   faultsUnderSuspicion,
   hedgesUnderSuspicion,
+  hotShardsUnderSuspicion,
   idleRulesUnderSuspicion,
   messagesUnderSuspicion,
   partsUnderSuspicion,
@@ -44,6 +45,9 @@ import { slowCallsUnderSuspicion } from "./work-suspects.ts";
 const FINER = 4;
 /** If there are too many suspects to try, a scale this many times as coarse selects some. */
 const COARSER = 8;
+
+/** Losses that are left without all suspects point to another trouble from this share on. */
+const OTHER_TROUBLE = 1 / 3;
 
 /** Findings about a run with missed goals. */
 export interface Why {
@@ -200,16 +204,17 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     if (missed.length === 0 && !isLate) return false;
     const rest = await affordableWithout([...suspects.keys()], k);
     if (rest === undefined) return false;
-    const isMostLeft = (harm: "unanswered" | "late", name?: string) =>
-      rest.people(harm, name) >= Math.max(REPORTED_MIN * k, as.people(harm, name) / 2);
+    const isMuchLeft = (harm: "unanswered" | "late", name?: string) =>
+      rest.people(harm, name) >=
+      Math.max(REPORTED_MIN * k, (harm === "late" ? 1 / 2 : OTHER_TROUBLE) * as.people(harm, name));
     // A rest of the same losses is no other trouble. But without a fault, a safeguard or a scaling rule may only have reacted to a burst.
     const lacksTrigger =
       suspects.some(({ sinceMs }) => sinceMs !== undefined) &&
       !suspects.some((one) => isFault(one) || isAction(one) || isBurst(one));
-    const isLost = lacksTrigger || stepsOf(result).some((step) => isMostLeft("unanswered", step));
+    const isLost = lacksTrigger || stepsOf(result).some((step) => isMuchLeft("unanswered", step));
     const isMissed = (goal: string) =>
       rest.stateOf(goal) === "missed" && (isLost || !rest.isOf("availability", goal));
-    return missed.some(isMissed) || (isLate && isMostLeft("late"));
+    return missed.some(isMissed) || (isLate && isMuchLeft("late"));
   }
 
   /** Runs without a burst that leave no losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
@@ -375,6 +380,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...retriesUnderSuspicion(scenario, result),
       ...coldCachesUnderSuspicion(scenario, result),
       ...balancersUnderSuspicion(scenario),
+      ...hotShardsUnderSuspicion(scenario, result),
       ...partsUnderSuspicion(scenario, result),
     ],
     [

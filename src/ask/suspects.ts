@@ -14,7 +14,13 @@ import { usualMs } from "../scenario/patience.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
 import { serviceOf } from "../scenario/services/work.ts";
 import { faultNoun, namedFault } from "./edge/words.ts";
-import { limitsExceededBy, resizeOverrides, shieldedParts, undersizedParameters } from "./lacking.ts";
+import {
+  limitsExceededBy,
+  partsWithoutHeadroom,
+  resizeOverrides,
+  shieldedParts,
+  undersizedParameters,
+} from "./lacking.ts";
 import type { Overrides } from "./overrides.ts";
 import { shortTimeouts, TOO_SHORT } from "./setting-changes/blocking-calls.ts";
 import { shortVisibility } from "./setting-changes/consumers.ts";
@@ -313,3 +319,12 @@ export function segmentOf({ faults }: Scenario, place: number): string {
   const isOnly = faults.every((fault, i) => i === place || (fault.kind !== kind && fault.name !== kind));
   return isOnly ? kind : String(place);
 }
+
+/** A shard with more than its share of the users is saturated while the others have room. */
+export const hotShardsUnderSuspicion = ({ services = {} }: Scenario, result: Result): Suspect[] =>
+  [...partsWithoutHeadroom(result, "services")].flatMap((name) => {
+    const { largest } = services[name] ?? {};
+    if (largest === undefined) return [];
+    const what = `the hot shard of ${name} (${percentText(largest)} of the users)`;
+    return { ...suspectOf(what, [`services.${name}.largest=null`]), isAmplifier: true };
+  });

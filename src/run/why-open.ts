@@ -21,11 +21,12 @@ export function whyOpen(
   if (unknown !== undefined) return unknown;
   const first = withoutRetries(figure);
   if (first !== undefined && !isKeptWell(budget, first)) {
-    const [again, once] = [figure, first].map((candidate) => {
-      const value = comparedValue(budget, candidate);
-      return value === null ? "nothing" : figureText(value, candidate.unit);
-    });
-    return `“${budget.id}” is at ${again} if users try again, ${once} if not, and the file does not set \`client.retries\``;
+    const value = comparedValue(budget, first);
+    const once =
+      value === null
+        ? ""
+        : ` (otherwise it is at ${figureText(value, first.unit, budget.min ?? budget.max ?? null)})`;
+    return `“${budget.id}” is met only if users try again${once}, and the file does not set \`client.retries\``;
   }
   const asks = partsBehind(budget, scenario);
   const rare = rareNeeds((result.needs ?? []).filter(({ key }) => asks === "all" || asks.has(partOf(key))));

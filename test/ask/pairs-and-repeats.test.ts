@@ -80,7 +80,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency
   expect(all[0]).toMatch(
     /^What would help: leaving out the change .+ for calls to geo.+ meets the goals “up” and “fast”/,
   );
-  expect(all).not.toContainEqual(matching(/^Not advised.+calls\.geo\.retries/));
+  expect(all).not.toContainEqual(matching(/^Setting .*calls\.geo\.retries/));
 }, 120_000);
 
 const videos = (servers: number, consumers: number) => `client: {retries: 0}

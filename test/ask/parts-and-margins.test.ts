@@ -66,7 +66,7 @@ budgets:
   - {id: login-up, figure: availability, steps: [login], min: 99.9%}`,
     4,
   );
-  expect(all).toContainEqual(matching(/^Cause: the warm-up .+ with this cause, and 0 without it\.$/));
+  expect(all).toContainEqual(matching(/^Cause: the warm-up .+ with it, and 0 without it\.$/));
 });
 
 test.each([

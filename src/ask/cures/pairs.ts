@@ -10,8 +10,8 @@ import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { changesText } from "../setting-changes/fixes.ts";
 import { isRegression } from "../setting-changes/regression.ts";
-import { advisedAmount, type Lever, MORE, Sizing } from "../sizing.ts";
-import { MOST_ANSWERED_GOAL } from "../spared.ts";
+import { advisedAmount, type Lever, MORE, MOST, Sizing } from "../sizing.ts";
+import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 
@@ -57,9 +57,11 @@ export async function addTogether(
 }
 
 /** Maximum number of pairs that are tried if runs are quick, and otherwise. */
-const [PAIRS_MAX, SLOW_PAIRS_MAX] = [40, 10];
+const [PAIRS_MAX, SLOW_PAIRS_MAX] = [40, 20];
+/** A pair whose run has a warning is worse than one with two conditions. */
+const WARNED = 3;
 /** Factors on a size that are tried once a pair has been found. */
-const SMALLER = [1.5, 2];
+const SMALLER = [1.5, 2, MORE, 8];
 
 /**
  * If goals are left, tries pairs of all changes, the most promising first. Two changes may help only together, as more consumers do with a higher
@@ -69,15 +71,21 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   const { trials, list } = search;
   const { own, missed, left, found } = list;
   if (left.length === 0 || !trials.hasRunsToSpare) return;
-  // Without any fix, a pair that halves the harm is news, too.
-  const wanted = found.length === 0 ? [...left, MOST_ANSWERED_GOAL] : left;
+  // A pair that halves the harm which the best fix leaves is news, too.
+  const harm = lossOf(own) ?? "unanswered";
+  const bestSoFar = least([own, ...found.map(({ outcome }) => outcome)], (outcome) => outcome.people(harm));
+  const isKept = keptOrSpared(() => bestSoFar);
+  const wanted = [...left, MOST_ANSWERED_GOAL];
   const goals = [...new Set([...missed, ...wanted])];
+  const isNews = (met: readonly string[]) => met.some((goal) => wanted.includes(goal));
   const run = async (...changes: Change[]) => {
     const sets = changes.map(({ set }) => set).reduce<Overrides>(mergeOverrides, []);
     return trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
   };
   const metIn = (outcome: TrialOutcome | undefined) =>
-    goals.filter((goal) => outcome && list.isKept(outcome, goal) && !isRegression(own, outcome));
+    outcome === undefined || isRegression(own, outcome)
+      ? []
+      : goals.filter((goal) => (goal === MOST_ANSWERED_GOAL ? isKept : list.isKept)(outcome, goal));
 
   const singles: (Candidate & { distance: number; met: readonly string[] })[] = [];
   for (const { change, smaller } of candidates(search)) {
@@ -89,17 +97,23 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   const pairs = singles
     .flatMap((a, i) => singles.slice(i + 1).map((b) => ({ a, b })))
     .filter(({ a, b }) => !sharesKey(a.change, b.change));
-  const promising = sort(pairs, ({ a, b }) => a.distance + b.distance);
+  // The best change is tried with all others, then the second best. Alone, a change may do nothing because of the other trouble.
+  const promising = sort(
+    pairs,
+    ({ a, b }) => Math.min(a.distance, b.distance),
+    ({ a, b }) => a.distance + b.distance,
+  );
   const helping = [];
   for (const { a, b } of promising.slice(0, own.isQuick ? PAIRS_MAX : SLOW_PAIRS_MAX)) {
-    const met = metIn(await run(a.change, b.change));
-    const conditions = conditionsIn(a.change, b.change);
+    const outcome = await run(a.change, b.change);
+    const met = metIn(outcome);
+    const drawbacks = conditionsIn(a.change, b.change) + (outcome?.caveat === undefined ? 0 : WARNED);
     const areBothNeeded = [a, b].every((single) => met.some((goal) => !single.met.includes(goal)));
-    if (!areBothNeeded || !met.some((goal) => wanted.includes(goal))) continue;
-    helping.push({ a, b, met, conditions });
-    if (met.length === goals.length && conditions === 0) break;
+    if (!areBothNeeded || !isNews(met)) continue;
+    helping.push({ a, b, met, drawbacks });
+    if (drawbacks === 0 && missed.every((goal) => met.includes(goal))) break;
   }
-  const best = least(helping, (x, y) => y.met.length - x.met.length || x.conditions - y.conditions);
+  const best = least(helping, (x, y) => y.met.length - x.met.length || x.drawbacks - y.drawbacks);
   if (best === undefined) return;
 
   const isEnough = (outcome: TrialOutcome | undefined) =>
@@ -110,8 +124,9 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   };
   const first = await smallest(best.a, best.b.change);
   const second = await smallest(best.b, first);
-  if (!(await addTogether(search, first, second, isEnough)))
-    await addTogether(search, best.a.change, best.b.change, isEnough);
+  if (await addTogether(search, first, second, isEnough)) return;
+  // Other seeds may confirm only that the pair halves the harm.
+  await addTogether(search, best.a.change, best.b.change, (outcome) => isNews(metIn(outcome)));
 }
 
 const conditionsIn = (...changes: Change[]): number =>
@@ -138,10 +153,13 @@ function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
       change: { what, condition, more: [], set: [...sets] },
       smaller: [],
     })),
-    ...list.lacking.map((lever) => ({
-      change: enlarged(lever, MORE),
-      smaller: SMALLER.map((factor) => enlarged(lever, factor)),
-    })),
+    // Far more of a size may be needed, or may overload the next part.
+    ...list.lacking.flatMap((lever) =>
+      (advisedAmount(lever, MOST) > advisedAmount(lever, MORE) ? [MORE, MOST] : [MORE]).map((factor) => ({
+        change: enlarged(lever, factor),
+        smaller: SMALLER.filter((less) => less < factor).map((less) => enlarged(lever, less)),
+      })),
+    ),
   ];
 }
 

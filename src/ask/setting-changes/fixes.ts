@@ -6,7 +6,7 @@ import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
 import type { SettingChange } from "./change.ts";
-import { isRegression, rejectionOf } from "./regression.ts";
+import { isRegression, rejectionOf, sellsLess } from "./regression.ts";
 
 /** A minimal group of free changes that meets goals. */
 export interface SettingFix {
@@ -67,7 +67,9 @@ export async function settingFixes(
     const [outcome] = (await tried([[change]])) as [TrialOutcome];
     const kept = keptIn(outcome, change.refuses);
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
-    const isHarmful = kept.length === 0 && goals.some((goal) => isKept(outcome, goal));
+    // No count in the answer shows lower sales, so a reader would not know why such a change is in no fix.
+    const isHarmful =
+      kept.length === 0 && (goals.some((goal) => isKept(outcome, goal)) || sellsLess(as, outcome));
     const note = isOnlyMoved
       ? "these requests miss a goal even without other traffic"
       : isHarmful

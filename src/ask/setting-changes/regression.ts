@@ -18,10 +18,7 @@ function regressionOf(
   const spared = before.people("unanswered") - after.people("unanswered");
   const broken = regressedGoals(before, after);
   if (broken.length > 0) return `misses ${goalsText(broken)}`;
-  // “Sold out” is an answer, too: a change that sells less would seem to help.
-  const sells = after.totalOf("kept");
-  if (before.totalOf("sold") > 0 && before.totalOf("kept") - sells > Math.max(SOLD * sells, REPORTED_MIN * k))
-    return "sells less";
+  if (sellsLess(before, after)) return "sells less";
   if (after.losesMoreMessages(before)) return "loses or repeats more messages";
   if (isUnrecovered(after) && !isUnrecovered(before)) return "lets calls fail long after the fault";
   if (refuses.length > 0) return undefined;
@@ -43,6 +40,13 @@ function regressionOf(
   return waiting > Math.max(REPORTED_MIN * k, WAITING * spared) && !after.allowsLongWaits
     ? "makes more users wait for over 10 s"
     : undefined;
+}
+
+/** “Sold out” is an answer, too: a change that sells less would seem to help. */
+export function sellsLess(before: TrialOutcome, after: TrialOutcome): boolean {
+  const sells = after.totalOf("kept");
+  const chance = Math.max(SOLD * sells, REPORTED_MIN * before.trial.k);
+  return before.totalOf("sold") > 0 && before.totalOf("kept") - sells > chance;
 }
 
 /** Goals that a change breaks, without those that were met only because requests or messages were lost. */

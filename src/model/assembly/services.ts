@@ -141,12 +141,12 @@ export function watchServices(
     record.rate("callsRps", () => link.calls);
     record.ratio("tries", () => [link.tries, link.calls]);
     // Counts finished calls only: slow calls in progress have not failed.
-    record.ratio("failShare", () => {
+    record.share("failShare", () => {
       const ended = link.endings.reduce((total, count) => total + count, 0);
       return [ended - link.endings[OK], ended];
     });
     const { cache } = link;
-    if (cache !== undefined) record.ratio("hitShare", () => [cache.hits, cache.asked]);
+    if (cache !== undefined) record.share("hitShare", () => [cache.hits, cache.asked]);
     const { pool } = link;
     if (pool !== undefined) {
       const used = counterIncrease(() => pool.inUse.sumMs(0, sim.now));
@@ -164,8 +164,8 @@ export function watchServices(
       record.level("poolUtilisation", () =>
         Math.min(1, used() / Math.max(1, (allowed() / passed() || pool.max) * each() * there())),
       );
-      record.ratio("poolCrowdedShare", () => [pool.crowded, link.tries]);
-      if (!pool.waits) record.ratio("poolRefusedShare", () => [pool.crowded, link.tries]);
+      record.share("poolCrowdedShare", () => [pool.crowded, link.tries]);
+      if (!pool.waits) record.share("poolRefusedShare", () => [pool.crowded, link.tries]);
       record.ratio("poolWaitMeanMs", () => [pool.waiting.sumMs(0, sim.now), link.tries]);
     }
     if (from.threads < UNLIMITED)
@@ -204,13 +204,13 @@ function watchShard(
       ),
     );
   if (plan.cpuLimit < plan.cores)
-    record.ratio("throttledShare", () => [servers.throttled[group], servers.periods[group]]);
+    record.share("throttledShare", () => [servers.throttled[group], servers.periods[group]]);
   if (plan.health !== undefined)
     record.busy("serversLeftOut", () => record.k * plan.size * leftOut.sumMs(group, sim.now));
   const { overload } = plan;
   // These controls reject requests beyond their limit, even if the server is idle.
   if (overload?.kind === "tokenBucket" || overload?.kind === "concurrencyLimit") {
-    record.ratio("limitedShare", () => [turnedAway[group], came[group]]);
+    record.share("limitedShare", () => [turnedAway[group], came[group]]);
     record.level(
       "limitUtilisation",
       overload.kind === "tokenBucket"
@@ -225,7 +225,7 @@ function watchShard(
     );
   }
   record.rate("callsRps", () => came[group]);
-  record.ratio("refusedShare", () => [refused[group], came[group]]);
+  record.share("refusedShare", () => [refused[group], came[group]]);
   record.ratio("waitMeanMs", () => [waiting.sumMs(group, sim.now), came[group]]);
 }
 

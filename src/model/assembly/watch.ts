@@ -92,10 +92,10 @@ function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): v
     record.busy("upUtilisation", () => uplink.busyMs(now()));
     record.busy("downUtilisation", () => downlink.busyMs(now()));
     const drops = () => uplink.drops + downlink.drops + entry.lostByOutage;
-    record.ratio("dropShare", () => [drops(), drops() + (uplink.messages + downlink.messages)]);
+    record.share("dropShare", () => [drops(), drops() + (uplink.messages + downlink.messages)]);
     record.count("lostCount", drops);
-    record.ratio("retransmitShare", () => [entry.retransmitted, entry.aired]);
-    if (entry.radiosSleep) record.ratio("wokenShare", () => [entry.woken, entry.radios]);
+    record.share("retransmitShare", () => [entry.retransmitted, entry.aired]);
+    if (entry.radiosSleep) record.share("wokenShare", () => [entry.woken, entry.radios]);
     if (lost && entry.detour !== undefined) watchInterconnect(record, entry.detour, now);
     if (evenings.has(entry)) record.level("capacityShare", () => entry.capacityShare);
   }
@@ -150,7 +150,7 @@ function watchInterconnect(record: PartRecorder, { up, down }: Detour, now: () =
   record.busy("interconnectUpUtilisation", () => up.busyMs(now()));
   record.busy("interconnectDownUtilisation", () => down.busyMs(now()));
   const drops = () => up.drops + down.drops;
-  record.ratio("interconnectDropShare", () => [drops(), drops() + up.messages + down.messages]);
+  record.share("interconnectDropShare", () => [drops(), drops() + up.messages + down.messages]);
 }
 
 function watchClusters(series: PartSeries, edge: RegionEdge, params: WorldParams): void {
@@ -183,7 +183,7 @@ function watchClusters(series: PartSeries, edge: RegionEdge, params: WorldParams
     const [waitedMs, served] = [sum((lane) => lane.waitSumMs), sum((lane) => lane.served)];
     record.ratio("waitMeanMs", () => [waitedMs(), served()]);
     const [rejected, arrived] = [sum((lane) => lane.rejected), sum((lane) => lane.arrived)];
-    record.ratio("rejectShare", () => [rejected(), arrived()]);
+    record.share("rejectShare", () => [rejected(), arrived()]);
     if (params.scenario.client.deadlines.kind === "travel") {
       const expired = counterIncrease(sum((lane) => lane.expired));
       record.level("expiredRps", (windowMs) => perServer((1000 * cluster.servers * expired()) / windowMs));
@@ -261,8 +261,8 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
     if (canBeFull[what] === undefined) record.level(`${what}Utilisation`, NEVER_FULL);
   // The part with the highest utilisation counts.
   record.level("utilisation", (windowMs) => Math.max(0, ...loads.map((loadOf) => loadOf(windowMs))));
-  record.ratio("failShare", () => [cell.unavailable, cell.entered]);
-  record.ratio("rejectShare", () => [cell.refused, cell.refused + cell.entered]);
+  record.share("failShare", () => [cell.unavailable, cell.entered]);
+  record.share("rejectShare", () => [cell.refused, cell.refused + cell.entered]);
   record.count("rejectedCount", () => cell.refused);
   record.ratio("waitMeanMs", () => [cell.waitedMs, logic.arrived]);
   if (scenario.client.deadlines.kind === "travel") record.rate("expiredRps", () => cell.expired);
@@ -271,7 +271,7 @@ function watchSet(series: PartSeries, cell: SetCell, idc: IdcDistrict, { k, scen
     series.watch("replicas", `${name}/${replica}`, "lagMs", () => replicas.lagOfMs(replica, now()));
   if (office.books.some(({ refusesWhenFull }) => refusesWhenFull)) {
     const refused = () => office.books.reduce((sum, book) => sum + book.refused, 0);
-    record.ratio("queueFullShare", () => [refused(), cell.refused + cell.entered]);
+    record.share("queueFullShare", () => [refused(), cell.refused + cell.entered]);
   }
   for (const book of office.books) {
     const { queue, centre } = book;

@@ -98,6 +98,18 @@ export class PartRecorder {
     );
     this.level(metric, meter);
   }
+
+  /** Records a ratio that is a share. A call may arrive in one window and be rejected in the next, which would make a share exceed 1. */
+  share(metric: string, totals: () => readonly [part: number, whole: number]): void {
+    const meter = growthRatio(
+      () => totals()[0],
+      () => totals()[1],
+    );
+    this.level(metric, (windowMs) => {
+      const share = meter(windowMs);
+      return share === null ? null : Math.min(1, share);
+    });
+  }
 }
 
 /**

@@ -102,7 +102,7 @@ const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
 const refuserRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
   barOf(1, "full", true),
-  `all in use, so some servers got none${services?.[name]?.timedOut ? "; calls that time out keep theirs until their work is done" : ""}`,
+  `all were open, so some callers got no connection${services?.[name]?.timedOut ? "; a call that times out holds its connection until its work is done" : ""}`,
 ];
 
 /** A part without a limit in the scenario has no bar, because its utilisation is unknown. */

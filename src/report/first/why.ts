@@ -70,6 +70,10 @@ interface Row {
 const isByGoals = ({ comparison, goals, missed = [] }: Row): boolean =>
   comparison.effect === "none" && goals.length + missed.length > 0;
 
+const isSameRun = (a: Row, b: Row): boolean =>
+  a.comparison.set.join() === b.comparison.set.join() &&
+  a.comparison.after.value === b.comparison.after.value;
+
 /** Causes and remedies in one table: each row is a run with one change, and all rows count the same requests. */
 export function why(
   { result, answers }: View,
@@ -144,7 +148,8 @@ ${tableMarkup({
       isByGoals(row)
         ? html`<span class="by-goals">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals, row.missed) }]), TEXT_MAX)}</span>`
         : cell(row.comparison),
-      ...(missed.value > 0 ? [stillMissed(row)] : []),
+      // A fix may undo a cause. Their rows are then the same run, which has more seeds as a fix.
+      ...(missed.value > 0 ? [stillMissed(rows.findLast((other) => isSameRun(row, other)) ?? row)] : []),
     ]),
   ],
   marks: [
@@ -310,8 +315,8 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
   ): Row["name"] {
     const { unconfirmedGoals: unconfirmed = [] } = comparison;
     const notes = [
-      ...more,
       ...worseText(result, comparison),
+      ...more,
       ...doubtText(comparison, hit === undefined ? "remedy" : "cause"),
       ...(unconfirmed.length === 0 || comparison.effect === "none"
         ? []

@@ -100,7 +100,7 @@ const LISTED = {
   /** Goals on which seeds disagree without the causes that were found. */
   perhapsAnyway: (all) => `Without the cause, chance may decide ${goals(all)}.`,
   /** Goals on which seeds disagree without all their suspects. */
-  mayMissAnyway: (all, change) => `Even ${change}, ${goals(all)} may be missed.`,
+  mayMissAnyway: (all, change) => `Even ${change}, other runs may miss ${goals(all)}.`,
   /** Goals that have no proven cause, but are met with some seeds without a suspect. */
   metInSome: (all, change = "") => `${capitalised(change)}, some runs would have met ${goals(all)}.`,
   /** Changes that a search has tried. */
@@ -122,7 +122,7 @@ const LISTED = {
   noFix: (all) => `The following settings fix no goal, from an eighth to 8 times their value: ${names(all)}.`,
   /** Goals that more or faster retries meet, or more room to wait in. */
   risky: (all, values) =>
-    `Not advised, because it can prolong an overload: ${values}. Runs with such a value met ${goals(all)}.`,
+    `Setting ${values} met ${goals(all)} in a run. That is not advised, because it can prolong an overload.`,
   /** Settings whose range has only the current value. */
   noLeeway: (all) => `Keep ${names(all)}: other values may do harm.`,
   neededRetries: (all) => `A lower value of ${names(all)} does harm.`,

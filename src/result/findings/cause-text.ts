@@ -3,7 +3,16 @@ import { REPORTED_MIN } from "../loss-windows.ts";
 import { capitalised, joined, msg, plainText, type Sentence, withTimeText } from "../message.ts";
 import type { Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { alsoText, COUNTED, doubtText, isOnlyTrigger, outcome, verdict, worseText } from "./change-text.ts";
+import {
+  alsoText,
+  byLossesText,
+  COUNTED,
+  doubtText,
+  isOnlyTrigger,
+  outcome,
+  verdict,
+  worseText,
+} from "./change-text.ts";
 import { type Comparison, recounted } from "./comparison.ts";
 import { type FindingOf, isMinorCause } from "./finding.ts";
 import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
@@ -60,7 +69,7 @@ function partText(
   const counts =
     without.effect === "none"
       ? ["."]
-      : msg`${goals.length > 0 ? ". Without that," : without.after.value === 0 ? ", although" : ":"} ${outcomeAndGoals(result, without, [], { beforeHarm: "And" })}`;
+      : msg`${goals.length > 0 ? ". In that run," : without.after.value === 0 ? ", although" : ":"} ${outcomeAndGoals(result, without, [], { beforeHarm: "And" })}`;
   const met = goals.length === 0 ? [] : msg`${{ name: verdictText("cause", without, goals) }}. That `;
   return msg`Leaving out only ${what} ${met}${tooLittle}${counts}`;
 }
@@ -80,10 +89,11 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
     ...(partner === undefined || isPartnerFirst
       ? []
-      : [msg`The ${counted} came from two causes together: this one, and ${partner}.`]),
+      : [msg`The ${counted} came from this cause together with ${partner}.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
+    ...byLossesText(result, without, still),
   ];
 }
 

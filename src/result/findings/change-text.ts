@@ -1,3 +1,4 @@
+import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { figureOfGoal } from "../first/goal-words.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS } from "../loss-windows.ts";
@@ -8,7 +9,7 @@ import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { type Comparison, isRefuted } from "./comparison.ts";
 import { count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
-import type { Change } from "./run-pair.ts";
+import type { Change, Worse } from "./run-pair.ts";
 
 /** What makes an answer slow: "over 1 s at the servers". */
 export const overText = ({ limit }: Pick<Comparison, "limit">): Sentence =>
@@ -170,12 +171,12 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
 function increaseText(
   who: Sentence,
   fared: Sentence,
-  { before, after }: Pick<Change, "before" | "after">,
+  { before, after, isMost }: Pick<Worse, "before" | "after" | "isMost">,
 ): Sentence {
   const [is, was] = pairOf(after, before);
-  return before.value === 0
+  return before.value === 0 && !isMost
     ? msg`${is} ${inNumber(after, who)} would have ${fared}, instead of none.`
-    : msg`more ${who} would have ${fared}: ${is} instead of ${was}.`;
+    : msg`${isMost ? "most" : "more"} ${who} would have ${fared}: ${is} instead of ${was}.`;
 }
 
 /** The messages that arrive late with a change that saves missing ones. A count of both would make the change look like a harm. */
@@ -193,9 +194,9 @@ export function worseText(
   { worse, moreLate, moreLost, fewerMissing }: Comparison,
   word = "But",
 ): Sentence[] {
-  const each = worse.map(({ step, before, after, how, ...slow }) => {
-    const fared = how === "unanswered" ? ["gone unanswered"] : msg`taken ${overText(slow)}`;
-    return increaseText(requestNoun(result, step), fared, { before, after });
+  const each = worse.map(({ step, how, ...change }) => {
+    const fared = how === "unanswered" ? ["gone unanswered"] : msg`taken ${overText(change)}`;
+    return increaseText(requestNoun(result, step), fared, change);
   });
   const messages = (change: Change | undefined, how: string) =>
     change === undefined ? [] : [increaseText(["messages"], [`been ${how}`], change)];
@@ -210,4 +211,16 @@ export function worseText(
   return [...each, ...late, ...messages(moreLost, "missing at the end")].map(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
   );
+}
+
+/** Why a goal on latency is still missed, although hardly any answer is slow. */
+export function byLossesText(
+  { goals = [] }: Result,
+  changed: Comparison,
+  missed: readonly string[],
+): Sentence[] {
+  const goal = goals.find(({ id }) => id === changed.limit?.id && missed.includes(id));
+  return goal?.text.includes(NO_ANSWER_COUNTS) && changed.after.value < TENTH * changed.before.value
+    ? [["Unanswered requests count as too slow."]]
+    : [];
 }

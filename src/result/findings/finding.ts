@@ -55,6 +55,8 @@ export type Finding = {
       readonly isStandstill: boolean;
       /** The time until which hardly any request got an answer, if a standstill took only the greater part of the spell. */
       readonly stalledUntilMs?: SourcedNumber;
+      /** The time from which on requests piled up, if that was well before the first of them failed. */
+      readonly waitingSinceMs?: SourcedNumber;
       /** Many requests that went unanswered well before the first spell, and the time of the first of them. */
       readonly earlier?: { readonly count: SourcedNumber; readonly fromMs: SourcedNumber };
       /** A short time within a single spell that has most of its losses. */

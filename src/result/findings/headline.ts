@@ -178,7 +178,7 @@ function happenedIn(result: Result, finding: Finding): Sentence[] {
       const [first, ...later] = spells;
       if (finding.isOpenEnded && first !== undefined && later.length === 0)
         return [msg`from ${withTimeText(result, first.fromMs)} on, ${some}`, all];
-      return [msg`for ${withText(lasted, spokenDuration)}, ${some}`, all];
+      return [msg`for ${withText(lasted, spokenDuration)}${later.length > 0 ? " in all" : ""}, ${some}`, all];
     }
     case "late": {
       const how = finding.isNeverHandled ? "never handled" : lateWords(result);

@@ -1,8 +1,8 @@
-import { pairs, sum } from "d3-array";
+import { cumsum, maxIndex, pairs, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
-import { coreStepsOf, stepsOf } from "../steps.ts";
+import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredByWindow, unansweredRequests } from "../unanswered.ts";
 import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
@@ -76,6 +76,7 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
     ...earlierLosses(result, times),
     ...later,
     ...standstillIn(result, times),
+    ...backlogBefore(result, times),
   };
 }
 
@@ -95,6 +96,29 @@ function standstillIn(
   while (until < to && isStalledUntil(until + 1)) until++;
   const isLong = 2 * until > from + to && (until - from) * result.series.stepWindowMs >= STALL_MS;
   return { isStandstill: false, ...(isLong && { stalledUntilMs: startOf(result, "stepWindowMs", until) }) };
+}
+
+/** Requests pile up while fewer than this share of them end. A shorter time than this is not told [ms]. */
+const PILING = { share: 0.8, ms: 8000 };
+
+/** If only some requests hang, they fail when their clients give up. Somebody on call needs the time at which they began to hang. */
+function backlogBefore(
+  result: Result,
+  { steps, spells: [spell], share }: Omit<Times, "hardHit">,
+): Pick<FindingOf<"unanswered">, "waitingSinceMs"> {
+  if (spell === undefined || share.value < TENTH || hasPackets(result)) return {};
+  const [from] = spellOf(result, spell);
+  const [lost, answered] = endsByWindow(result, steps);
+  // The backlog began where the sum of this excess, taken backwards, is largest.
+  const excess = cumsum(
+    range(from - 1, -1, -1),
+    (w) => PILING.share * offeredIn(result, steps, [w, w + 1]) - (lost[w] ?? 0) - (answered[w] ?? 0),
+  );
+  const windows = maxIndex(excess) + 1;
+  const isLong = windows * result.series.stepWindowMs >= PILING.ms;
+  return isLong && (excess[windows - 1] ?? 0) >= REPORTED_MIN * result.scale.k
+    ? { waitingSinceMs: startOf(result, "stepWindowMs", from - windows) }
+    : {};
 }
 
 /** Beside a collapse, the outage that led to it is too small for a spell. But somebody on call needs its time. */

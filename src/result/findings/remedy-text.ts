@@ -1,11 +1,11 @@
 import { amountText } from "../bill.ts";
-import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { COPIES_COUNT, countsCopies } from "../first/goal-words.ts";
 import { joined, msg, plainText, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
 import { caveatsOf } from "./caveat.ts";
 import {
   alsoText,
+  byLossesText,
   doubtText,
   hasSeedWithOutage,
   hasSeedWithoutHarm,
@@ -16,7 +16,13 @@ import {
 import type { Comparison } from "./comparison.ts";
 import { areManyRequests, count, kinds, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
-import { doneTwiceText, smallerPoolsText, smallerStockText, whyTimeoutText } from "./side-effect-text.ts";
+import {
+  doneTwiceText,
+  regionsText,
+  smallerPoolsText,
+  smallerStockText,
+  whyTimeoutText,
+} from "./side-effect-text.ts";
 import { goalsText, verdictText } from "./verdict-text.ts";
 
 export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
@@ -69,7 +75,7 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
   const verdicts = [
     ...(onlyDelaysHarm(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
     ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
-    ...byLossesText(result, finding),
+    ...byLossesText(result, changed, finding.missed),
     ...byRepeatsText(result, finding),
   ];
   // A change that sheds requests on purpose is told by their kind.
@@ -86,17 +92,11 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
 }
 
 /** A change that meets a goal or ends slow answers, but leaves an outage as it is, has to say so. */
-function stillLostText(result: Result, { sameLost: after }: Comparison): Sentence[] {
-  return after !== undefined && areManyRequests(result, after)
+function stillLostText(result: Result, { sameLost: after, worse }: Comparison): Sentence[] {
+  // A reader would add up two sentences with the same requests.
+  const isTold = worse.some((one) => one.how === "unanswered" && one.after.value === after?.value);
+  return after !== undefined && !isTold && areManyRequests(result, after)
     ? [msg`${count(after)} requests would still have gone unanswered.`]
-    : [];
-}
-
-/** Why a goal on latency is still missed, although hardly any answer is slow. */
-function byLossesText({ goals = [] }: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {
-  const goal = goals.find(({ id }) => id === changed.limit?.id && missed.includes(id));
-  return goal?.text.includes(NO_ANSWER_COUNTS) && changed.after.value < TENTH * changed.before.value
-    ? [["Unanswered requests count as too slow."]]
     : [];
 }
 
@@ -136,7 +136,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
     ...(unsettled === undefined || onlyDelaysHarm(finding)
       ? []
       : [
-          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "Undecided, because" : missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
+          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "The reason:" : missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
         ]),
     ...(caveat === undefined ? [] : [warningOfChange(result, caveat)]),
     ...(cost === undefined
@@ -153,6 +153,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
       : []),
     ...whyTimeoutText(result, changed.set),
     ...(plainText(what).includes("a pool of") ? [] : smallerPoolsText(result, changed.set)),
+    ...regionsText(result, changed.set),
     ...smallerStockText(result, changed.set),
     ...doneTwiceText(result, changed.set),
     ...(smaller !== undefined &&

@@ -24,6 +24,8 @@ export interface Change {
 export interface Worse extends Change {
   readonly step: Step;
   readonly how: "unanswered" | "slow";
+  /** Whether most of these requests fail only with the change. */
+  readonly isMost?: boolean;
   /** The missed goal whose limit makes an answer slow; without one, the limit is 10 s. */
   readonly limit?: LatencyLimit;
 }
@@ -94,7 +96,9 @@ export function worseOf(
   // Advice against slow answers may bring the first errors.
   const isNew = isAdvice && isOfOtherCount && lost.before.value === 0 && moreLost > runs.after.k;
   if ((lost.effect === "worse" || isUndoing || isHidden || isNew) && !isMoreAnswered)
-    return [{ step, ...lost, how: "unanswered" }];
+    return [
+      { step, ...lost, how: "unanswered", isMost: isFailing(lost.after, is) && !isFailing(lost.before, was) },
+    ];
 
   const limit = slowAnswers(result).find((one) => one.step === step);
   if (limit === undefined && !isAdvice) return [];
@@ -111,3 +115,6 @@ export function worseOf(
     slow.effect === "worse" && isLargerShare && slowAfter.value - slowBefore.value > Math.max(0, -moreLost);
   return isSlower ? [{ step, ...slow, how: "slow", ...(limit && { limit }) }] : [];
 }
+
+const isFailing = (lost: SourcedNumber, answered: SourcedNumber | undefined): boolean =>
+  answered !== undefined && lost.value > answered.value;

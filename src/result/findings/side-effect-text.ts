@@ -1,4 +1,6 @@
 import { least } from "d3-array";
+import { regionName } from "../first/words.ts";
+import { listText } from "../listed.ts";
 import { constant, msg, type Sentence, withText } from "../message.ts";
 import { wholeText } from "../number-text.ts";
 import { scenarioValue } from "../resolved.ts";
@@ -67,3 +69,17 @@ export function doneTwiceText(result: Result, all: readonly string[]): Sentence[
     ? []
     : [msg`If ${{ name: partner }} completes a call that has timed out, its work is done twice.`];
 }
+
+/** A total of servers does not say where they have to be. */
+export const regionsText = (result: Result, all: readonly string[]): Sentence[] =>
+  all.flatMap((change) => {
+    const [, service, regions = ""] = /^services\.([^.]+)\.servers=\{(.+,.+)\}$/.exec(change) ?? [];
+    const each = [...regions.matchAll(/([^\s,]+): (\d+)/g)].map(
+      ([, region = "", count]) => `${count} in ${regionName(result, region)}`,
+    );
+    return service === undefined
+      ? []
+      : [
+          msg`Of the servers of ${{ name: service }}, the change puts ${{ name: listText(each, each.length) }}.`,
+        ];
+  });

@@ -60,6 +60,7 @@ export function faultWords({
   words: own,
 }: Pick<Incident, "kind" | "text" | "words">): FaultWords {
   const words = own ?? older(id) ?? kind(text, text, `*: ${text}`);
+  if (text.startsWith("all tables ")) return { ...words, happens: "all tables of * are locked" };
   const adjective = words.happens === GRAY ? ADJECTIVES.find(([says]) => says.test(text))?.[1] : undefined;
   if (adjective === undefined) return words;
   const withAdjective = (noun: string) => noun.replace("failing", adjective);
@@ -203,8 +204,6 @@ function happensText(result: Result, incident: Incident): string {
     return happens.replace(incident.text.startsWith("calls take") ? "get lost or " : " or come late", "");
   if (isOfPrimary(result, incident))
     return `the primary of the ${partLabel(result, incident.part.split("/")[0] ?? "")} crashes`;
-  if (incident.text.startsWith("all tables "))
-    return happens.replace("a table of * is", "all tables of * are");
   if (incident.text.startsWith("1 server ")) return happens.replace("servers of * are", "a server of * is");
   // A part may be called "database set-01".
   return /^database\b/.test(partLabel(result, incident.part))

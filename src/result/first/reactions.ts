@@ -112,7 +112,7 @@ function stoppedCalls(result: Result): Reaction[] {
         : [{ fromMs: atMs, toMs: ownBreakers[i + 1]?.atMs ?? result.clock.endedMs }];
     });
     if (spans.length === 0) return [];
-    const text = msg`Stopped calls to ${{ name: partLabel(result, called) }}`;
+    const text = msg`A circuit breaker stopped calls to ${{ name: partLabel(result, called) }}`;
     return [{ text, spans: mergedSpans(spans) }];
   });
 }

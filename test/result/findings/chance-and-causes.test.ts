@@ -189,7 +189,7 @@ budgets:
   );
   expect(all).toEqual([
     matching(/^Cause: the CPU limit of front\. /),
-    matching(/^Even without .+, the goal “p99” may be missed\.$/),
+    matching(/^Even without .+, other runs may miss the goal “p99”\.$/),
   ]);
 });
 

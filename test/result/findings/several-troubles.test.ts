@@ -96,7 +96,7 @@ services:
   pg: {servers: 1, threads: 50, does: [logic: 4ms]}
 faults: [{kind: lockTable, service: pg, at: 20s, for: 10s}]
 budgets: [{id: up, figure: availability, min: 99%}]`);
-  expect(all).toContainEqual(matching(/^Cause: a table of pg was locked/));
+  expect(all).toContainEqual(matching(/^Cause: all tables of pg were locked/));
   expect(all).not.toContainEqual(matching(/answering without pg/));
 });
 

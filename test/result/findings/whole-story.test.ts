@@ -41,7 +41,7 @@ faults:
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
     matching(
-      /^Cause: first failed\. .* The losses came from two causes together: this one, and the failing partner second\.$/,
+      /^Cause: first failed\. .* The losses came from this cause together with the failing partner second\.$/,
     ),
   );
   expect(all).toContain("Cause: second failed. Without that, all pay requests would have been answered.");

@@ -107,7 +107,7 @@ test("the breakers of all callers of a service are one entry, from the first sto
   const stopped = reactionsOf({ ...base, timeline }, [], "shake").filter(({ text }) =>
     plainText(text).startsWith("Stopped"),
   );
-  expect(stopped.map(({ text }) => plainText(text))).toEqual(["Stopped calls to cards"]);
+  expect(stopped.map(({ text }) => plainText(text))).toEqual(["A circuit breaker stopped calls to cards"]);
   expect(stopped[0]?.spans).toEqual([
     { fromMs: 1000, toMs: 6000 },
     { fromMs: 9000, toMs: base.clock.endedMs },

@@ -1,6 +1,6 @@
 import { groups } from "d3-array";
 import { inRegionText, serversHitText } from "../../first/fault-words.ts";
-import { approximateCountText } from "../../first/people-text.ts";
+import { approximateCountText, roundedCountText } from "../../first/people-text.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN } from "../../loss-windows.ts";
 import {
@@ -111,7 +111,7 @@ function fatesOf(result: Result, queue: string): Sentence[] {
   if (book === undefined || result.incidents?.filter(({ part }) => part === queue).length !== 1) return [];
   return FATES.flatMap(([count, what]) => {
     const figure = sumAt(result, "books", queue, count);
-    return figure.value === 0 ? [] : [msg`${withText(figure, countText)} ${what}`];
+    return figure.value === 0 ? [] : [msg`${withText(figure, roundedCountText)} ${what}`];
   });
 }
 

@@ -352,9 +352,11 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `(?:But|And|Then|With it,) more (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
-    ({ own, changed }, who, verb, now, was) => {
+    `(?:But|And|Then|With it,) (more|most) (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
+    ({ own, changed }, many, who, verb, now, was) => {
       const count = countOf(own, who, verb);
+      if (many === "most" && count(changed) <= answeredOf(changed, kindsIn(changed, who)))
+        return "most are answered";
       return (
         (isNear(now, count(changed)) && isNear(was, count(own)) && count(changed) > count(own)) ||
         `${count(changed)} instead of ${count(own)}`
@@ -455,7 +457,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     "This misses (.+)",
     (compared, list) => areGoals(compared, list.replace(/the goals? /, ""), (goal) => !isMet(goal)),
   ],
-  ["With it, (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
+  ["(?:With it|In that run), (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["(?:This|It) ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
     `(?:The problem itself|How bad it gets) depends on chance: another run of the unchanged system had (?:no|only ${COUNT}) .+`,
@@ -531,7 +533,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
   [
-    "(?:However,|In the run with this change,|Undecided, because) (.+)",
+    "(?:However,|In the run with this change,|The reason:) (.+)",
     async ({ changed, set, simulate }, why) => {
       const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
       // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.
@@ -550,7 +552,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "The (?:losses|(?:\\w+ )?(?:messages|answers)) came from two causes together: this one, and (.+)",
+    "The (?:losses|(?:\\w+ )?(?:messages|answers)) came from this cause together with (.+)",
     async (compared, what) => {
       const { own, changed, simulate } = compared;
       const { set } =
@@ -578,6 +580,15 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     "That goal also counts copies that are delivered again after the visibility time-out",
     ({ changed }) =>
       JSON.stringify(changed.scenario.resolved).includes('"visibilityTimeout":') || "no queue has one",
+  ],
+  [
+    "Of the servers of (\\S+), the change puts (\\d+ in .+)",
+    ({ set }, service, list) =>
+      (list.match(/\d+(?= in )/g) ?? []).every((count) =>
+        set.some(
+          (change) => change.startsWith(`services.${service}.servers=`) && change.includes(`: ${count}`),
+        ),
+      ) || "it sets other numbers",
   ],
   // These sentences have no figures of the two runs.
   [

@@ -183,6 +183,18 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    `Requests had been piling up since ${TIME}`,
+    (own, time) => {
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" piling up since ")) ?? {};
+      const [, first = ""] = new RegExp(`rom ${TIME}`).exec(text) ?? [];
+      const growthOf = (kind: string) => {
+        const { answered, offered, lost } = between(own, msAt(own, time), msAt(own, first), [kind]);
+        return (offered - answered - lost) / offered;
+      };
+      return Object.keys(own.totals).some((kind) => growthOf(kind) > 0.15) || "nearly all of them ended";
+    },
+  ],
+  [
     `Hardly any answer came until ${TIME}`,
     (own, until) => {
       const { text = "" } = own.findings?.find((one) => one.text.includes(" Hardly any answer ")) ?? {};
