@@ -32,17 +32,17 @@ const headline = async (...args: Parameters<typeof answer>): Promise<string> =>
 
 test("One sentence says how long a table may be locked, to within a tenth.", async () => {
   expect(await headline(3000)).toMatch(
-    /^All goals are met if all tables of db are locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^All goals are met if a table of db is locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
   expect(await headline(70)).toMatch(/for up to (6[4-9]|70) ms\. With 7\d ms, the goal “core” is missed/);
 });
 
 test("A fault that harms nothing may last to the end of the run, and one that always harms may not occur.", async () => {
   expect(await headline(1e9)).toBe(
-    "All goals are met if all tables of db are locked for up to 40 s, the longest time that fits into the run.",
+    "All goals are met if a table of db is locked for up to 40 s, the longest time that fits into the run.",
   );
   expect(await headline(-1)).toMatch(
-    /^Even if all tables of db are locked for only [\d.]+ ms, the goal “core” is missed\.$/,
+    /^Even if a table of db is locked for only [\d.]+ ms, the goal “core” is missed\.$/,
   );
 });
 
@@ -86,7 +86,7 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
   const { headline, told, tries } = await asked("duration", { trials, scenario });
   expect(headline).toBe("Even without the locked table (db), the goal “core” is missed.");
   expect(told[0]).toMatch(
-    /^Without the other faults, all goals are met if all tables of db are locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^Without the other faults, all goals are met if a table of db is locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
   );
   expect(tries.slice(1).every(({ set }) => set.includes("faults.loseServers.off=true"))).toBe(true);
 });

@@ -144,3 +144,69 @@ budgets: [{id: up, figure: availability, min: 99.9%}]`,
     matching(/^What would help: .+ Requests would still have been failing at the end of the run\./),
   );
 }, 120_000);
+
+test("A change with which most requests of a rare kind fail says that they are most.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  dashboard: {background: [{from: 0s, to: 3min, rate: 40/s}]}
+  export: {background: [{from: 50s, to: 110s, rate: 1.5/s}]}
+requests:
+  dashboard: {does: [call: app/dash]}
+  export: {core: false, timeout: 60s, retries: 0, does: [call: app/export]}
+services:
+  app:
+    servers: 2
+    threads: 60
+    cores: 4
+    does: {dash: [logic: 8ms, call: db/small], export: [logic: 50ms, call: db/big]}
+    calls: {db: {pool: 8, whenFull: wait, timeout: 30s}}
+  db: {is: database, threads: none, cores: 4, maxConnections: 100, does: {small: [logic: 12ms], big: [logic: 4s]}}
+budgets:
+  - {id: dash-fast, figure: latency, step: dashboard, max: 1s}
+  - {id: dash-up, figure: availability, steps: [dashboard], min: 99.9%}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/ But most export requests would have gone unanswered: /));
+});
+
+test("Advice for servers in several regions says where they are.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  play: {background: [{from: 0s, to: 3min, rate: 70/s}]}
+regions: [{id: us, users: 60%, campuses: [us-1]}, {id: eu, users: 40%, campuses: [eu-1]}]
+access: {elsewhere: 20s}
+requests:
+  play: {does: [call: api]}
+services:
+  api:
+    servers: {us: 3, eu: 2}
+    threads: 20
+    cores: 1
+    start: {takes: 30s}
+    does: [logic: {exponential: 40ms}]
+faults:
+  - {kind: loseIdc, name: us down, idc: us-1, at: 45s, for: 90s}
+budgets:
+  - {id: up, figure: availability, min: 90%}`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/ Of the servers of api, the change puts \d+ in us and \d+ in eu\./));
+});
+
+test("Callers of a service that loses a server are advised to retry.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `client: {retries: 0}
+traffic: {get: ${steady(40, 2)}}
+requests: {get: {does: [call: web]}}
+services:
+  web: {servers: 2, threads: 40, does: [logic: 5ms, call: api], calls: {api: {timeout: 500ms}}}
+  api: {servers: 3, threads: 20, does: [logic: 10ms]}
+faults: [{kind: loseServers, service: api, servers: 1, at: 30s, for: 60s}]
+budgets: [{id: up, figure: availability, min: 99.99%}]`,
+    2,
+  );
+  expect(first).toMatch(
+    /^What would help: one retry for calls to api\. Then all requests would have been answered/,
+  );
+});

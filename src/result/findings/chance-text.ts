@@ -38,8 +38,9 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
   // The sentence before it would seem to be about the same goal.
   const isSecond = unconfirmedGoals.some((goal) => !sometimes.includes(goal));
   const sentences = [
+    // Some of these runs may have no verdict, so they did not all miss the goal.
     mostlyMissed &&
-      msg`But with this change, most of ${runs} runs still missed ${{ name: goalsText(mostly) }}.`,
+      msg`But with this change, most of ${runs} runs still did not meet ${{ name: goalsText(mostly) }}.`,
     missedByChance &&
       msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${{ name: goalsText(sometimes, undefined, "or") }}.`,
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.

@@ -239,7 +239,11 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
   if (finding.isStandstill && spells[0] !== undefined)
     sentences.push(msg`Nearly all others were still waiting at ${withTimeText(result, spells[0].toMs)}.`);
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
-    sentences.push(msg`Requests had been piling up since ${withTimeText(result, finding.waitingSinceMs)}.`);
+    sentences.splice(
+      1,
+      0,
+      msg`Requests had been piling up since ${withTimeText(result, finding.waitingSinceMs)}.`,
+    );
   if (finding.stalledUntilMs !== undefined)
     sentences.push(msg`Hardly any answer came until ${withTimeText(result, finding.stalledUntilMs)}.`);
   if (finding.later !== undefined)

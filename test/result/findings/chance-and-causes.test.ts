@@ -89,7 +89,9 @@ budgets:
 
 test("A size that meets goals only with a lucky seed is said to miss them in most runs.", async () => {
   const fixes = (await sentencesOf(HOTELS, "to: 3min")).filter((text) => text.startsWith("What would help"));
-  expect(fixes).toEqual([matching(/ most of \d+ runs still missed the goals “booking” and “searching”\.$/)]);
+  expect(fixes).toEqual([
+    matching(/ most of \d+ runs still did not meet the goals “booking” and “searching”\.$/),
+  ]);
 });
 
 test("A fault whose harm is too small to prove is named with the harm at its time.", async () => {

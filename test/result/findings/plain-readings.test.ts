@@ -106,3 +106,47 @@ budgets:
     "Without them, there is nothing to judge for the goal “job”.",
   );
 });
+
+test("If only some requests hang, the first lines say since when, and not only when their clients gave up.", async () => {
+  const [first] = await sentencesOf(`client: {timeout: {wifi: 15s, cellular: 15s}, retries: 0}
+traffic: {get: ${steady(30, 1)}}
+requests: {get: {does: [call: api]}}
+services: {api: {servers: 1, threads: none, does: [call: maps]}}
+partners: {maps: {serviceTime: 20ms}}
+faults: [{kind: grayPartner, partner: maps, silent: 50%, at: 10s, for: 25s}]`);
+  expect(first).toMatch(/^From 12:00:2\d to .+ Requests had been piling up since 12:00:(09|10|11)\./);
+});
+
+test("No share of a window exceeds 1, although calls that waited are rejected in a later window.", async () => {
+  const { series } = await resultOf(
+    `traffic: {home: ${steady(70, 1)}}
+requests: {home: {does: [call: front]}}
+services:
+  front: {servers: 3, threads: 25, does: [logic: 6ms, call: recs], calls: {recs: {timeout: 3s, whenFailed: goOn}}}
+  recs: {servers: 2, threads: 20, cores: 2, does: [logic: 20ms]}
+faults: [{kind: grayService, service: recs, frozen: true, at: 10s, for: 39.9s}]`,
+  );
+  expect(Math.max(...series.parts.services.recs.refusedShare)).toBe(1);
+});
+
+test("A hot shard is a cause beside the burst that saturated it.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {api: {background: [{from: 0s, to: 60s, rate: 50/s}, {from: 15s, to: 45s, rate: 50/s}]}}
+requests: {api: {does: [call: tenants], timeout: 2s}}
+services: {tenants: {shards: 4, largest: 60%, threads: 10, cores: 1, does: [logic: {exponential: 22ms}]}}
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(all).toContainEqual(matching(/^Cause: the hot shard of tenants \(60 % of the users\)\./));
+});
+
+test("A change by an operator is a cause beside a fault that did a little more than half of the harm.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {home: ${steady(40, 1)}}
+requests: {home: {does: [call: front]}}
+services:
+  front: {threads: 50, does: [call: catalog], calls: {catalog: {timeout: 1s}}}
+  catalog: {threads: 50, does: [wait: 50ms]}
+actions: [{set: services.front.calls.catalog.timeout, to: 30ms, at: 5s, for: 12s}]
+faults: [{kind: grayService, service: catalog, failures: 100%, at: 35s, for: 16s}]
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(all).toContainEqual(matching(/^Cause: the change at 12:00:05 /));
+});

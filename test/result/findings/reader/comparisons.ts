@@ -320,12 +320,12 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "But with this change, most of (\\d+) runs still missed the goals? (.+)",
+    "But with this change, most of (\\d+) runs still did not meet the goals? (.+)",
     async ({ own, set, simulate }, of, list) => {
       const missed: string[] = [];
       for (let n = 2; n <= Number(of); n++) {
         const { goals = [] } = await simulate(set, { seed: `${own.seed}/${n}`, k: own.scale.k });
-        missed.push(...goals.flatMap((goal) => (isWithin(goal) ? [] : goal.id)));
+        missed.push(...goals.flatMap((goal) => (isWithin(goal) && !goal.unsettled ? [] : goal.id)));
       }
       const isMostly = (id: string) => 2 * missed.filter((one) => one === id).length >= Number(of) - 1;
       return idsIn(list).ids.every(isMostly) || `they missed ${missed}`;
