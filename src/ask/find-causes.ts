@@ -208,9 +208,8 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       rest.people(harm, name) >=
       Math.max(REPORTED_MIN * k, (harm === "late" ? 1 / 2 : OTHER_TROUBLE) * as.people(harm, name));
     // A rest of the same losses is no other trouble. But without a fault, a safeguard or a scaling rule may only have reacted to a burst.
-    const lacksTrigger =
-      suspects.some(({ sinceMs }) => sinceMs !== undefined) &&
-      !suspects.some((one) => isFault(one) || isAction(one) || isBurst(one));
+    const isTrigger = (one: Suspect) => isFault(one) || isAction(one) || isBurst(one);
+    const lacksTrigger = !suspects.some(isTrigger) && stages.flat().some(isTrigger);
     const isLost = lacksTrigger || stepsOf(result).some((step) => isMuchLeft("unanswered", step));
     const isMissed = (goal: string) =>
       rest.stateOf(goal) === "missed" && (isLost || !rest.isOf("availability", goal));

@@ -386,7 +386,7 @@ faults: [{kind: degradeCalls, from: web, to: stock, loss: 5%, at: 10s, for: 40s}
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
   expect(cures[0]?.set).toEqual([
-    "services.web.calls.stock.timeout=80ms",
+    "services.web.calls.stock.timeout=1s",
     "services.web.calls.stock.retries=1",
   ]);
 });

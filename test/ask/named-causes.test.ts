@@ -13,7 +13,7 @@ async function said(
   rate: string,
   services: string,
   { traffic = "", requests = "", more = "", goals = "", seconds = 60 } = {},
-): Promise<{ cause: string; chain: string; changes: () => Promise<string[]> }> {
+): Promise<{ cause: string; second: string; chain: string; changes: () => Promise<string[]> }> {
   const text = `
 version: 1
 name: hidden cause
@@ -32,7 +32,8 @@ budgets: [{id: answered, figure: availability, steps: [page], min: 99%}${goals}]
   const result = { ...own, reruns };
   const chain = momentsOf(result).map(({ text: of }) => plainText(of));
   const changes = async () => (await curesOfRun(own, search)).cures.map(({ set }) => set.join(" "));
-  return { cause: textsOn("why", result)[0] ?? "", chain: chain.join("; "), changes };
+  const [cause = "", second = ""] = textsOn("why", result);
+  return { cause, second, chain: chain.join("; "), changes };
 }
 
 test("A rate limit that rejects requests is the cause, not its idle servers.", async () => {
@@ -192,17 +193,18 @@ test("If threads are free, too few cores are the cause; if one shard is saturate
   web: {threads: 200, does: [call: store], calls: {store: {timeout: 1s}}}
   store: {shards: 8, largest: 50%, threads: 2, queue: 20, does: [wait: 50ms]}`,
   );
-  expect(shard.cause).toMatch(/^Cause: a saturated shard of store\. /);
+  expect(shard.cause).toMatch(/^Cause: the hot shard of store \(50 % of the users\)\. /);
   expect(shard.chain).toContain("1 of 8 shards of store is");
 });
 
-test("If autoscaling is too late, the cause is the time that new servers need to start.", async () => {
-  const { cause, chain } = await said(
+test("If autoscaling is too late, the causes are the rise of the traffic and the time that new servers need to start.", async () => {
+  const { cause, second, chain } = await said(
     "20/s}, {from: 10s, to: 60s, rate: 100/s",
     `{web: {servers: 1, threads: 10, queue: 5, does: [wait: 200ms], start: {takes: 30s},
            scaling: {min: 1, max: 9, target: 60%, by: threads, every: 5s, add: 4}}}`,
   );
-  expect(cause).toMatch(/^Cause: the 30 s that new servers of web need to start\. /);
+  expect(cause).toMatch(/^Cause: the rise to 6 times /);
+  expect(second).toMatch(/^Cause: the 30 s that new servers of web need to start\. /);
   expect(chain).toContain("Scaling rule: web starts 4 more servers");
 });
 

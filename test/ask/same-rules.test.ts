@@ -182,5 +182,5 @@ budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(result.cures).toContainEqual(
     expect.objectContaining({ set: ["services.db.maxConnections=40"], condition: "db can take as many" }),
   );
-  expect(parts(viewOf(result))?.text).toContain("all in use, so some servers got none");
+  expect(parts(viewOf(result))?.text).toContain("all were open, so some callers got no connection");
 });

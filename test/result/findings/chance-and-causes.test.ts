@@ -97,7 +97,7 @@ test("A size that meets goals only with a lucky seed is said to miss them in mos
 test("A fault whose harm is too small to prove is named with the harm at its time.", async () => {
   const all = await answerAbout(whole(HOTELS, 3), "why");
   expect(all).toContainEqual(matching(/^At the time of the fault “hrs flaky”, /));
-  expect(all).toContainEqual(matching(/, the goals “booking” and “searching” may be missed\.$/));
+  expect(all).toContainEqual(matching(/, other runs may miss the goals “booking” and “searching”\.$/));
 });
 
 test("A service that is busy all the time for half a minute has no headroom, however slowly its load rose.", async () => {

@@ -92,7 +92,7 @@ budgets: [{id: up, figure: availability, steps: [charge], min: 99%}]
 `),
     "plan",
   );
-  expect(first).toMatch(/^What would help: the switch "drop beats".* But more beat requests would have gone/);
+  expect(first).toMatch(/^What would help: the switch "drop beats".* But most beat requests would have gone/);
 });
 
 test("The published defaults of a service's health checks count as guesses.", async () => {

@@ -116,7 +116,7 @@ faults: [{kind: lockTable, service: pg, work: orders, at: 50s, for: 12s}]
 budgets: [{id: fast, figure: latency, step: list, max: 1s}]`,
     "duration",
   );
-  expect(all).toContainEqual(matching(/^Even without .+, other runs may miss the goal “fast”\.$/));
+  expect(all).toContainEqual(matching(/^Even without .+, the goal “fast” may be missed\.$/));
   expect(all).not.toContainEqual(matching(/^Even if .+ only /));
 });
 

@@ -105,7 +105,7 @@ test("the breakers of all callers of a service are one entry, from the first sto
     event(9000, "payments > cards/1"),
   ];
   const stopped = reactionsOf({ ...base, timeline }, [], "shake").filter(({ text }) =>
-    plainText(text).startsWith("Stopped"),
+    plainText(text).includes("stopped calls"),
   );
   expect(stopped.map(({ text }) => plainText(text))).toEqual(["A circuit breaker stopped calls to cards"]);
   expect(stopped[0]?.spans).toEqual([
