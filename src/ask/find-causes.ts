@@ -46,8 +46,8 @@ const FINER = 4;
 /** If there are too many suspects to try, a scale this many times as coarse selects some. */
 const COARSER = 8;
 
-/** Losses that are left without all suspects point to another trouble from this share on. */
-const OTHER_TROUBLE = 1 / 3;
+/** Harm that is left without all suspects points to another trouble from this share on. */
+const OTHER_TROUBLE = { unanswered: 1 / 3, late: 1 / 2 };
 
 /** Findings about a run with missed goals. */
 export interface Why {
@@ -205,8 +205,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     const rest = await affordableWithout([...suspects.keys()], k);
     if (rest === undefined) return false;
     const isMuchLeft = (harm: "unanswered" | "late", name?: string) =>
-      rest.people(harm, name) >=
-      Math.max(REPORTED_MIN * k, (harm === "late" ? 1 / 2 : OTHER_TROUBLE) * as.people(harm, name));
+      rest.people(harm, name) >= Math.max(REPORTED_MIN * k, OTHER_TROUBLE[harm] * as.people(harm, name));
     // A rest of the same losses is no other trouble. But without a fault, a safeguard or a scaling rule may only have reacted to a burst.
     const isTrigger = (one: Suspect) => isFault(one) || isAction(one) || isBurst(one);
     const lacksTrigger = !suspects.some(isTrigger) && stages.flat().some(isTrigger);
@@ -219,8 +218,8 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
   /** Runs without a burst that leave no losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
   async function withoutAmplifiers(scale: number): Promise<Without[]> {
     const harm = lossOf(own);
-    const lost = own.people(harm ?? "unanswered");
-    if (!own.isShort || !harm || lost < REPORTED_MIN * scale || !suspects.some(isFault)) return [];
+    if (!own.isShort || !harm || own.people(harm) < REPORTED_MIN * scale || !suspects.some(isFault))
+      return [];
     const isNew = (one: Suspect) =>
       suspects.every(({ name }) => name !== one.name) && trials.isValid(one.sets);
     const untried = (harm === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier]).flatMap((isOfKind) =>
@@ -230,10 +229,10 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     for (const suspect of untried) {
       if (!isNew(suspect)) continue;
       const outcome = await trials.runIfAffordable({ sets: suspect.sets, k: scale, seeds: 1 });
+      if (outcome === undefined) continue;
       const left = isBurst(suspect) ? LOSS_SHARES.some : LOSS_SHARES.most;
-      const savesMessages =
-        harm === "late" && (outcome?.totalOf("missing") ?? lost) < left * own.totalOf("missing");
-      if (outcome === undefined || (outcome.people(harm) > left * lost && !savesMessages)) continue;
+      const savesMessages = harm === "late" && outcome.totalOf("missing") < left * own.totalOf("missing");
+      if (outcome.people(harm) > left * own.people(harm) && !savesMessages) continue;
       found.push({ suspects: [suspects.length], outcome });
       suspects = [...suspects, suspect];
     }

@@ -51,8 +51,13 @@ export function opening(result: Result, colour: boolean): string {
 }
 
 /** Whether no experiment changes the opening. Other seeds may show that a run which meets all goals was lucky. */
-export const isOpeningFinal = (result: Result): boolean =>
-  !(result.goals?.every(({ isKept }) => isKept === true) && mayBeLuckyRun(result)) || hasPackets(result);
+export function isOpeningFinal(result: Result): boolean {
+  const { goals = [] } = result;
+  const areAllMet = goals.length > 0 && goals.every(({ isKept }) => isKept === true);
+  return hasPackets(result) || !areAllMet || !mayBeLuckyRun(result);
+}
+
+const beginsWithLuck = (result: Result): boolean => isLuckyRun(result) && !isOpeningFinal(result);
 
 /** The result on one screen. */
 export const summary = (result: Result, options: SummaryOptions): string =>
@@ -74,7 +79,7 @@ export function details(
   const isOfSearch = (kind: Finding["kind"]) => kind === "notFound" || kind === "tried";
   // Seeds that miss goals come right after the verdict.
   const texts = [
-    ...textsOf((kind) => kind === "otherSeeds" && !isLuckyRun(result)),
+    ...textsOf((kind) => kind === "otherSeeds" && !beginsWithLuck(result)),
     ...textsOf((kind) => !isOfSearch(kind) && !["certainty", "standby", "otherSeeds"].includes(kind)),
   ];
   // How sure it is mostly fits into the last line.
@@ -117,7 +122,7 @@ export function details(
 /** The findings of the opening, each in lines. */
 const openingLines = (result: Result): string[][] =>
   [
-    ...(isLuckyRun(result) ? [chanceText(result)] : []),
+    ...(beginsWithLuck(result) ? [chanceText(result)] : []),
     ...firstFindings(result, ["what"]).map((finding) => findingText(result, finding)),
   ].map((text) => wrapped(plainText(text)));
 

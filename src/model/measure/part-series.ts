@@ -90,25 +90,25 @@ export class PartRecorder {
     this.level(metric, (windowMs) => grown() / windowMs);
   }
 
-  /** Records the ratio between the increases of two totals. */
-  ratio(metric: string, totals: () => readonly [above: number, below: number]): void {
-    const meter = growthRatio(
-      () => totals()[0],
-      () => totals()[1],
-    );
-    this.level(metric, meter);
-  }
-
-  /** Records a ratio that is a share. A call may arrive in one window and be rejected in the next, which would make a share exceed 1. */
-  share(metric: string, totals: () => readonly [part: number, whole: number]): void {
+  /** Records the ratio between the increases of two totals, up to a maximum. */
+  ratio(
+    metric: string,
+    totals: () => readonly [above: number, below: number],
+    most = Number.POSITIVE_INFINITY,
+  ): void {
     const meter = growthRatio(
       () => totals()[0],
       () => totals()[1],
     );
     this.level(metric, (windowMs) => {
-      const share = meter(windowMs);
-      return share === null ? null : Math.min(1, share);
+      const ratio = meter(windowMs);
+      return ratio === null ? null : Math.min(most, ratio);
     });
+  }
+
+  /** Records a share. A call may arrive in one window and be rejected in the next, which would make the plain ratio exceed 1. */
+  share(metric: string, totals: () => readonly [part: number, whole: number]): void {
+    this.ratio(metric, totals, 1);
   }
 }
 

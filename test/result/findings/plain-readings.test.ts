@@ -22,6 +22,7 @@ budgets: [{id: up, figure: availability, min: 90%}]`);
     /^This run was lucky: the scenario misses the goal “up” in 11 of 20 runs/,
   );
   expect(summary(lucky, { colour: false }).match(/11 of 20/g)).toHaveLength(1);
+  expect(isOpeningFinal({ ...result, goals: [] })).toBe(true);
   const rare = { ...result, missedByChance: { ...result.missedByChance, runs: 10 } };
   expect(opening(rare, false)).toMatch(/^The goal was met in this run/);
 });
