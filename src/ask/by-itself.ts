@@ -4,7 +4,7 @@ import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
 import { hasRetries, mayBeLuckyRun } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
-import { firstFindings } from "../result/findings/findings.ts";
+import { findingsOf, firstFindings } from "../result/findings/findings.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
 import { isBeyond } from "../result/findings/slow-answers.ts";
 import { judgementOf } from "../result/judgement.ts";
@@ -92,7 +92,9 @@ export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Reru
 /** Tries the met goals, causes and fixes that a reader sees first with other seeds, too. */
 export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<Result> {
   const usual = OTHER_SEEDS.find(({ events }) => own.events <= events)?.seeds ?? 0;
-  const shown = firstFindings(own, ["why", "help"]).flatMap(
+  // The report shows all fixes, and after a collapse any of them may have been lucky.
+  const fixes = (hasLastingOutage(own) ? findingsOf : firstFindings)(own, ["help"]);
+  const shown = [...firstFindings(own, ["why"]), ...fixes].flatMap(
     (finding) => comparisonOf(finding)?.set.join(" ") ?? [],
   );
   const trials = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX).slice(1));

@@ -294,6 +294,10 @@ async function triedBeside(
     const helps = helpful.get(what);
     if (cures.length === 0 || helps === undefined) return what;
     const goals = missed.filter((goal) => helps.includes(goal));
+    // Beside "no fix was found", a change that helps with that goal would seem to be its fix.
+    const unsure = goals.filter((goal) => list.left.includes(goal));
+    if (unsure.length > 0)
+      return `${what} (met ${goalsText(unsure)} in a first run, but that was not confirmed)`;
     return `${what} (${goals.length > 0 ? `helps with ${goalsText(goals)}` : "reduces the harm"})`;
   });
 }

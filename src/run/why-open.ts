@@ -26,7 +26,7 @@ export function whyOpen(
       value === null
         ? ""
         : ` (otherwise it is at ${figureText(value, first.unit, budget.min ?? budget.max ?? null)})`;
-    return `“${budget.id}” is met only if users try again${once}, and the file does not set \`client.retries\``;
+    return `“${budget.id}” is met only if users try again as assumed${once}, and the file does not set \`client.retries\``;
   }
   const asks = partsBehind(budget, scenario);
   const rare = rareNeeds((result.needs ?? []).filter(({ key }) => asks === "all" || asks.has(partOf(key))));

@@ -102,7 +102,9 @@ test("If health checks took servers out, the cure is a limit on their share, or 
     lostAt: ({ services }) => (services?.web?.health.answeredBy === "others" ? 2_000 : 30_000),
   });
   expect([spared.headline, ...spared.told]).toEqual([
-    expect.stringMatching(/^What would help: health checks that a busy server of web still passes\./),
+    expect.stringMatching(
+      /^What would help: answering the health checks of web outside its request threads\./,
+    ),
     "No fix was found for the goal “core”.",
     expect.stringMatching(/^Tried: health checks that take out at most 30 % /),
   ]);

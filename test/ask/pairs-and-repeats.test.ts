@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { matching, sentencesOf } from "../result/findings/claims-of.ts";
+import { matching, resultOf, sentencesOf } from "../result/findings/claims-of.ts";
 import { answerTo, steady } from "./some-minutes.ts";
 
 const logins = `client: {retries: 0}
@@ -208,5 +208,45 @@ budgets: [{id: up, figure: availability, min: 99.99%}]`,
   );
   expect(first).toMatch(
     /^What would help: one retry for calls to api\. Then all requests would have been answered/,
+  );
+});
+
+test("Two fixes that each meet one goal are told together, even if other seeds leave a goal undecided.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic:
+  browse: {background: [{from: 0s, to: 3min, rate: 60/s}]}
+  pay: {background: [{from: 0s, to: 3min, rate: 10/s}]}
+client: {retries: 0}
+requests: {browse: {does: [call: shop/browse]}, pay: {does: [call: shop/pay]}}
+services:
+  shop: {servers: 3, threads: 30, cores: 2, does: {browse: [logic: 10ms, call: search], pay: [logic: 10ms, call: stripe]}, calls: {search: {timeout: 1s}, stripe: {timeout: 8s}}}
+  search: {servers: 3, threads: 10, cores: 2, does: [logic: {exponential: 30ms}]}
+partners: {stripe: {serviceTime: 500ms}}
+faults:
+  - {kind: grayService, name: noisy neighbour, service: search, servers: 1, slower: 10, at: 30s, for: 40s}
+  - {kind: grayPartner, name: stripe errors, partner: stripe, failures: 30%, at: 110s, for: 40s}
+budgets: [{id: browsing, figure: availability, steps: [browse], min: 99.5%}, {id: paying, figure: availability, steps: [pay], min: 99%}]`,
+  );
+  expect(all).toContainEqual(
+    matching(/^What would help: passive health checks .+, and 2 retries for calls to stripe/),
+  );
+}, 120_000);
+
+test("After a collapse, a fix that only the report shows is tried with other seeds, too.", async () => {
+  const { cures } = await resultOf(
+    `traffic:
+  search: {background: [{from: 0s, to: 3min, rate: 60/s}]}
+client: {timeout: {wifi: 5s, cellular: 5s}, retries: 2}
+requests: {search: {does: [call: edge]}}
+services:
+  edge: {servers: 2, threads: 200, cores: 2, does: [logic: 1ms, call: catalog], calls: {catalog: {timeout: 2s, retries: 2}}}
+  catalog: {servers: 3, threads: 100, cores: 2, does: [logic: 5ms, call: elastic], calls: {elastic: {timeout: 500ms, retries: 2}}}
+  elastic: {servers: 2, threads: 4, cores: 4, queue: 1000, does: [logic: {exponential: 80ms}]}
+faults: [{kind: grayService, name: merge, service: elastic, slower: 3, at: 50s, for: 15s}]`,
+    "to: 3min",
+  );
+  expect(cures).toContainEqual(
+    expect.objectContaining({ set: ["services.elastic.servers=6"], unconfirmedGoals: ["answered"] }),
   );
 });

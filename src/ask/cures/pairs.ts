@@ -64,20 +64,21 @@ const WARNED = 3;
 const SMALLER = [1.5, 2, MORE, 8];
 
 /**
- * If goals are left, tries pairs of all changes, the most promising first. Two changes may help only together, as more consumers do with a higher
+ * If no fix meets all goals, tries pairs of all changes, the most promising first. Two changes may help only together, as more consumers do with a higher
  * rate limit of the partner that they call.
  */
 export async function addBestPair(search: CureSearch): Promise<void> {
   const { trials, list } = search;
   const { own, missed, left, found } = list;
-  if (left.length === 0 || !trials.hasRunsToSpare) return;
+  const areAll = (met: readonly string[]) => missed.every((goal) => met.includes(goal));
+  if (missed.length === 0 || found.some(({ cure }) => areAll(cure.goals)) || !trials.hasRunsToSpare) return;
   // A pair that halves the harm which the best fix leaves is news, too.
   const harm = lossOf(own) ?? "unanswered";
   const bestSoFar = least([own, ...found.map(({ outcome }) => outcome)], (outcome) => outcome.people(harm));
   const isKept = keptOrSpared(() => bestSoFar);
-  const wanted = [...left, MOST_ANSWERED_GOAL];
+  const wanted = left.length === 0 ? [] : [...left, MOST_ANSWERED_GOAL];
   const goals = [...new Set([...missed, ...wanted])];
-  const isNews = (met: readonly string[]) => met.some((goal) => wanted.includes(goal));
+  const isNews = (met: readonly string[]) => areAll(met) || met.some((goal) => wanted.includes(goal));
   const run = async (...changes: Change[]) => {
     const sets = changes.map(({ set }) => set).reduce<Overrides>(mergeOverrides, []);
     return trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
@@ -111,7 +112,7 @@ export async function addBestPair(search: CureSearch): Promise<void> {
     const areBothNeeded = [a, b].every((single) => met.some((goal) => !single.met.includes(goal)));
     if (!areBothNeeded || !isNews(met)) continue;
     helping.push({ a, b, met, drawbacks });
-    if (drawbacks === 0 && missed.every((goal) => met.includes(goal))) break;
+    if (drawbacks === 0 && areAll(met)) break;
   }
   const best = least(helping, (x, y) => y.met.length - x.met.length || x.drawbacks - y.drawbacks);
   if (best === undefined) return;
@@ -125,8 +126,11 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   const first = await smallest(best.a, best.b.change);
   const second = await smallest(best.b, first);
   if (await addTogether(search, first, second, isEnough)) return;
-  // Other seeds may confirm only that the pair halves the harm.
-  await addTogether(search, best.a.change, best.b.change, (outcome) => isNews(metIn(outcome)));
+  // Other seeds may confirm only that the pair halves the harm, or may leave a goal undecided.
+  const isWorthTelling = (outcome: TrialOutcome) =>
+    isNews(metIn(outcome)) ||
+    (areAll(best.met) && missed.every((goal) => outcome.stateOf(goal) !== "missed"));
+  await addTogether(search, best.a.change, best.b.change, isWorthTelling);
 }
 
 const conditionsIn = (...changes: Change[]): number =>

@@ -51,7 +51,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
         ...(answeredBy === "threads"
           ? [
               {
-                what: `health checks that a busy server of ${name} still passes`,
+                what: `answering the health checks of ${name} outside its request threads`,
                 sets: [`${key}.answeredBy=others`],
               },
             ]

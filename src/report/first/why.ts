@@ -64,6 +64,8 @@ interface Row {
   readonly chance?: FindingOf<"remedy">["chance"];
   /** Whether a wait still grows at the end of its run, which leaves a goal without a verdict. */
   readonly isUnsettled?: boolean;
+  /** Whether a fix only leaves something out, so that the row of that cause says all about it. */
+  readonly isOnlyUndoing?: boolean;
 }
 
 /** Whether only goals show the effect of a row's change, such as one on latency. */
@@ -81,7 +83,10 @@ export function why(
   findings: readonly Finding[],
 ): Markup | null {
   const undecidedIds = (result.goals ?? []).flatMap(({ id, isKept }) => (isKept === null ? [id] : []));
-  const rows = findings.flatMap((finding) => rowOf(finding) ?? []);
+  const allRows = findings.flatMap((finding) => rowOf(finding) ?? []);
+  const rows = allRows.filter(
+    (row) => !(row.isOnlyUndoing && allRows.some((other) => other !== row && isSameRun(row, other))),
+  );
   const [first] = rows;
   if (first === undefined) return null;
   // Some rows may count only one kind of requests.
@@ -149,7 +154,7 @@ ${tableMarkup({
         ? html`<span class="by-goals">${sentence(capitaliseSentence([{ name: verdictText("remedy", row.comparison, row.goals, row.missed) }]), TEXT_MAX)}</span>`
         : cell(row.comparison),
       // A fix may undo a cause. Their rows are then the same run, which has more seeds as a fix.
-      ...(missed.value > 0 ? [stillMissed(rows.findLast((other) => isSameRun(row, other)) ?? row)] : []),
+      ...(missed.value > 0 ? [stillMissed(allRows.findLast((other) => isSameRun(row, other)) ?? row)] : []),
     ]),
   ],
   marks: [
@@ -215,6 +220,10 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             broken: finding.broken,
             chance: finding.chance,
             isUnsettled: finding.unsettled !== undefined,
+            isOnlyUndoing:
+              finding.changed.set.every((set) => set.endsWith(".off=true")) &&
+              finding.condition === undefined &&
+              conditionsText(result, finding).length === 0,
           },
         };
       default:

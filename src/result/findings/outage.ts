@@ -263,9 +263,10 @@ function mostAffected(
  */
 export function timesOf(result: Result, steps: readonly Step[], others: readonly Step[] = []) {
   const [lostByWindow, answers] = endsByWindow(result, steps);
-  const all = inTwoOutages(spellsOf(lostByWindow, answers)).map(
-    ([from, to], i, spells): Spell => [startOfStall(result, steps, from, spells[i - 1]?.[1] ?? 0), to],
-  );
+  const all = inTwoOutages(spellsOf(lostByWindow, answers)).map(([from, to], i, spells): Spell => {
+    const earliest = spells[i - 1]?.[1] ?? 0;
+    return [startOfStall(result, steps, startOfLosses(result, steps, [from, to], earliest), earliest), to];
+  });
   const isOnAndOff = all.length > SPELLS_MAX;
   const [[from], [, to]] = [all[0], all.at(-1)] as [Spell, Spell];
   const start = (window: number) => startOf(result, "stepWindowMs", window);
@@ -279,7 +280,11 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       STILL_BAD * lostShare(result, all.slice(-1), steps).value;
   // A rare kind of requests may have its last one some seconds before the end.
   const isNeverBack = start(to).value >= trafficEnd.value - REST_MS / 4 && sum(answers.slice(to - 1)) === 0;
-  const isOpenEnded = to === lostByWindow.length || to > last || isLostAtLast || isStillBad() || isNeverBack;
+  // The series also ends early if the traffic stops before the run does.
+  const isAtEnd =
+    to === lostByWindow.length &&
+    (start(to).value >= trafficEnd.value - LAST_MS || steps.some((step) => result.totals[step].inFlight > 0));
+  const isOpenEnded = isAtEnd || to > last || isLostAtLast || isStillBad() || isNeverBack;
   const [lastBegins] = all.at(-1) as Spell;
   /** Requests that waited through an outage were answered after it, and count, too. */
   const toldShare = (some: readonly Spell[], kinds: readonly Step[]) => {
@@ -329,6 +334,19 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: toldShare([spell], kinds) };
     }),
   };
+}
+
+/** An outage may take some seconds to reach its usual share of losses. Somebody on call looks for its first second in the logs. */
+function startOfLosses(result: Result, steps: readonly Step[], spell: Spell, earliest: number): number {
+  const least = STILL_BAD * lostShare(result, [spell], steps).value;
+  let [first] = spell;
+  while (
+    !hasPackets(result) &&
+    first > earliest &&
+    lostShare(result, [[first - 1, first]], steps).value >= least
+  )
+    first--;
+  return first;
 }
 
 /** A shorter time without answers before the first failure is not told [ms]. */

@@ -151,3 +151,36 @@ faults: [{kind: grayService, service: catalog, failures: 100%, at: 35s, for: 16s
 budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(all).toContainEqual(matching(/^Cause: the change at 12:00:05 /));
 });
+
+test("An outage begins with its first bad second, even if it gets worse after that.", async () => {
+  const [first] = await sentencesOf(`client: {retries: 0}
+traffic: {get: ${steady(200, 1)}}
+requests: {get: {does: [call: maps]}}
+partners: {maps: {serviceTime: 5ms}}
+faults:
+  - {kind: grayPartner, partner: maps, failures: 25%, at: 10s, for: 4s}
+  - {kind: grayPartner, partner: maps, failures: 60%, at: 14s, for: 30s}`);
+  expect(first).toMatch(/^From 12:00:10 to 12:00:44, /);
+});
+
+test("A burst of a rare kind of requests is not told as their return, nor as lasting to the end if the traffic stops before.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {export: {background: [{from: 0s, to: 8s, rate: 0.5/s}, {from: 30s, to: 50s, rate: 20/s}]}}
+requests: {export: {does: [call: app], timeout: 1s}}
+services: {app: {threads: 2, does: [wait: 500ms]}}`);
+  expect(all[0]).toMatch(/^From 12:00:31 to 12:00:51, /);
+  expect(all).toContainEqual(matching(/^12:00:30 Far more export requests arrive/));
+});
+
+test("A change by an operator has one row in the report, although leaving it out is also the fix.", async () => {
+  const result = await resultOf(`client: {retries: 0}
+traffic: {get: ${steady(40, 1)}}
+requests: {get: {does: [call: front]}}
+services:
+  front: {threads: 50, does: [call: catalog], calls: {catalog: {timeout: 1s}}}
+  catalog: {threads: 50, does: [wait: 50ms]}
+actions: [{set: services.front.calls.catalog.timeout, to: 30ms, at: 5s, for: 12s}]`);
+  expect(result.cures).toContainEqual(expect.objectContaining({ set: ["actions.0.off=true"] }));
+  const [section = ""] = /<section id="why".+?<\/section>/s.exec(renderReport(result)) ?? [];
+  expect(textOf(section).match(/the change at 12:00:05/g)).toHaveLength(1);
+});

@@ -52,8 +52,11 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
     if (before === undefined || now === undefined) return [];
     const many = requestNoun(result, step);
     const hasBegun = windows.slice(0, w).some(({ offered }) => offered > 0);
+    // A rare kind of requests has empty windows without ever being away.
+    const isSurge =
+      hasBegun && windows.slice(0, w).every(({ offered }) => SURGE_MIN * offered <= now.offered);
     const text =
-      before.offered === 0
+      before.offered === 0 && !isSurge
         ? msg`${many} ${hasBegun ? "come back" : "begin"}`
         : msg`far more ${many} arrive than ten seconds before`;
     const rush = scenarioList(result, "traffic", step, "rounds").find(
