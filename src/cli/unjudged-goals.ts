@@ -1,7 +1,5 @@
 import { whyNoQuantile } from "../scenario/budgets/unknown-spread.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
-import { estimateLoad } from "../scenario/flow/flow.ts";
-import { notesOnWalletBudgets } from "../scenario/notes/notes-on-wallet-budgets.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -13,6 +11,8 @@ export async function noteUnjudgedGoals(scenario: AnyScenario, { stderr }: Termi
     const why = whyNoQuantile(budget, architecture);
     if (why !== undefined) await stderr.write(`Note: left out ${budget.id}: ${why}\n`);
   }
+  const { estimateLoad } = await import("../scenario/flow/flow.ts");
+  const { notesOnWalletBudgets } = await import("../scenario/notes/notes-on-wallet-budgets.ts");
   for (const note of notesOnWalletBudgets(architecture, estimateLoad(architecture)))
     await stderr.write(`Note: ${note}\n`);
 }
