@@ -28,24 +28,36 @@ budgets: [{id: up, figure: availability, min: 90%}]`);
 });
 
 test("Requests that found no server, and were not sent again, are told as unanswered.", async () => {
-  const { incidents } = await resultOf(`client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
-regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
-traffic: {get: ${steady(50, 1)}}
-requests: {get: {does: [call: api]}}
-services: {api: {servers: 9, threads: 32, does: [logic: 20ms], health: {passive: {failures: 3}}}}
-faults: [{kind: loseIdc, idc: b, at: 20s, for: 20s}]`);
+  const { incidents } = await resultOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+regions: [{id: eu, users: 100%, campuses: [az-a, az-b, az-c]}]
+traffic: {get: ${steady(200)}, put: ${steady(20)}}
+requests: {get: {does: [call: api/get]}, put: {does: [call: api/put]}}
+services:
+  api:
+    servers: 9
+    threads: 32
+    cores: 1
+    does: {get: [logic: {exponential: 20ms}, read: 1], put: [logic: 25ms, write: 1]}
+    health: {passive: {failures: 3}}
+faults: [{kind: loseIdc, idc: az-b, at: 60s, for: 60s}]`,
+    "to: 3min",
+  );
   expect(incidents).toMatchObject([{ harm: { kind: "unanswered" } }]);
 });
 
 test("A cause of unanswered requests says that it also decides the only goal, if that is on latency.", async () => {
-  const all = await sentencesOf(`client: {retries: 0}
-traffic: {page: ${steady(45, 1)}}
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic: {page: ${steady(45)}}
 requests: {page: {does: [call: web]}}
 services: {web: {servers: 4, threads: none, cores: 500m, does: [logic: {lognormal: {median: 28ms, p99: 150ms}}]}}
-faults: [{kind: loseServers, service: web, servers: 1, at: 10s, for: 45s}]
-budgets: [{id: fast, figure: latency, step: page, quantile: 95%, clock: service, max: 700ms}]`);
+faults: [{kind: loseServers, service: web, servers: 1, at: 60s, for: 60s}]
+budgets: [{id: fast, figure: latency, step: page, quantile: 95%, clock: service, max: 700ms}]`,
+    "to: 3min",
+  );
   expect(all).toContainEqual(
-    matching(/^Cause: .+ all requests would have been answered\. This would have met the goal “fast”/),
+    matching(/^Cause: .+ all requests would have been answered\. This would have met the goal “fast”\./),
   );
 });
 
