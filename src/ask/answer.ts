@@ -53,7 +53,7 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   };
 }
 
-/** The same experiment, as `--seed` would set it up. */
+/** The experiment with another first seed, from which its other seeds derive as with `--seed`. */
 const withSeed = (asked: Experiment, seed: string): Experiment => ({
   ...asked,
   trials: asked.trials.on([], seedsOf(seed, SEEDS_MAX)),

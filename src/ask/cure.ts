@@ -3,7 +3,6 @@ import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { goalsText } from "../result/findings/verdict-text.ts";
 import { plainText } from "../result/message.ts";
-import { pathOf } from "../result/override-path.ts";
 import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { sizesText } from "../result/sizes-text.ts";
@@ -18,13 +17,14 @@ import { CureList, type CureSearch, type Found } from "./cures/cure-list.ts";
 import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
 import { findSizes } from "./cures/find-sizes.ts";
-import { addBestPair, addCheaper, addTogether, type Change, sharesKey, wordsOf } from "./cures/pairs.ts";
+import { addBestPair, addCheaper, addTogether, type Change, wordsOf } from "./cures/pairs.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { standbyAdvice } from "./cures/standby.ts";
 import { undecidedIn } from "./doubts.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
+import { shareKey } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, riskyFindings, type Settings, settings } from "./setting-ranges.ts";
@@ -89,7 +89,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
     // A retry that is advised for a part's errors must not be advised against as well.
     ...riskyFindings(
-      risky.filter(({ set }) => !shown.some(({ cure }) => cure.set.map(pathOf).includes(pathOf(set)))),
+      risky.filter(({ set }) => !shown.some(({ cure }) => shareKey(cure.set, [set]))),
       left,
     ),
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
@@ -368,7 +368,7 @@ async function addFor(search: CureSearch, first: Change, left: readonly string[]
     cures.filter(({ cure }) => cure.goals.some(isLeft)),
     ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),
   );
-  if (second === undefined || sharesKey(first, second.cure)) return;
+  if (second === undefined || shareKey(first.set, second.cure.set)) return;
   // The first change may be needless then, and do harm of its own.
   const { own, missed } = list;
   const alone = await trials.runIfAffordable({
@@ -383,8 +383,7 @@ async function addFor(search: CureSearch, first: Change, left: readonly string[]
 
 /** If no change meets all missed goals, but two share them, tries both together. */
 async function addBoth(search: CureSearch, isOnTop: boolean): Promise<void> {
-  const { found, missed } = search.list;
-  const areAll = (goals: readonly string[]) => missed.every((goal) => goals.includes(goal));
+  const { found, missed, areAll } = search.list;
   const cures = found.map(({ cure }) => cure).filter(({ condition }) => condition === undefined);
   if (cures.some(({ goals }) => areAll(goals))) return;
   // Together, two changes may also meet a goal that one of them meets only with some seeds.

@@ -14,3 +14,7 @@ export function mergeOverrides(before: Overrides, more: Overrides): string[] {
     (set, i) => !all.slice(i + 1).some((later) => `${pathOf(set)}.`.startsWith(`${pathOf(later)}.`)),
   );
 }
+
+/** Whether two changes set the same key. */
+export const shareKey = (first: Overrides, second: Overrides): boolean =>
+  first.some((set) => second.some((other) => pathOf(set) === pathOf(other)));

@@ -87,6 +87,9 @@ export class CureList {
     return this.missed.filter((goal) => this.unmet.includes(goal));
   }
 
+  /** Whether these goals include all missed goals. */
+  readonly areAll = (goals: readonly string[]): boolean => this.missed.every((goal) => goals.includes(goal));
+
   /** Whether fewer unanswered requests are worth telling without a met goal. They are not if only goals of other kinds are missed. */
   get isAboutLosses(): boolean {
     const { own, missed } = this;

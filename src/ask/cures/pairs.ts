@@ -1,13 +1,12 @@
 import { least, sort, sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
 import { plainText } from "../../result/message.ts";
-import { pathOf } from "../../result/override-path.ts";
 import { sizesText } from "../../result/sizes-text.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
 import { resizeOverrides } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, type Overrides } from "../overrides.ts";
+import { mergeOverrides, type Overrides, shareKey } from "../overrides.ts";
 import { changesText } from "../setting-changes/fixes.ts";
 import { isRegression } from "../setting-changes/regression.ts";
 import { advisedAmount, type Lever, MORE, MOST, Sizing } from "../sizing.ts";
@@ -20,10 +19,6 @@ export type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" |
 export const wordsOf = ({ what, more }: Pick<Cure, "what" | "more">): string =>
   what ?? plainText(sizesText(more));
 
-/** A second change of the same key would need other words. */
-export const sharesKey = (first: Change, second: Change): boolean =>
-  second.set.some((set) => first.set.some((other) => pathOf(set) === pathOf(other)));
-
 /** Adds two changes as one, if the goals that they meet together are worth it. */
 export async function addTogether(
   search: CureSearch,
@@ -32,7 +27,8 @@ export async function addTogether(
   isWorthIt: (outcome: TrialOutcome) => boolean,
 ): Promise<boolean> {
   const { trials, list, coarse, isQuick } = search;
-  if (sharesKey(first, second)) return false;
+  // A second change of the same key would need other words.
+  if (shareKey(first.set, second.set)) return false;
   const sets = mergeOverrides(first.set, second.set);
   if (!trials.isValid(sets)) return false;
   const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;
@@ -59,9 +55,9 @@ export async function addTogether(
 /** Maximum number of pairs that are tried if runs are quick, and otherwise. */
 const [PAIRS_MAX, SLOW_PAIRS_MAX] = [40, 20];
 /** A pair whose run has a warning is worse than one with two conditions. */
-const WARNED = 3;
+const WARNING_WEIGHT = 3;
 /** Factors on a size that are tried once a pair has been found. */
-const SMALLER = [1.5, 2, MORE, 8];
+const SMALLER_FACTORS = [1.5, 2, MORE, 8];
 
 /**
  * If no fix meets all goals, tries pairs of all changes, the most promising first. Two changes may help only together, as more consumers do with a higher
@@ -69,16 +65,15 @@ const SMALLER = [1.5, 2, MORE, 8];
  */
 export async function addBestPair(search: CureSearch): Promise<void> {
   const { trials, list } = search;
-  const { own, missed, left, found } = list;
-  const areAll = (met: readonly string[]) => missed.every((goal) => met.includes(goal));
+  const { own, missed, left, found, areAll } = list;
   if (missed.length === 0 || found.some(({ cure }) => areAll(cure.goals)) || !trials.hasRunsToSpare) return;
-  // A pair that halves the harm which the best fix leaves is news, too.
+  // A pair that halves the harm which the best fix leaves is an improvement, too.
   const harm = lossOf(own) ?? "unanswered";
   const bestSoFar = least([own, ...found.map(({ outcome }) => outcome)], (outcome) => outcome.people(harm));
   const isKept = keptOrSpared(() => bestSoFar);
   const wanted = left.length === 0 ? [] : [...left, MOST_ANSWERED_GOAL];
   const goals = [...new Set([...missed, ...wanted])];
-  const isNews = (met: readonly string[]) => areAll(met) || met.some((goal) => wanted.includes(goal));
+  const isImprovement = (met: readonly string[]) => areAll(met) || met.some((goal) => wanted.includes(goal));
   const run = async (...changes: Change[]) => {
     const sets = changes.map(({ set }) => set).reduce<Overrides>(mergeOverrides, []);
     return trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
@@ -97,7 +92,7 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   }
   const pairs = singles
     .flatMap((a, i) => singles.slice(i + 1).map((b) => ({ a, b })))
-    .filter(({ a, b }) => !sharesKey(a.change, b.change));
+    .filter(({ a, b }) => !shareKey(a.change.set, b.change.set));
   // The best change is tried with all others, then the second best. Alone, a change may do nothing because of the other trouble.
   const promising = sort(
     pairs,
@@ -108,9 +103,9 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   for (const { a, b } of promising.slice(0, own.isQuick ? PAIRS_MAX : SLOW_PAIRS_MAX)) {
     const outcome = await run(a.change, b.change);
     const met = metIn(outcome);
-    const drawbacks = conditionsIn(a.change, b.change) + (outcome?.caveat === undefined ? 0 : WARNED);
+    const drawbacks = conditionsIn(a.change, b.change) + (outcome?.caveat === undefined ? 0 : WARNING_WEIGHT);
     const areBothNeeded = [a, b].every((single) => met.some((goal) => !single.met.includes(goal)));
-    if (!areBothNeeded || !isNews(met)) continue;
+    if (!areBothNeeded || !isImprovement(met)) continue;
     helping.push({ a, b, met, drawbacks });
     if (drawbacks === 0 && areAll(met)) break;
   }
@@ -128,7 +123,7 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   if (await addTogether(search, first, second, isEnough)) return;
   // Other seeds may confirm only that the pair halves the harm, or may leave a goal undecided.
   const isWorthTelling = (outcome: TrialOutcome) =>
-    isNews(metIn(outcome)) ||
+    isImprovement(metIn(outcome)) ||
     (areAll(best.met) && missed.every((goal) => outcome.stateOf(goal) !== "missed"));
   await addTogether(search, best.a.change, best.b.change, isWorthTelling);
 }
@@ -148,7 +143,7 @@ function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
   const enlarged = (lever: Lever, factor: number): Change => ({
     ...size.recordOf(
       { levers: [lever], factor },
-      SMALLER.findLast((less) => less < factor),
+      SMALLER_FACTORS.findLast((less) => less < factor),
     ),
     set: [...size.setsOf([lever], factor)],
   });
@@ -161,7 +156,7 @@ function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
     ...list.lacking.flatMap((lever) =>
       (advisedAmount(lever, MOST) > advisedAmount(lever, MORE) ? [MORE, MOST] : [MORE]).map((factor) => ({
         change: enlarged(lever, factor),
-        smaller: SMALLER.filter((less) => less < factor).map((less) => enlarged(lever, less)),
+        smaller: SMALLER_FACTORS.filter((less) => less < factor).map((less) => enlarged(lever, less)),
       })),
     ),
   ];
@@ -173,7 +168,7 @@ const SETTINGS_MAX = 2;
 /** If only more servers meet all goals, a setting that is no fix alone may save some of them. */
 export async function addCheaper(search: CureSearch): Promise<void> {
   const { trials, scenario, list } = search;
-  const areAll = (goals: readonly string[]) => list.missed.every((goal) => goals.includes(goal));
+  const { areAll } = list;
   const [only, other] = list.found.filter(({ cure }) => cure.condition === undefined && areAll(cure.goals));
   const [lever, second] = only?.way?.levers ?? [];
   if (!lever?.key.endsWith(".servers") || other || second || list.missed.length === 0) return;

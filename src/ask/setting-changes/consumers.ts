@@ -1,4 +1,4 @@
-import { hasVisibleCopies } from "../../result/late-messages.ts";
+import { hasRedeliveries } from "../../result/late-messages.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
@@ -58,7 +58,7 @@ const VISIBILITY_FACTOR = 4;
 /** Queues that delivered messages again, perhaps because their handling outlasted the visibility time-out [ms]. Recognised copies take time, too. */
 export const shortVisibility = ({ queues }: Scenario, result: Result): { queue: string; ms: number }[] =>
   [...queuesByName(queues)].flatMap(([queue, { visibilityTimeout: ms }]) =>
-    ms === undefined || !hasVisibleCopies(result, queue) ? [] : { queue, ms },
+    ms === undefined || !hasRedeliveries(result, queue) ? [] : { queue, ms },
   );
 
 /** For queues that delivered messages again: a longer visibility time-out, and consumers that recognise a message. */

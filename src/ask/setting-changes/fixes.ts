@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { pathOf } from "../../result/override-path.ts";
 import { fewest } from "../causes.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, type Overrides } from "../overrides.ts";
+import { mergeOverrides, type Overrides, shareKey } from "../overrides.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
 import type { SettingChange } from "./change.ts";
@@ -89,14 +89,14 @@ export async function settingFixes(
       2 * outcome.totalOf("missing") < as.totalOf("missing") ? [...kept, MOST_ANSWERED_GOAL] : kept;
     if (!isWorse) partial.push({ ...change, helps, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
-    if (isHarmless && !harmless.some((other) => sharesPath(other, change))) harmless.push(change);
+    if (isHarmless && !harmless.some((other) => shareKey(other.sets, change.sets))) harmless.push(change);
     if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
   }
   const isNearlyEnough = ways.some(
     (way) => conditionsOf(way).length === 0 && (way.lost ?? 0) <= NEARLY * as.people("unanswered"),
   );
   const withMixed = [...harmless, ...mixed].filter(
-    (change, i, some) => !some.slice(0, i).some((other) => sharesPath(other, change)),
+    (change, i, some) => !some.slice(0, i).some((other) => shareKey(other.sets, change.sets)),
   );
   for (const some of withMixed.length > harmless.length ? [harmless, withMixed] : [harmless]) {
     const left = goals.filter((goal) => !ways.some((way) => way.goals.includes(goal)));
@@ -144,9 +144,6 @@ export function changesText(changes: readonly Pick<SettingChange, "what">[]): st
   const each = changes.flatMap(({ what }) => what.split(/, and |; (?:and )?/));
   return each.length < 3 ? each.join(", and ") : `${each.slice(0, -1).join("; ")}; and ${each.at(-1)}`;
 }
-
-const sharesPath = (one: SettingChange, other: SettingChange): boolean =>
-  one.sets.some((set) => other.sets.map(pathOf).includes(pathOf(set)));
 
 /** Whether another value of the same settings changes less and has the same effect. */
 const isMilder = (one: SettingFix, other: SettingFix): boolean =>

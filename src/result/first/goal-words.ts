@@ -7,7 +7,7 @@ import {
   roughFigureText,
 } from "../figure-text.ts";
 import { budgetFigure } from "../figures/budget-figures.ts";
-import { hasVisibleCopies } from "../late-messages.ts";
+import { hasRedeliveries } from "../late-messages.ts";
 import { listText } from "../listed.ts";
 import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../loss-windows.ts";
 import { type FormattedNumber, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
@@ -427,7 +427,7 @@ const queueWord = ({ result, budget }: GoalContext, key: string): Sentence => [
 /** Whether a goal on the age of messages may be missed by copies alone, although no message is late. */
 export const countsCopies = (result: Result, goal: Goal): boolean =>
   figureOfGoal(result, goal) === "queueAge" &&
-  hasVisibleCopies(result, textMember(budgetOf(result, goal) ?? {}, "queue"));
+  hasRedeliveries(result, textMember(budgetOf(result, goal) ?? {}, "queue"));
 
 export const COPIES_COUNT =
   "That goal also counts copies that are delivered again after the visibility time-out.";
