@@ -124,7 +124,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     if (cure.caveat === undefined && !cure.closeGoals?.length && !first?.mayBeLucky) return found;
     const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));
     const kept = own.goals?.flatMap(({ id, isKept }) => (isKept === true ? id : [])) ?? [];
-    return (await withUnluckySeed(all, found, kept, 1 + seedsForChance(own)))?.cure ?? found;
+    return (await withUnluckySeed(all, found, { kept }, 1 + seedsForChance(own)))?.cure ?? found;
   };
   const cures = own.cures && (await Promise.all(own.cures.map(confirmed)));
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };

@@ -1,10 +1,11 @@
-import { groups, mean } from "d3-array";
+import { groups, mean, median, sum } from "d3-array";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Cure } from "../result/cures.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
 import { warningText } from "../result/findings/caveat.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { capitalised } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -67,14 +68,15 @@ export async function withManySeeds(
 }
 
 /**
- * Tries a fix with many seeds. Returns its record without the goals that some seed misses, and all runs; undefined if no seed misses one.
+ * Tries a fix with many seeds. Returns its record without the goals that some seed misses, and all runs; undefined if they show nothing new.
  *
  * @param kept goals that are met without the fix
+ * @param undecided goals that the fix neither meets nor clearly misses so far
  */
 export async function withUnluckySeed(
   trials: Trials,
   cure: Cure,
-  kept: readonly string[],
+  { kept, undecided = [] }: { readonly kept: readonly string[]; readonly undecided?: readonly string[] },
   seeds = SEEDS_MAX,
 ): Promise<{ readonly cure: Cure; readonly outcome: TrialOutcome } | undefined> {
   const { k } = trials.setup.window;
@@ -83,7 +85,7 @@ export async function withUnluckySeed(
   // Readers of a run do not know the default goal, so a narrow miss of it is no news.
   const added = addedGoals(trials.scenarioAt([]) as Scenario).map(({ id }) => id);
   const narrow = closeGoals.filter((goal) => !added.includes(goal));
-  const wanted = [...new Set([...cure.goals, ...narrow, ...unconfirmedGoals])];
+  const wanted = [...new Set([...cure.goals, ...narrow, ...unconfirmedGoals, ...undecided])];
   const stillKept = kept.filter((goal) => !cure.missed?.includes(goal));
   if (outcome === undefined) return undefined;
   const { replications: runs } = outcome;
@@ -91,11 +93,13 @@ export async function withUnluckySeed(
   const missedShare = (goal: string) =>
     mean(runs, (_, run) => Number(outcome.goalsMissedIn(run).includes(goal))) ?? 0;
   const mostly = wanted.filter((goal) => missedShare(goal) > 1 / 2);
-  const often = narrow.filter((goal) => missedShare(goal) >= OFTEN);
+  const often = [...narrow.filter((goal) => missedShare(goal) >= OFTEN), ...undecided];
   const rest = [...new Set([...wanted, ...stillKept])].filter((goal) => !mostly.includes(goal));
   const missedByChance = missedByChanceIn(outcome, rest, often);
   const goals = [...mostly, ...(missedByChance?.goals ?? [])];
-  if (goals.length === 0) return undefined;
+  const neverMissed = undecided.filter((goal) => missedShare(goal) === 0);
+  const likely = neverMissed.length > 0 && { closeGoals: [...new Set([...closeGoals, ...neverMissed])] };
+  if (goals.length === 0) return likely ? { outcome, cure: { ...cure, ...likely } } : undefined;
   // Each goal needs a seed with which a reader can see it missed.
   const unlucky = [
     ...new Set(goals.flatMap((goal) => missedByChanceIn(outcome, [goal], often)?.seed ?? [])),
@@ -107,10 +111,16 @@ export async function withUnluckySeed(
       unchanged,
       goals.filter((goal) => stillKept.includes(goal)),
     )?.goals;
+  const usuallyUnanswered = Math.round(
+    median(outcome.peopleBySeed, ({ unanswered }) => sum(Object.values(unanswered))) ?? 0,
+  );
+  const isLucky = mostly.length > 0 && usuallyUnanswered >= 2 * cure.unanswered + REPORTED_MIN * k;
   return {
     outcome,
     cure: {
       ...cure,
+      ...likely,
+      ...(isLucky && { usuallyUnanswered }),
       ...(mostly.length > 0 && { mostlyMissed: { goals: mostly, of: runs.length } }),
       ...(missedByChance && { missedByChance }),
       ...(alsoUnchanged && { alsoUnchanged }),

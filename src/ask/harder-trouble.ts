@@ -1,9 +1,10 @@
 import { isActiveFault } from "../scenario/names.ts";
 import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
-import type { Scenario } from "../scenario/scenario.ts";
+import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import { duration, rate } from "../scenario/units/unit.ts";
 import type { Overrides } from "./overrides.ts";
-import { segmentOf } from "./suspects.ts";
+import { shorterTimeoutsIn } from "./setting-changes/generous-timeouts.ts";
+import { segmentOf, withoutFaults } from "./suspects.ts";
 
 /** Factor on the duration of a harder trouble. */
 export const LONGER = 1.5;
@@ -35,6 +36,27 @@ function harderFaults(scenario: Scenario): HarderTrouble | undefined {
   });
   const isLonger = sets.some((set) => set.includes(".for="));
   return sets.length === 0 ? undefined : { sets, longer: isLonger ? LONGER : 1 };
+}
+
+/** Slowdowns of the parts whose time-outs a change shortens, each in place of all faults. No slowdown if the scenario has no fault. */
+export function slowdowns(scenario: Scenario, changed: AnyScenario): { when: string; sets: Overrides }[] {
+  const place = scenario.faults.findIndex(isActiveFault);
+  const first = scenario.faults[place];
+  if (first === undefined) return [];
+  // Budgets may refer to the fault by its name or its kind.
+  const name = JSON.stringify(first.name ?? first.kind);
+  const time = `at: ${duration.print(first.at)}${first.for === undefined ? "" : `, for: ${duration.print(first.for)}`}`;
+  return [...new Set(shorterTimeoutsIn(scenario, changed).map(({ to }) => to))].map((to) => {
+    const part =
+      scenario.partners?.[to] === undefined ? `grayService, service: ${to}` : `grayPartner, partner: ${to}`;
+    return {
+      when: `${to} gets four times as slow`,
+      sets: [
+        ...withoutFaults(scenario, [first]),
+        `faults.${place}={kind: ${part}, name: ${name}, slower: 4, ${time}}`,
+      ],
+    };
+  });
 }
 
 function longerRushes({ traffic, run }: Scenario): HarderTrouble | undefined {

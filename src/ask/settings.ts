@@ -5,7 +5,7 @@ import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts
 import { cure, remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
 import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
-import { stressTested } from "./cures/rank.ts";
+import { inOtherTroubles, withManyRuns } from "./cures/stress-tests.ts";
 import { rejectionOf } from "./setting-changes/regression.ts";
 import { isRetry, riskyFindings, settings } from "./setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "./setting-words.ts";
@@ -16,23 +16,20 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, screen, ranges, risky, free } = await settings(trials, scenario);
   const result = await trials.result();
   const missed = own.goalsThatAre("missed");
+  const search = { trials, scenario };
   const better: Found[] = [];
   const rejected: string[] = [];
   for (const range of ranges) {
     if (range.better === undefined) continue;
     const { outcome, sets } = range.better;
-    const isHarmful = await harmsQuietDay({ trials, scenario }, sets, screen.k);
+    const isHarmful = await harmsQuietDay(search, sets, screen.k);
     const rejection = isHarmful ? HARMFUL_OTHERWISE : rejectionOf(own, outcome);
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
-    if (rejection === undefined)
-      better.push(
-        await stressTested({ trials, scenario }, own, {
-          cure: cureRecord(result, own, outcome, { ...tunedChange(scenario, range), goals }),
-          outcome,
-          place: Number(range.isSwitchedOff === true),
-        }),
-      );
-    else rejected.push(`${betterValueText(range)} (${rejection})`);
+    if (rejection === undefined) {
+      const cure = cureRecord(result, own, outcome, { ...tunedChange(scenario, range), goals });
+      const found = { cure, outcome, place: Number(range.isSwitchedOff === true) };
+      better.push(await inOtherTroubles(search, own, await withManyRuns(search, own, found)));
+    } else rejected.push(`${betterValueText(range)} (${rejection})`);
   }
   const unmetBy = (cures: readonly Found[], goals: readonly string[] = missed) =>
     goals.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));

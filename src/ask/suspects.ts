@@ -27,9 +27,11 @@ import { shortVisibility } from "./setting-changes/consumers.ts";
 import { servicesWithCpuLimit } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
+import { standbysOf } from "./setting-changes/partners.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
 import { cappedServices, idleScalingRules, partsScaled } from "./setting-changes/scaling-and-health.ts";
 import { shortQueues } from "./setting-changes/short-queues.ts";
+import { partsHit } from "./setting-changes/trouble.ts";
 import { slowReturnMs } from "./slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */
@@ -139,8 +141,10 @@ export function partsUnderSuspicion(
         ? lever.what
         : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
     const limits = exceeded.map((to) => roomyLimit(scenario, to));
-    // A standby, or the consumers of a backlog, may reach a partner's rate limit only in a fault.
-    const isAmplifier = lever.key === `partners.${lever.name}.limit`;
+    // A standby may be too small, and a rate limit too low, only in a fault.
+    const isAmplifier =
+      [`partners.${lever.name}.limit`, `services.${lever.name}.overload.rate`].includes(lever.key) ||
+      [...partsHit(scenario)].some((part) => standbysOf(scenario, part).includes(lever.name ?? ""));
     return [{ ...suspectOf(name, [...sets, ...limits]), isMore: true, isAmplifier }];
   });
 }

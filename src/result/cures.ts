@@ -35,6 +35,8 @@ export const cureSchema = z.strictObject({
   probablyMissed: z.array(z.string()).optional(),
   /** The unconfirmed goals that are beyond their limits in most of many runs, and the number of all these runs. */
   mostlyMissed: z.strictObject({ goals: z.array(z.string()), of: z.number() }).optional(),
+  /** The median number of unanswered requests in these runs, if the run's own seed has far fewer. */
+  usuallyUnanswered: z.number().nonnegative().optional(),
   /** The goals that fewer of these runs miss. */
   missedByChance: missedByChanceSchema.optional(),
   /** Ids of goals in `missedByChance` that this run meets, and that the unchanged system misses with an unlucky seed, too. */
@@ -76,6 +78,15 @@ export const cureSchema = z.strictObject({
   refuses: z.array(z.string()).optional(),
   /** Whether it loses more requests in each minute of a longer trouble, or of one with longer delays. */
   fitsOnlyThis: z.boolean().optional(),
+  /** Another trouble in which it loses clearly more requests than the unchanged system: its words after "if", its overrides, and both counts. */
+  backfires: z
+    .strictObject({
+      when: z.string(),
+      set: z.array(z.string()),
+      before: z.number().nonnegative(),
+      after: z.number().nonnegative(),
+    })
+    .optional(),
   /** If no change helps: the parts that failed as a whole, of which a standby is needed. */
   standby: z.string().optional(),
   /** Increased sizes, which help only together. */

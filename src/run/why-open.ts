@@ -23,10 +23,8 @@ export function whyOpen(
   if (first !== undefined && !isKeptWell(budget, first)) {
     const value = comparedValue(budget, first);
     const once =
-      value === null
-        ? ""
-        : ` (otherwise it is at ${figureText(value, first.unit, budget.min ?? budget.max ?? null)})`;
-    return `“${budget.id}” is met only if users try again as assumed${once}, and the file does not set \`client.retries\``;
+      value === null ? "" : ` (${figureText(value, first.unit, budget.min ?? budget.max ?? null)})`;
+    return `“${budget.id}” is met if users retry, and missed if they do not${once}. The file does not set \`client.retries\`, so retries were assumed`;
   }
   const asks = partsBehind(budget, scenario);
   const rare = rareNeeds((result.needs ?? []).filter(({ key }) => asks === "all" || asks.has(partOf(key))));

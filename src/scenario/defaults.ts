@@ -3,6 +3,7 @@ import { impliedLag } from "./allowed-lag.ts";
 import {
   childOf,
   isWritten,
+  keysOf,
   type LocatedMap,
   type LocatedMember,
   locatedAt,
@@ -10,6 +11,7 @@ import {
   type SourceNode,
 } from "./located.ts";
 import { mergeNodes, wordAt } from "./merge.ts";
+import { queueNames, withOnlyQueue } from "./only-queue.ts";
 import { leafOf, membersOf, ownMember } from "./schema-walk.ts";
 
 /**
@@ -19,7 +21,9 @@ import { leafOf, membersOf, ownMember } from "./schema-walk.ts";
 export function withDefaults(tree: SourceNode, schema: z.core.$ZodType): SourceNode {
   if (tree.kind !== "map") return tree;
   const filled =
-    wordAt(tree, "defaults") === "neutral" ? neutral(withoutDefaults(tree, schema), schema) : tree;
+    wordAt(tree, "defaults") === "neutral"
+      ? neutral(withOnlyQueue(withoutDefaults(tree, schema)), schema)
+      : tree;
   if (filled.kind !== "map" || !["regions", "lines"].some((key) => filled.members.has(key))) return filled;
   return withRoutes(withLines(filled));
 }
@@ -68,13 +72,9 @@ export const NEUTRAL_PARTS = { partners: { timeout: "none" }, queues: { consumer
 
 /** The defaults of `defaults: neutral` for a file. They depend on the parts that the file describes. */
 function neutralFor(tree: SourceNode): object {
-  const keysOf = (key: string) => {
-    const node = childOf(tree, key);
-    return node?.kind === "map" ? [...node.members.keys()] : [];
-  };
+  const partners = keysOf(childOf(tree, "partners"));
   const each = (names: readonly string[], value: object) =>
     Object.fromEntries(names.map((name) => [name, value]));
-  const queues = keysOf("queues").filter((name) => !["allowedLag", "reconciliation"].includes(name));
   // A file that configures a part has this part.
   const reconciles = childOf(childOf(tree, "queues"), "reconciliation") !== undefined;
   const hasCache = childOf(childOf(tree, "sets"), "cache") !== undefined || losesCache(tree);
@@ -87,13 +87,11 @@ function neutralFor(tree: SourceNode): object {
     access: { ...NEUTRAL.access, ...gateways(childOf(tree, "access")) },
     sets: { ...NEUTRAL.sets, count: databases(tree), ...(hasCache ? {} : { cache: { hit: "0%" } }) },
     queues: {
-      ...Object.fromEntries(queues.map(queueDefaults)),
+      ...Object.fromEntries(queueNames(tree).map(queueDefaults)),
       wallet: NEUTRAL_PARTS.queues,
       ...(reconciles ? {} : { reconciliation: { enabled: false } }),
     },
-    ...(keysOf("partners").length === 0
-      ? {}
-      : { partners: each(keysOf("partners"), NEUTRAL_PARTS.partners) }),
+    ...(partners.length === 0 ? {} : { partners: each(partners, NEUTRAL_PARTS.partners) }),
   };
 }
 

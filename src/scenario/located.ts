@@ -72,6 +72,10 @@ export function childOf(node: SourceNode | undefined, key: PropertyKey): SourceN
   return undefined;
 }
 
+/** The keys of a map; none of any other node. */
+export const keysOf = (node: SourceNode | undefined): string[] =>
+  node?.kind === "map" ? [...node.members.keys()] : [];
+
 /** The node at a path, or undefined. */
 export function nodeAt(root: SourceNode | undefined, path: readonly PropertyKey[]): SourceNode | undefined {
   return path.reduce<SourceNode | undefined>(childOf, root);

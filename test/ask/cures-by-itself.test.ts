@@ -101,7 +101,7 @@ test("If no larger size helps, the cure is a prepared switch, thrown when the fi
   expect(
     await curesOfShop("figure: latency, step: page, clock: service, quantile: 90%, max: 100ms"),
   ).toMatchObject([
-    { goals: [], what: "a time-out of 160 ms for calls from web to ratings" },
+    { goals: [], what: "a time-out of 1 s for calls from web to ratings" },
     {
       goals: ["answered"],
       what: 'the switch "no ratings", thrown at 12:00:10, and a time-out of 160 ms for calls from web to ratings',
@@ -112,6 +112,6 @@ test("If no larger size helps, the cure is a prepared switch, thrown when the fi
 
 test("A time-out that is enough comes without a larger size.", async () => {
   expect(await curesOfShop("figure: availability, min: 90%")).toMatchObject([
-    { goals: ["answered"], what: "a time-out of 160 ms for calls from web to ratings", more: [] },
+    { goals: ["answered"], what: "a time-out of 1 s for calls from web to ratings", more: [] },
   ]);
 });

@@ -41,7 +41,7 @@ test("An answer without a slow service is advised with its condition, unless the
   expect(unknown.cures[0]).toMatchObject({
     goals: ["pages"],
     condition: "web may answer without ads, or with an older answer",
-    set: ["services.web.calls.ads.timeout=80ms", "services.web.calls.ads.whenFailed=goOn"],
+    set: ["services.web.calls.ads.timeout=1s", "services.web.calls.ads.whenFailed=goOn"],
   });
   expect(unknown.texts[0]).toMatch(
     /^What would help: answering without ads when .*, provided that web may answer without ads, or with an older answer\. /,
@@ -282,7 +282,7 @@ services:
 faults: [{kind: grayService, service: avatars, delay: 20s, at: 20s, for: 20s}]
 budgets: [{id: all, figure: availability, min: 99.9%}]
 `);
-  expect(cures[0]).toMatchObject({ goals: [], set: ["services.site.calls.avatars.timeout=400ms"] });
+  expect(cures[0]).toMatchObject({ goals: [], set: ["services.site.calls.avatars.timeout=1s"] });
   expect(cures[1]?.condition).toMatch("site may answer without avatars");
 });
 
@@ -312,7 +312,7 @@ services:
 faults: [{kind: grayService, service: stock, servers: 1, delay: 15s, at: 10s, for: 40s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
-  expect(cures[0]?.set).toContain("services.stock.health.passive={failures: 3, rest: 30s}");
+  expect(cures[0]?.set).toEqual(["services.stock.choose=leastBusy"]);
   expect(cures.flatMap(({ more }) => more)).toEqual([]);
 });
 

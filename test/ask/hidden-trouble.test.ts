@@ -126,13 +126,13 @@ budgets: [{id: buy, figure: availability, steps: [buy], min: 90%}]`),
   );
 });
 
-test("A budget on the age of messages that names no queue gets a note.", () => {
+test("A budget on the age of messages that names none of several queues gets a note.", () => {
   const notesWith = (queue: string) =>
     notesOn(
       scenarioOf(
         system(`traffic: {login: ${steady(10)}}
 requests: {login: {does: [publish: sms]}}
-queues: {sms: {serviceTime: 10ms}}
+queues: {sms: {serviceTime: 10ms}, mails: {serviceTime: 10ms}}
 budgets: [{id: fresh, figure: queueAge, max: 30s${queue}}]`),
       ),
     ).join();

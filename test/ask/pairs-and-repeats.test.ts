@@ -211,7 +211,7 @@ budgets: [{id: up, figure: availability, min: 99.99%}]`,
   );
 });
 
-test("Two fixes that each meet one goal are told together, even if other seeds leave a goal undecided.", async () => {
+test("Two fixes that each meet one goal are told together, even if one has a condition.", async () => {
   const all = await answerTo(
     "cure",
     `traffic:
@@ -229,7 +229,7 @@ faults:
 budgets: [{id: browsing, figure: availability, steps: [browse], min: 99.5%}, {id: paying, figure: availability, steps: [pay], min: 99%}]`,
   );
   expect(all).toContainEqual(
-    matching(/^What would help: passive health checks .+, and 2 retries for calls to stripe/),
+    matching(/^What would help: a load balancer .+, and 2 retries for calls to stripe/),
   );
 }, 120_000);
 

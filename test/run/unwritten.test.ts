@@ -98,7 +98,7 @@ test("A goal has no verdict if only default retries meet it.", async () => {
   expect([open.isKept, open.says]).toEqual([
     null,
     expect.stringMatching(
-      /^No verdict: “answered” is met only if users try again as assumed \(otherwise it is at 9[23](\.\d)? %\), and the file does not set `client\.retries`\. /,
+      /^No verdict: “answered” is met if users retry, and missed if they do not \(9[23](\.\d)? %\)\. The file does not set `client\.retries`, so retries were assumed\. /,
     ),
   ]);
   expect((await judged(flaky, "client.retries=0")).isKept).toBe(false);

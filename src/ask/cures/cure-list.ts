@@ -11,6 +11,7 @@ import { hasPackets, stepsOf } from "../../result/steps.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
+import type { SettingChange } from "../setting-changes/change.ts";
 import type { PartialFix, SettingFix } from "../setting-changes/fixes.ts";
 import { isRegression } from "../setting-changes/regression.ts";
 import type { Lever, ResizeFix } from "../sizing.ts";
@@ -56,6 +57,8 @@ export class CureList {
   readonly sparing: SettingFix[] = [];
   /** The harmless changes that were tried alone. */
   readonly partial: PartialFix[] = [];
+  /** The changes without a condition that spare requests, but do another harm. */
+  readonly mixed: SettingChange[] = [];
   /** The sizes of parts that were saturated, or nearly so. */
   lacking: readonly Lever[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */

@@ -5,11 +5,12 @@ import { coarsestScale } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { finestFor } from "../coarse-scale.ts";
-import type { TrialOutcome } from "../outcome.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import {
+  ALIKE,
   changesText,
   conditionsOf,
   leastFirst,
@@ -18,6 +19,7 @@ import {
   settingFixes,
   wayOf,
 } from "../setting-changes/fixes.ts";
+import { withGenerousTimeouts } from "../setting-changes/generous-timeouts.ts";
 import { MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch } from "./cure-list.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./quiet-day.ts";
@@ -52,7 +54,11 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       return way.goals.every((goal) => list.isKept(outcome, goal));
     };
     const fitted = isQuick ? [way] : await leastFirst(way, isEnough);
-    const variants = [...(await withTimeouts(search, fitted, k)), ...fitted];
+    const variants = [
+      ...(await withTimeouts(search, fitted, k)),
+      ...(await generousFirst(search, way, k)),
+      ...fitted,
+    ];
     for (const variant of variants) {
       const { changes, sets } = variant;
       const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
@@ -97,6 +103,28 @@ async function withTimeouts(
   return outcome?.caveat === undefined
     ? []
     : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
+}
+
+/** The variant of a fix with the longest time-out that meets its goals, and loses hardly more requests; none if only the tight one does. */
+async function generousFirst(
+  { trials, scenario, list }: CureSearch,
+  fix: SettingFix,
+  k: number,
+): Promise<SettingFix[]> {
+  const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  for (const [place, change] of fix.changes.entries())
+    for (const generous of withGenerousTimeouts(scenario, change, trials.scenarioAt(change.sets))) {
+      const variant = { ...fix, ...wayOf(fix.changes.with(place, generous)) };
+      const [tight, outcome] = [await run(fix.sets), await run(variant.sets)];
+      if (tight === undefined || outcome === undefined) return [];
+      const isAsGood =
+        fix.goals.every((goal) => list.isKept(outcome, goal)) &&
+        outcome.marginalGoals.every((goal) => tight.marginalGoals.includes(goal)) &&
+        brokenGoals(tight, outcome).length === 0 &&
+        reducedHarms(outcome, tight, ALIKE - 1).length === 0;
+      if (isAsGood) return [variant];
+    }
+  return [];
 }
 
 /** Moves changes to the end that concern only the parts of faults with less harm than another one. */

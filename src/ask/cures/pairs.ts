@@ -137,7 +137,7 @@ interface Candidate {
   readonly smaller: readonly Change[];
 }
 
-/** The harmless settings, and the sizes of saturated parts. */
+/** The settings that do no harm or spare requests, and the sizes of saturated parts. */
 function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
   const size = new Sizing(trials, scenario, list.own, list.isKept);
   const enlarged = (lever: Lever, factor: number): Change => ({
@@ -148,7 +148,7 @@ function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
     set: [...size.setsOf([lever], factor)],
   });
   return [
-    ...list.partial.map(({ what, sets, condition }) => ({
+    ...[...list.partial, ...list.mixed].map(({ what, sets, condition }) => ({
       change: { what, condition, more: [], set: [...sets] },
       smaller: [],
     })),

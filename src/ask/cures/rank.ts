@@ -4,46 +4,36 @@ import { pathOf } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
-import { withUnluckySeed } from "../doubts.ts";
-import { harderTrouble } from "../harder-trouble.ts";
 import { reducedHarms, type TrialOutcome } from "../outcome.ts";
-import { mergeOverrides } from "../overrides.ts";
 import { NEARLY } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
 import { withSafetyMargin } from "./safety-margin.ts";
+import { inOtherTroubles, withManyRuns } from "./stress-tests.ts";
 
 /** Share that a larger size may leave, because it costs money. */
 export const NEARLY_PAID = 0.15;
 /** Minimum share of unanswered requests that do not need the failed part, to judge cures by these requests. */
 const COLLATERAL = 0.2;
-/** Number of cures that are tried in a harder trouble. */
+/** Number of cures that are tried with many seeds and in other troubles, if runs or time are scarce. */
 const PROVEN = 2;
-/**
- * A cure fits only this trouble if a harder one loses this many times as many requests in each minute, and more than this share of the requests
- * that are lost without the cure.
- */
-const [WORSE_MIN, SPARED] = [1.25, 0.1];
 
 /** The cures, best first. Among changes of equal worth, those that fit only this trouble come last. */
 export async function ranked(search: CureSearch): Promise<Found[]> {
   const { own, missed, found } = search.list;
   const lost = avoidableLosses(search);
-  const hasFreeCure = found.some(
-    ({ cure }) =>
-      cure.condition === undefined && cure.cost === undefined && cure.goals.length === missed.length,
+  const complete = found.filter(
+    ({ cure }) => cure.condition === undefined && cure.goals.length === missed.length,
   );
-  const hasCureWithoutServers = found.some(
-    ({ cure, way }) =>
-      cure.condition === undefined &&
-      cure.goals.length === missed.length &&
-      missed.length > 0 &&
-      way?.levers.every(({ size }) => size.price === undefined),
-  );
+  const hasCureWithoutServers =
+    missed.length > 0 &&
+    complete.some(({ way }) => way?.levers.every(({ size }) => size.price === undefined));
   // A change that endangers met goals is worth less. One without a condition that answers nearly all requests is as good as one that meets goals.
   const isNearlyEnough = ({ cure, outcome }: Found) =>
     cure.condition === undefined &&
-    !(cure.cost !== undefined && hasFreeCure) &&
+    !(cure.cost !== undefined && complete.some((other) => other.cure.cost === undefined)) &&
+    // The answer of `cure` lists all fixes, so a few servers need not stand before those that meet goals.
+    !(cure.more.length > 0 && complete.length > 0 && !search.isQuick) &&
     !hasCureWithoutServers &&
     search.list.isAboutLosses &&
     lost(own) > 0 &&
@@ -73,9 +63,13 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     .filter((one) => worthOf(one) >= 0 || !found.some((other) => worthOf(other) > 0))
     .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b))
     .filter((one, i, all) => !all.slice(0, i).some((earlier) => repeatsSize(one, earlier)));
-  for (const [i, cure] of cures.slice(0, PROVEN).entries())
-    cures[i] = await withSafetyMargin(search, await stressTested(search, own, cure));
-  const fitsOnlyThis = ({ cure }: Found) => Number(cure.fitsOnlyThis === true);
+  for (const [i, cure] of cures.entries())
+    if (i < PROVEN || (!search.isQuick && own.isQuick)) {
+      const safe = await withSafetyMargin(search, await withManyRuns(search, own, cure));
+      cures[i] = await inOtherTroubles(search, own, safe);
+    }
+  const fitsOnlyThis = ({ cure }: Found) =>
+    Number(cure.fitsOnlyThis === true || cure.backfires !== undefined);
   return cures.sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
 }
 
@@ -150,50 +144,4 @@ function avoidableLosses({ scenario, list }: CureSearch): (outcome: TrialOutcome
   return needs.length > 0 && lostOf(list.own) > COLLATERAL * list.own.people("unanswered")
     ? lostOf
     : (outcome) => outcome.people("unanswered");
-}
-
-/** Tries a cure in a harder trouble, and with many seeds if its runs may have been lucky. */
-export async function stressTested(
-  search: Pick<CureSearch, "trials" | "scenario">,
-  own: TrialOutcome,
-  found: Found,
-): Promise<Found> {
-  const { trials } = search;
-  const { cure, outcome } = await inHarderTrouble(search, own, found);
-  // A single repeated message may miss a goal.
-  const mayRepeat = own.totalOf("twice") > 0 && own.isQuick;
-  const kept = own.goalsThatAre("kept");
-  const isEndangered = (goal: string) => outcome.marginalGoals.includes(goal);
-  const isNarrow = ((cure.closeGoals ?? []).length > 0 || kept.some(isEndangered)) && own.isQuick;
-  const isDoubted =
-    trials.hasRunsToSpare && cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat || isNarrow);
-  return { ...found, cure, ...(isDoubted && (await withUnluckySeed(trials, cure, kept))) };
-}
-
-/** Tries a cure in a trouble that lasts longer, and delays more. */
-async function inHarderTrouble(
-  { trials, scenario }: Pick<CureSearch, "trials" | "scenario">,
-  own: TrialOutcome,
-  found: Found,
-): Promise<Found> {
-  const { cure, outcome } = found;
-  const harder = harderTrouble(scenario);
-  const sets = mergeOverrides(harder?.sets ?? [], found.setsIfLonger ?? cure.set);
-  if (harder === undefined || !trials.isValid(sets)) return found;
-  const after = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 });
-  if (after === undefined) return found;
-  // A harder trouble may also hit kinds of requests that the cure is not for.
-  const helped = Object.keys(cure.unansweredBy ?? {}).filter(
-    (step) => outcome.people("unanswered", step) < own.people("unanswered", step),
-  );
-  const lostIn = (run: TrialOutcome) =>
-    helped.length === 0 ? run.people("unanswered") : sum(helped, (step) => run.people("unanswered", step));
-  const isWorse = lostIn(after) / harder.longer > WORSE_MIN * lostIn(outcome) + SPARED * lostIn(own);
-  if (!isWorse) return found;
-  // A harder trouble does more harm without the cure, too.
-  const before = await trials.runIfAffordable({ sets: harder.sets, k: own.trial.k, seeds: 1 });
-  const shareLeft = (cured: TrialOutcome, uncured: TrialOutcome) =>
-    lostIn(cured) / Math.max(1, lostIn(uncured));
-  const helpsAsMuch = before !== undefined && shareLeft(after, before) < shareLeft(outcome, own) + SPARED;
-  return helpsAsMuch ? found : { ...found, cure: { ...cure, fitsOnlyThis: true } };
 }

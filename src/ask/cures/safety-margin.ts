@@ -15,7 +15,7 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
   const { trials, scenario, list, coarse } = search;
   const { way, cure } = found;
   const [lever] = way?.levers ?? [];
-  const { unconfirmedGoals = [], fitsOnlyThis } = cure;
+  const { unconfirmedGoals = [] } = cure;
   const isRefuted = cure.missedByChance !== undefined || cure.mostlyMissed !== undefined;
   if (way === undefined || lever === undefined || !isRefuted || unconfirmedGoals.length === 0) return found;
   const { own } = list;
@@ -30,7 +30,7 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
     if (way.levers.some((one) => size.mayHarm(one)) && (await harmsQuietDay(search, sets, coarse))) break;
-    const how = { ...size.recordOf({ ...way, factor }, way.factor), ...(fitsOnlyThis && { fitsOnlyThis }) };
+    const how = size.recordOf({ ...way, factor }, way.factor);
     const safer = cureRecord(await trials.result(), own, outcome, { ...how, goals });
     return { ...found, cure: safer, outcome, way: { ...way, factor }, others: [] };
   }

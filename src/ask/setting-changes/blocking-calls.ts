@@ -132,8 +132,8 @@ export const callsTo = (scenario: Scenario, to: string): BlockingCalls[] =>
   );
 
 /** Text and overrides of a time-out that is long enough for usual answers. The overrides are empty if the calls have a shorter one. */
-export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCalls, leastMs = 0) {
-  const enoughMs = Math.max(TIMEOUT_MIN, leastMs, enoughFor(scenario, to));
+export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCalls) {
+  const enoughMs = Math.max(TIMEOUT_MIN, enoughFor(scenario, to));
   const isLong = terms?.timeout === undefined || terms.timeout > enoughMs;
   const ms = isLong ? enoughMs : (terms?.timeout ?? enoughMs);
   return {

@@ -44,7 +44,10 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
         blocked.filter(({ to, terms }) => isLimited(services[to], terms?.pool)),
         (call) => cancelledCalls(scenario, call),
       ),
-      ...limitsOfCallee(scenario, calls),
+      ...limitsOfCallee(
+        scenario,
+        calls.filter(({ to }) => full.has(to)),
+      ),
     ];
   });
   const breakers = Object.entries(services).flatMap(([from, { calls }]) =>

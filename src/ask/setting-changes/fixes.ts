@@ -30,6 +30,8 @@ interface Records {
   readonly isKept: IsKept;
   readonly tried: Set<string>;
   readonly partial: PartialFix[];
+  /** Changes that spare requests, but do a harm that another change may make up for. */
+  readonly mixed: SettingChange[];
 }
 
 /**
@@ -42,7 +44,7 @@ export async function settingFixes(
   all: readonly SettingChange[],
   goals: readonly string[],
   as: TrialOutcome,
-  { isKept, tried: triedChanges, partial }: Records,
+  { isKept, tried: triedChanges, partial, mixed: allMixed }: Records,
 ): Promise<SettingFix[]> {
   const tried = (groups: readonly (readonly SettingChange[])[]) =>
     trials.run(groups.map((group) => ({ sets: setsOf(group), k: as.trial.k, seeds: 1 })));
@@ -52,7 +54,6 @@ export async function settingFixes(
   const distanceOf = (outcome: TrialOutcome) => sum(missed, (goal) => Math.max(0, outcome.distanceOf(goal)));
   const ways: SettingFix[] = [];
   const harmless: SettingChange[] = [];
-  /** Changes that spare requests, but do a harm that another change may make up for. */
   const mixed: SettingChange[] = [];
   const isCured = () =>
     ways.some((way) => way.goals.length > 0 && missed.every((goal) => way.goals.includes(goal)));
@@ -92,6 +93,7 @@ export async function settingFixes(
     if (isHarmless && !harmless.some((other) => shareKey(other.sets, change.sets))) harmless.push(change);
     if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
   }
+  allMixed.push(...mixed);
   const isNearlyEnough = ways.some(
     (way) => conditionsOf(way).length === 0 && (way.lost ?? 0) <= NEARLY * as.people("unanswered"),
   );

@@ -62,7 +62,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     );
     const isRetried = some.some(({ terms }) => (terms?.retries ?? 0) > 0);
     return {
-      what: `answering${isChecked ? " requests and health checks" : ""} without ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
+      what: `answering${isChecked ? " requests and health checks" : ""} ${isOlder && failing === to ? "with the last known answer of" : "without"} ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         `services.${from}.calls.${to}.whenFailed=goOn`,
@@ -72,7 +72,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
           failing !== to
             ? `${callers} may answer without this shard's part, or with an older answer`
             : isOlder
-              ? `these calls only read, and an older answer of ${to} is always at hand`
+              ? `these calls only read, and ${callers} can always keep such an answer`
               : `${callers} may answer without ${to}, or with an older answer`,
       }),
     };

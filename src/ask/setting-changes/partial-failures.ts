@@ -7,7 +7,6 @@ import { usersTimeout } from "../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { kindsOfWork, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
-import { twoDigits } from "../limit/edge.ts";
 import { type BlockingCalls, blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -36,11 +35,12 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
   const isCampusLost = activeFaults(scenario).some(({ kind }) => kind === "loseIdc");
   return [
     ...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []),
-    ...ofServices,
+    // A balancer needs no time-out, which could fail calls in another trouble.
     ...toLeastBusy(
       scenario,
       (fault) => areSomeBad(fault) && fault.kind === "grayService" && (fault.failures ?? 0) === 0,
     ),
+    ...ofServices,
   ];
 }
 
@@ -91,7 +91,7 @@ export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
 /** Whether a fault fails under half of the calls to a part, or takes some of its servers, so that the next attempt may reach another one. */
 const failsSomeAtOnce = (fault: Fault): boolean =>
   areSomeBad(fault)
-    ? fault.kind === "loseServers"
+    ? fault.kind === "loseServers" || ("failures" in fault && (fault.failures ?? 0) > 0)
     : failsNowAndThen(fault) && "failures" in fault && (fault.failures ?? 0) > 0;
 
 const areSomeBad = (fault: Fault): boolean =>
@@ -99,11 +99,11 @@ const areSomeBad = (fault: Fault): boolean =>
 
 /** Whether a fault loses single calls, so that the next attempt probably succeeds. */
 const areSomeLost = (fault: Fault): boolean =>
-  (fault.kind === "degradeCalls" && (fault.loss ?? 0) > 0 && (fault.loss ?? 0) < LOST_MAX) ||
-  (fault.kind === "grayService" && (fault.silent ?? 0) > 0 && (fault.silent ?? 0) < LOST_MAX);
+  (fault.kind === "degradeCalls" && (fault.loss ?? 0) > 0 && (fault.loss ?? 0) <= LOST_MAX) ||
+  (fault.kind === "grayService" && (fault.silent ?? 0) > 0 && (fault.silent ?? 0) <= LOST_MAX);
 
 /** If more calls are lost, a retry is often lost, too, and doubles the load. */
-const LOST_MAX = 0.3;
+const LOST_MAX = 0.4;
 
 const passiveChecks = (name: string): string =>
   `services.${name}.health.passive={failures: ${AVOIDED.failures}, rest: ${duration.print(AVOIDED.restMs)}}`;
@@ -136,25 +136,20 @@ function retriesOf(calls: readonly BlockingCalls[], retries: number): SettingCha
 const withoutRetries = (calls: readonly BlockingCalls[]) =>
   calls.filter(({ terms }) => (terms?.retries ?? 0) === 0);
 
-/** A time-out of this length outlasts most delays of a network [ms]. It takes at most this share of the users' patience. */
-const GENEROUS = { ms: 1000, share: 1 / 4 };
-
-/** A retry after a time-out. A generous time-out comes first, because a tight one turns a small delay into an outage. */
+/** One retry after a time-out, or two. */
 function retriesAfterTimeouts(scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] {
   const patienceMs =
     max(Object.keys(scenario.requests ?? {}), (step) => max(Object.values(usersTimeout(scenario, step)))) ??
     Number.POSITIVE_INFINITY;
-  const generousMs = twoDigits(Math.min(GENEROUS.ms, GENEROUS.share * patienceMs));
-  const all = [generousMs, 0].flatMap((leastMs) => {
-    const limits = withoutRetries(calls).map((call) => timeoutFor(scenario, call, leastMs));
-    const timeout = limits.find(({ sets }) => sets.length > 0);
-    // A retry helps nobody once all users have given up.
-    return (limits.every(({ ms }) => ms >= patienceMs) ? [] : retriesOf(calls, 1)).map(({ what, sets }) => ({
+  const limits = withoutRetries(calls).map((call) => timeoutFor(scenario, call));
+  const timeout = limits.find(({ sets }) => sets.length > 0);
+  // A retry helps nobody once all users have given up.
+  return (limits.every(({ ms }) => ms >= patienceMs) ? [] : [1, 2])
+    .flatMap((retries) => retriesOf(calls, retries))
+    .map(({ what, sets }) => ({
       what: timeout === undefined ? what : `a time-out of ${timeout.text} and ${what}`,
       sets: [...limits.flatMap((limit) => limit.sets), ...sets],
     }));
-  });
-  return all.filter(({ what }, i) => what !== all[i - 1]?.what);
 }
 
 /** Callers that retry already may wait too long for the attempt that was lost. */

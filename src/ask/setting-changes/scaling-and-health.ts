@@ -44,6 +44,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
     (name): SettingChange[] => {
       const service = services[name];
       if (service === undefined) return [];
+      const hasSeveral = serverCount(service, scenario) > 1;
       const { outMax, answeredBy } = service.health;
       const key = `services.${name}.health`;
       const most = OUT_MAX.find((allowed) => allowed >= lostServerShare(scenario, name, service)) ?? 1;
@@ -56,7 +57,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
               },
             ]
           : []),
-        ...(outMax > most || outMax < lostServerShare(scenario, name, service)
+        ...(hasSeveral && (outMax > most || outMax < lostServerShare(scenario, name, service))
           ? [
               {
                 what: `health checks that ${outMax > most ? "take out at most" : "may take out"} ${percentText(most)} of the servers of ${name}${outMax > most ? "" : ` instead of ${percentText(outMax)}`}`,

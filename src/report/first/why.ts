@@ -5,7 +5,7 @@ import { kinds, lateWords, pairOf } from "../../result/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
 import { findingText } from "../../result/findings/finding-text.ts";
 import { findingsOf } from "../../result/findings/findings.ts";
-import { conditionsText, ifText } from "../../result/findings/remedy-text.ts";
+import { conditionsText, ifText, luckText } from "../../result/findings/remedy-text.ts";
 import { goalsText as namedGoals, verdictText } from "../../result/findings/verdict-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";
 import { budgetOf } from "../../result/first/goal-words.ts";
@@ -94,8 +94,17 @@ export function why(
   const ofAll = counted.filter(({ comparison }) => comparison.only === undefined);
   // The column counts what the headline counts.
   const harm = findingsOf(result, ["what"]).find(({ kind }) => kind !== "goals");
+  // A fix that saves lost messages may make more of them late. In a column of both, it would look like a harm.
+  const showsGains = ({ comparison: column }: Row) =>
+    counted.every(
+      ({ comparison: one }) =>
+        one.measure !== "missing" ||
+        one.effect !== "better" ||
+        (recounted(result, one, column)?.value ?? 0) <= column.before.value,
+    );
+  const columns = ofAll.some(showsGains) ? ofAll.filter(showsGains) : ofAll;
   const { comparison: whole } =
-    ofAll.find(({ comparison }) => comparison.measure === harm?.kind) ?? ofAll[0] ?? counted[0] ?? first;
+    columns.find(({ comparison }) => comparison.measure === harm?.kind) ?? columns[0] ?? counted[0] ?? first;
   const { measure, before } = whole;
   const isOther = (one: Comparison) => one.measure !== measure || one.before.value !== before.value;
   // A row that needs more digits is compared with as many.
@@ -183,7 +192,6 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             [
               ...contextText(result, hasRow ? { ...finding, partner: undefined } : finding),
               ...mootText(finding),
-              ...withoutTrafficText(finding),
             ],
             hit,
           ),
@@ -211,7 +219,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             msg`${finding.what}${ifText(finding)}`,
             // The number of unlucky runs says more than "not in every run".
             finding.chance ? { ...finding.changed, unconfirmedGoals: [] } : finding.changed,
-            [...uncountedMissText(finding), ...conditionsText(result, finding)],
+            [...luckText(finding), ...uncountedMissText(finding), ...conditionsText(result, finding)],
           ),
           ...{
             comparison: finding.changed,
@@ -251,29 +259,21 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
     );
   }
 
-  /** Without its fault, a goal on the recovery from it is met, although no cause is credited with that. */
+  /** Goals that have nothing to judge without a cause: the recovery from its fault, or its kind of requests. No cause is credited with them. */
   function mootText({ without, goals }: FindingOf<"cause">): Sentence[] {
     const rerun = rerunOf(without);
-    const ids = (rerun ? metIn(rerun) : []).flatMap((goal) =>
-      !goals.includes(goal.id) && budgetOf(result, goal)?.fault !== undefined ? [goal.id] : [],
-    );
-    return ids.length === 0
-      ? []
-      : [msg`Without the fault, there is nothing to judge for ${{ name: namedGoals(ids) }}.`];
-  }
-
-  /** Without a kind of requests, its goals are neither met nor missed. */
-  function withoutTrafficText({ without }: FindingOf<"cause">): Sentence[] {
-    const { asked, onEdge = [] } = rerunOf(without) ?? {};
+    if (rerun === undefined) return [];
+    const { asked, onEdge = [] } = rerun;
     const ids = (result.goals ?? []).flatMap((goal) => {
-      const { step, steps = [step] } = budgetOf(result, goal) ?? {};
+      const { fault, step, steps = [step] } = budgetOf(result, goal) ?? {};
+      const isOfFault = fault !== undefined && metIn(rerun).includes(goal) && !goals.includes(goal.id);
       const isGone =
         Array.isArray(steps) && steps.every((one) => typeof one === "string" && asked && !asked[one]);
-      return isGone && onEdge.includes(goal.id) ? [goal.id] : [];
+      return isOfFault || (isGone && onEdge.includes(goal.id)) ? [goal.id] : [];
     });
     return ids.length === 0
       ? []
-      : [msg`Without them, there is nothing to judge for ${{ name: namedGoals(ids) }}.`];
+      : [msg`In that run, there is nothing to judge for ${{ name: namedGoals(ids) }}.`];
   }
 
   /** A goal that is not met may be undecided. */

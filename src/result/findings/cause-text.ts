@@ -9,6 +9,7 @@ import {
   COUNTED,
   doubtText,
   isOnlyTrigger,
+  lateButMetText,
   outcome,
   verdict,
   worseText,
@@ -89,7 +90,7 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
     ...(partner === undefined || isPartnerFirst
       ? []
-      : [msg`The ${counted} came from this cause together with ${partner}.`]),
+      : [msg`The ${counted} needed both this cause and ${partner}. Removing either one helps.`]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
@@ -148,7 +149,10 @@ export function outcomeAndGoals(
     (measure === "unanswered"
       ? lateQueues(result).length === 0
       : unansweredRequests(result).value < REPORTED_MIN);
-  const meets = isObvious || (!isLarger && isOnlyTrigger(comparison)) ? [] : verdict(met);
+  const meets =
+    isObvious || (!isLarger && isOnlyTrigger(comparison))
+      ? []
+      : [...verdict(met), ...lateButMetText(result, comparison, goals)];
   return joined(
     [
       msg`${outcome(result, comparison)}.`,

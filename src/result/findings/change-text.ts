@@ -1,10 +1,12 @@
 import { NO_ANSWER_COUNTS } from "../figure-text.ts";
-import { figureOfGoal } from "../first/goal-words.ts";
+import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS } from "../loss-windows.ts";
 import { constant, minus, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
+import { allowedLagMs } from "../parts/part-loads.ts";
 import { repeatedMessages } from "../people-of.ts";
+import { textMember } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { type Comparison, isRefuted } from "./comparison.ts";
@@ -212,6 +214,28 @@ export function worseText(
     (one, i) => msg`${i === 0 ? word : "And"} ${one}`,
   );
 }
+
+/** Why a goal on the age of messages is met, although messages are late by the same limit. A message is late by the time at which its work is done. */
+export function onlyWaitsText(result: Result, met: readonly string[], queue?: string): Sentence[] {
+  const goal = result.goals?.find((one) => {
+    const watched = textMember(budgetOf(result, one) ?? {}, "queue");
+    return (
+      met.includes(one.id) &&
+      figureOfGoal(result, one) === "queueAge" &&
+      (queue === undefined ? Object.keys(result.books ?? {}).length === 1 : watched === queue) &&
+      (one.max ?? Number.POSITIVE_INFINITY) <= allowedLagMs(result, watched).value
+    );
+  });
+  return goal === undefined || hasPackets(result)
+    ? []
+    : [msg`The goal “${{ name: goal.id }}” counts only the wait for a consumer.`];
+}
+
+/** As `onlyWaitsText`, for a change that leaves some messages late. */
+export const lateButMetText = (result: Result, changed: Comparison, met: readonly string[]): Sentence[] =>
+  changed.measure === "late" && changed.after.value > 0 && !changed.stillLost && !changed.moreLost
+    ? onlyWaitsText(result, met, changed.inQueue?.queue)
+    : [];
 
 /** Why a goal on latency is still missed, although hardly any answer is slow. */
 export function byLossesText(

@@ -30,7 +30,7 @@ import { areGivenUp } from "../undelivered.ts";
 import { cause, moreText, outcomeAndGoals, possibleCause, sameText } from "./cause-text.ts";
 import { mayBeLuckyRun } from "./caveat.ts";
 import { chanceText } from "./chance-text.ts";
-import { overText } from "./change-text.ts";
+import { onlyWaitsText, overText } from "./change-text.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 import { savedBy } from "./comparison.ts";
 import {
@@ -80,7 +80,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
         ? ["never handled"]
         : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return capitaliseSentence(
-        msg`${late} ${messages(result, finding.queue)} ${wasWere(finding.count)} ${how}.${missingText(result, finding)}${otherLimitText(result, finding)}`,
+        msg`${late} ${messages(result, finding.queue)} ${wasWere(finding.count)} ${how}.${missingText(result, finding)}${otherLimitText(result, finding)}${onlyWaitsText(result, metGoals(result), finding.queue).flatMap((text) => [" ", ...text])}`,
       );
     }
     case "twice":
@@ -174,7 +174,7 @@ export const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was
 function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
   if (missing === undefined) return [];
   const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
-  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and the others arrived late.`;
+  return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and the other messages arrived late.`;
 }
 
 /** Beside a goal that counts late messages, a queue keeps its default limit, even if a goal on their age allows far more. */
@@ -187,6 +187,8 @@ function otherLimitText(result: Result, { queue, limitMs, isNeverHandled }: Find
     ? []
     : msg` That time is ${{ name: `\`queues.${queue}.allowedLag\`` }}, not the longer limit of ${{ name: goalsText([goal.id]) }}.`;
 }
+
+const metGoals = ({ goals = [] }: Result): string[] => goals.flatMap(({ id, isKept }) => (isKept ? id : []));
 
 /** Changes may contain commas. */
 export function triedText(changes: readonly string[], most: number): string {
@@ -237,7 +239,9 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill && spells[0] !== undefined)
-    sentences.push(msg`Nearly all others were still waiting at ${withTimeText(result, spells[0].toMs)}.`);
+    sentences.push(
+      msg`The other requests did not get through either: nearly all were still waiting at ${withTimeText(result, spells[0].toMs)}.`,
+    );
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
     sentences.splice(
       1,

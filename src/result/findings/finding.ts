@@ -250,6 +250,8 @@ export type Finding = {
       readonly changed: Comparison;
       /** Ids of missed goals that it meets. */
       readonly goals: readonly string[];
+      /** The goals on latency among them that leave out many requests which it still loses. */
+      readonly ofAnswers: readonly string[];
       /** Ids of goals that it still misses, and of those that only it misses. */
       readonly missed: readonly string[];
       readonly broken: readonly string[];
@@ -273,6 +275,14 @@ export type Finding = {
       readonly cost?: { readonly amount: SourcedNumber; readonly unit: string };
       /** Whether it does more harm in a longer or slower trouble. */
       readonly isForThisOnly: boolean;
+      /** Another trouble in which it loses more requests than the unchanged system. */
+      readonly backfires?: {
+        readonly when: string;
+        readonly before: SourcedNumber;
+        readonly after: SourcedNumber;
+      };
+      /** The median of its unanswered requests in many runs, if its own run was lucky. */
+      readonly usuallyUnanswered?: SourcedNumber;
       /** A smaller change that was not tried: "Fewer than 12 servers of web". */
       readonly smaller: Sentence | undefined;
       readonly command: string;

@@ -294,7 +294,12 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
     first.faults.length === 0 &&
     first.without.after.value === 0 &&
     first.without.set.every((set) => set.startsWith("traffic."));
-  if (second === undefined) return causeText(result, first, isAll ? 1 : saved / harm(first));
+  if (second === undefined) {
+    // The page also counts the harm of another fault, so its reader sees two numbers.
+    const hasOther = all.some(({ faults }) => faults.some((place) => !first.faults.includes(place)));
+    const most = hasOther && first.without.after.value >= REPORTED_MIN * result.scale.k ? MOST : 1;
+    return causeText(result, first, Math.min(most, isAll ? 1 : saved / harm(first)));
+  }
   const clauses = main.flatMap(({ happened }) => (happened === undefined ? [] : [happened]));
   const parts = hitParts(
     result,

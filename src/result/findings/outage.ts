@@ -1,4 +1,5 @@
 import { cumsum, maxIndex, pairs, range, sum } from "d3-array";
+import { budgetOf } from "../first/goal-words.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
@@ -51,8 +52,11 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
   const alike = hardHit.filter((step) => 2 * lostDuring(step, spells) >= lostOf(step));
   const ofWorst = timesOf(result, [...new Set([...ofWholeRun, ...alike])]);
   // A frequent kind of requests may have had an outage at another time, which is a small share of its whole run.
-  const isElsewhere = (step: Step) =>
-    lostOf(step) - lostDuring(step, ofWorst.spells) > OTHER_OUTAGE * count.value;
+  const isElsewhere = (step: Step) => {
+    const lost = lostOf(step) - lostDuring(step, ofWorst.spells);
+    const isOwnOutage = lost > Math.max(REPORTED_MIN * result.scale.k, lostOf(step) / 2);
+    return lost > OTHER_OUTAGE * count.value || (isOwnOutage && missesOwnGoal(result, step));
+  };
   // A short outage may also lie within the long one of another kind.
   const isWithin = (step: Step) =>
     lostOf(step) > Math.max(OTHER_OUTAGE * count.value, REPORTED_MIN * result.scale.k) &&
@@ -79,6 +83,14 @@ export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumb
     ...backlogBefore(result, times),
   };
 }
+
+/** Whether a goal on the availability of this kind of requests alone is missed. */
+const missesOwnGoal = (result: Result, step: Step): boolean =>
+  !hasPackets(result) &&
+  (result.goals ?? []).some(
+    (goal) =>
+      goal.isKept === false && goal.figure === "availability" && `${budgetOf(result, goal)?.steps}` === step,
+  );
 
 /** A total outage has a small share of unanswered requests if clients wait until it is over. */
 function standstillIn(

@@ -1,11 +1,13 @@
 import { sum } from "d3-array";
 import { aboutFile, changedCommand } from "../command-text.ts";
 import type { Cure } from "../cures.ts";
+import { NO_ANSWER_COUNTS } from "../figure-text.ts";
+import { budgetOf } from "../first/goal-words.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { constant, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { wholeText } from "../number-text.ts";
-import { scenarioValue } from "../resolved.ts";
+import { scenarioValue, textMember } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
 import { stepsOf } from "../steps.ts";
@@ -28,13 +30,25 @@ export function remedies(result: Result): Finding[] {
 /** A size is generous if it is larger by this factor than the smallest one that may be enough. */
 const GENEROUS = 1.25;
 
+/** "Fewer than" is hard to read before a longer noun. */
+const NOUN_WORDS_MAX = 6;
+
 function smallerText({ more, isUntuned }: Cure): Sentence | undefined {
   const size = more.find(({ to, tooFew, isCounted }) => to > GENEROUS * (tooFew + Number(isCounted)));
   // A sentence on one of several sizes would say that the others are just enough.
   if (size !== undefined && (more.length > 1 || isUntuned)) return ["Smaller increases"];
-  if (size?.isCounted)
+  if (size?.isCounted && size.what.split(" ").length <= NOUN_WORDS_MAX)
     return msg`Fewer than ${withText(constant(size.to), wholeText)} ${{ name: size.what }}`;
   return size !== undefined ? ["A smaller increase"] : isUntuned ? ["A smaller change"] : undefined;
+}
+
+/** Whether a goal on latency leaves out the many requests that a fix still loses. */
+function ignoresLosses(result: Result, { unansweredBy = {}, askedBy = {} }: Cure, id: string): boolean {
+  const goal = result.goals?.find((one) => one.id === id && one.figure === "latency");
+  if (goal === undefined || goal.text.includes(NO_ANSWER_COUNTS)) return false;
+  const step = textMember(budgetOf(result, goal) ?? {}, "step");
+  const least = Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * (askedBy[step] ?? 0));
+  return (unansweredBy[step] ?? 0) > least;
 }
 
 function found(result: Result): Finding[] {
@@ -90,6 +104,7 @@ function found(result: Result): Finding[] {
         what: what === undefined ? sizesText(more) : [{ name: what }],
         smaller: smallerText(cure),
         goals: met,
+        ofAnswers: met.filter((id) => ignoresLosses(result, cure, id)),
         chance: chanceOfCure(result, at),
         stillFailing: {
           steps: failing,
@@ -101,6 +116,14 @@ function found(result: Result): Finding[] {
           changed.after.value > TENTH * changed.before.value &&
           hasLastingOutage(result),
         ...(isDegrading(result, cure) && { degraded: sumAt(result, "cures", at, "degraded") }),
+        ...(cure.backfires && {
+          backfires: {
+            when: cure.backfires.when,
+            before: sumAt(result, "cures", at, "backfires", "before"),
+            after: sumAt(result, "cures", at, "backfires", "after"),
+          },
+        }),
+        ...(cure.usuallyUnanswered && { usuallyUnanswered: sumAt(result, "cures", at, "usuallyUnanswered") }),
         ...(cure.caveat !== undefined && { caveat: cure.caveat }),
         missed: (cure.missed ?? []).filter(wasBeyond),
         undecided: (result.goals ?? []).flatMap(({ id, isKept, unsettled }) =>

@@ -9,6 +9,7 @@ import {
   doubtText,
   hasSeedWithOutage,
   hasSeedWithoutHarm,
+  lateButMetText,
   outcome,
   verdict,
   worseText,
@@ -76,6 +77,10 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     ...(onlyDelaysHarm(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
     ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
     ...byLossesText(result, changed, finding.missed),
+    ...lateButMetText(result, changed, met),
+    ...(finding.ofAnswers.length === 0
+      ? []
+      : [msg`Only answered requests count for ${{ name: goalsText(finding.ofAnswers) }}.`]),
     ...byRepeatsText(result, finding),
   ];
   // A change that sheds requests on purpose is told by their kind.
@@ -85,11 +90,16 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       : counts(beforeHarm);
   return joined(
     changed.effect === "better"
-      ? counts("Then", [...verdicts, ...stillLostText(result, changed)])
+      ? counts("Then", [...luckText(finding), ...verdicts, ...stillLostText(result, changed)])
       : [...verdicts, ...harms, ...stillLostText(result, changed)],
     " ",
   );
 }
+
+export const luckText = ({ usuallyUnanswered: usual }: FindingOf<"remedy">): Sentence[] =>
+  usual === undefined
+    ? []
+    : [msg`That run was lucky: in a typical run with this change, ${count(usual)} requests went unanswered.`];
 
 /** A change that meets a goal or ends slow answers, but leaves an outage as it is, has to say so. */
 function stillLostText(result: Result, { sameLost: after, worse }: Comparison): Sentence[] {
@@ -165,9 +175,20 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
       ? [msg`${smaller} may be enough.`]
       : []),
     // The change may be to shorten the trouble, or to leave it out.
-    ...(isForThisOnly && !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
+    ...(isForThisOnly &&
+    finding.backfires === undefined &&
+    !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
       ? [["This change helps less if the trouble is longer or worse."]]
       : []),
+    ...backfireText(finding),
+  ];
+}
+
+function backfireText({ backfires }: FindingOf<"remedy">): Sentence[] {
+  if (backfires === undefined) return [];
+  const [is, was] = pairOf(backfires.after, backfires.before);
+  return [
+    msg`This change can backfire: if ${{ name: backfires.when }}, ${is} requests go unanswered with it, and ${backfires.before.value === 0 ? "none" : was} without it.`,
   ];
 }
 

@@ -253,7 +253,11 @@ function quantileLeaf() {
 }
 
 function queueLeaf() {
-  return reference("queue", "The queue", QUEUES).prefault("wallet");
+  return reference(
+    "queue",
+    "The queue; with `defaults: neutral`, the default is the only queue of the file",
+    QUEUES,
+  ).prefault("wallet");
 }
 
 function queueOf() {

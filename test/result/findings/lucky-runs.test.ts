@@ -76,11 +76,11 @@ test("A fix whose run has a warning is tried with twenty seeds, and owns up to a
     unanswered: 0,
     more: [],
   });
-  expect((await withUnluckySeed(trials, fix(24), []))?.cure).toMatchObject({
+  expect((await withUnluckySeed(trials, fix(24), { kept: [] }))?.cure).toMatchObject({
     goals: [],
     unconfirmedGoals: ["up"],
     missedByChance: { of: 20 },
     others: [{ missed: ["up"] }],
   });
-  expect(await withUnluckySeed(trials, fix(60), [])).toBeUndefined();
+  expect(await withUnluckySeed(trials, fix(60), { kept: [] })).toBeUndefined();
 });

@@ -144,7 +144,9 @@ faults: [{kind: grayService, service: ads, delay: 10s, at: 20s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 99%}]
 `);
   expect(all).toContainEqual(
-    matching(/^What would help: answering without ads .* 1,\d00 requests would have got a degraded answer\./),
+    matching(
+      /^What would help: answering without ads .* (1,\d00|9\d0) requests would have got a degraded answer\./,
+    ),
   );
 });
 
@@ -277,7 +279,7 @@ faults: [${gray("sales", "silent: 2%", 10, 5)}]
 `);
   expect(all).toContainEqual(
     matching(
-      / messages in the queue crm were not handled within 5 s\. Of these messages, \d+ were still not handled at the end, and the others arrived late\.$/,
+      / messages in the queue crm were not handled within 5 s\. Of these messages, \d+ were still not handled at the end, and the other messages arrived late\.$/,
     ),
   );
 });

@@ -116,7 +116,7 @@ budgets:
   - {id: reads, figure: availability, steps: [read], min: 99.9%}
   - {id: job, figure: goodput, steps: [batch], min: 10/s}`);
   expect(textOf(renderReport(result))).toContain(
-    "Without them, there is nothing to judge for the goal “job”.",
+    "In that run, there is nothing to judge for the goal “job”.",
   );
 });
 

@@ -411,7 +411,7 @@ budgets:
     "to: 3min",
   );
   expect(all).toContainEqual(
-    matching(/ came from this cause together with the empty cache of each new server of web\./),
+    matching(/ needed both this cause and the empty cache of each new server of web\./),
   );
   expect(all).toContainEqual(matching(/^What would help: one shared cache .+ This meets the goal “up”/));
   expect(all).not.toContainEqual(matching(/^What would help: 2 cores/));

@@ -310,6 +310,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const isLevel = kind.how === "full" && metric === load.metric && window <= lastPartWindow(result);
   const loss = isLevel || metric === kind.lost?.metric ? firstLoss(result, load.name, window) : start;
   const at = loss.value > start.value ? loss : isLevel ? startOf(result, "partWindowMs", window + 1) : start;
+  const isTold = isAlone && metric === load.metric && saturated.how.endsWith(`its ${what}`);
   // While a fault lasts, it is a moment of its own.
   const isStill =
     window === saturated.window && wasSaturated(load, window - 1) && isStruck(result, part, window - 1);
@@ -319,7 +320,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       at,
       "broke",
       msg`${isStill ? msg`A minute after the fault, ${lowerArticle(describe(`still ${saturated.how}`))}` : text}${waits}`,
-      waits.length > 0 ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
+      waits.length > 0 || isTold ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
       part,
     ),
     ...(load.late === undefined && {

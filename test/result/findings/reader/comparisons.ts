@@ -1,4 +1,5 @@
-import { isWarningOf } from "./counts.ts";
+import { median } from "d3-array";
+import { isMetByWaits, isWarningOf } from "./counts.ts";
 import {
   answeredOf,
   between,
@@ -23,6 +24,7 @@ import {
   TIME,
   type Verdict,
 } from "./figures.ts";
+import { backfires } from "./side-effects.ts";
 
 /** A finding about two runs, while its sentences are read. */
 export interface Compared {
@@ -551,8 +553,14 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return (isNear(is, stockIn(changed)) && isNear(was, stockIn(own))) || "another stock";
     },
   ],
+  // The form of the sentence before it repeats both runs.
   [
-    "The (?:losses|(?:\\w+ )?(?:messages|answers)) came from this cause together with (.+)",
+    "Removing either one helps",
+    ({ text }) => text.includes(" needed both this cause and ") || "there is one cause",
+  ],
+  ["The goal “(.+)” counts only the wait for a consumer", ({ changed }, id) => isMetByWaits(changed, id)],
+  [
+    "The (?:losses|(?:\\w+ )?(?:messages|answers)) needed both this cause and (.+)",
     async (compared, what) => {
       const { own, changed, simulate } = compared;
       const { set } =
@@ -589,6 +597,27 @@ export const COMPARISONS: readonly Form<Compared>[] = [
           (change) => change.startsWith(`services.${service}.servers=`) && change.includes(`: ${count}`),
         ),
       ) || "it sets other numbers",
+  ],
+  [
+    `This change can backfire: if (.+), ${COUNT} requests go unanswered with it, and (?:none|${COUNT}) without it`,
+    backfires,
+  ],
+  [
+    `That run was lucky: in a typical run with this change, ${COUNT} requests went unanswered`,
+    async ({ own, set, changed, simulate }, count) => {
+      const lost = [lostOf(changed)];
+      const { others = [], mostlyMissed } = triedIn({ own, set }) ?? {};
+      for (let n = 2; n <= (mostlyMissed?.of ?? 1 + others.length); n++)
+        lost.push(lostOf(await simulate(set, { seed: `${own.seed}/${n}`, k: own.scale.k })));
+      return isNear(count, Math.round(median(lost) ?? 0)) || `the runs lose ${lost}`;
+    },
+  ],
+  [
+    "Only answered requests count for the goals? (.+)",
+    (compared, list) =>
+      lostOf(compared.changed) > 0
+        ? areGoals(compared, list, (goal) => goal.figure === "latency" && isWithin(goal))
+        : "all requests are answered",
   ],
   // These sentences have no figures of the two runs.
   [

@@ -27,6 +27,12 @@ import {
   type Verdict,
 } from "./figures.ts";
 
+/** Whether a goal on the age of waiting messages is not missed, although messages are late. */
+export function isMetByWaits(run: Json, id: string): Verdict {
+  const goal = run.goals?.find((one) => one.id === id);
+  return (goal?.figure === "queueAge" && goal.isKept !== false && lateOf(run) > 0) || "it is another goal";
+}
+
 /** Orders of magnitude, which stand for counts that a coarse scale does not know better. */
 const MAGNITUDES = [
   "dozens",
@@ -172,7 +178,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `Nearly all others were still waiting at ${TIME}`,
+    `The other requests did not get through either: nearly all were still waiting at ${TIME}`,
     (own, end) => {
       const { text = "" } = own.findings?.find((one) => one.text.includes(" were still waiting at ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
@@ -331,7 +337,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => JSON.stringify(own.scenario.resolved).includes('"visibilityTimeout":') || "no queue has one",
   ],
   [
-    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and the others arrived late`,
+    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and the other messages arrived late`,
     (own, lost) =>
       Object.values(own.books ?? {}).some(({ missing = 0, late = 0 }) => isNear(lost, missing) && late > 0) ||
       "no queue has as many",
@@ -509,6 +515,7 @@ export const COUNTS: readonly Form<Json>[] = [
       return (goals.find((goal) => goal.id === id)?.max ?? 0) > msIn(time) || "the goal allows no more";
     },
   ],
+  ["The goal “(.+)” counts only the wait for a consumer", isMetByWaits],
   // These sentences repeat members of the result, or tell what was tried.
   [
     "(?:At the end, .+ (?:were still owe|too much was in wallet)|The simulation assumes |A database needs that much |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",

@@ -111,6 +111,7 @@ interface Tried {
   readonly k?: number;
   readonly unanswered: Counts | number;
   readonly others?: readonly { readonly seed: string }[];
+  readonly mostlyMissed?: { readonly of: number };
 }
 
 /** Runs the system with changes, as `--set` takes them, and perhaps another seed or scale, and returns its `result.json`. */

@@ -1,5 +1,5 @@
 import type { Compared } from "./comparisons.ts";
-import { type Json, lostOf, ofBooks, offeredOf, type Verdict } from "./figures.ts";
+import { isNear, type Json, lostOf, ofBooks, offeredOf, type Verdict } from "./figures.ts";
 
 /** More than chance explains, with a margin. */
 const isMore = (after: number, before: number, k: number): boolean =>
@@ -48,4 +48,38 @@ export async function hasNoSideEffect(compared: Compared): Promise<Verdict> {
     if (isMore(ofBooks(changed, name) - saved, ofBooks(own, name), k))
       return `${name}: ${ofBooks(changed, name)} instead of ${ofBooks(own, name)}`;
   return stockOf(changed) > stockOf(own) ? "it adds stock" : sparesQuietDay(compared);
+}
+
+/** The overrides of the trouble that a warning describes; undefined if only rushes or the fix itself would have to be lengthened. */
+function troubleOf({ own, set }: Compared, when: string): string[] | undefined {
+  const { faults = [], partners = {} } = own.scenario.resolved;
+  const active = [...faults.entries()].filter(([, { off }]) => off !== true);
+  const [[place, first] = []] = active;
+  if (first === undefined || set.some((change) => change.startsWith("actions"))) return undefined;
+  const [, part] = /^(\S+) gets four times as slow$/.exec(when) ?? [];
+  if (part === undefined)
+    return active.flatMap(([at, fault]) => [
+      ...(typeof fault.for === "number" ? [`faults.${at}.for=${1.5 * fault.for}ms`] : []),
+      ...(typeof fault.delay === "number" ? [`faults.${at}.delay=${2 * fault.delay}ms`] : []),
+    ]);
+  const target = part in partners ? `grayPartner, partner: ${part}` : `grayService, service: ${part}`;
+  const time = `at: ${first.at}ms${first.for ? `, for: ${first.for}ms` : ""}`;
+  return [
+    ...active.slice(1).map(([at]) => `faults.${at}.off=true`),
+    `faults.${place}={kind: ${target}, name: "${first.name ?? first.kind}", slower: 4, ${time}}`,
+  ];
+}
+
+/** Another trouble costs as many requests as a warning says, with the change and without it. */
+export async function backfires(
+  compared: Compared,
+  when: string,
+  now: string,
+  was: string,
+): Promise<Verdict> {
+  const trouble = troubleOf(compared, when);
+  if (trouble === undefined || compared.set.some((change) => change.startsWith("faults"))) return true;
+  const before = lostOf(await compared.simulate(trouble));
+  const after = lostOf(await compared.simulate([...trouble, ...compared.set]));
+  return (isNear(was || "0", before) && isNear(now, after) && after > before) || `${after} and ${before}`;
 }

@@ -1,0 +1,90 @@
+import { sum } from "d3-array";
+import type { Cure } from "../../result/cures.ts";
+import { LOSS_SHARES } from "../../result/losses.ts";
+import { isClearlyMore } from "../../result/significance.ts";
+import { withUnluckySeed } from "../doubts.ts";
+import { harderTrouble, slowdowns } from "../harder-trouble.ts";
+import type { TrialOutcome } from "../outcome.ts";
+import { mergeOverrides, type Overrides } from "../overrides.ts";
+import type { CureSearch, Found } from "./cure-list.ts";
+
+type Search = Pick<CureSearch, "trials" | "scenario">;
+
+/** Counts the runs that miss a goal with a cure, if its few runs may have been lucky, or leave the goal undecided. */
+export async function withManyRuns({ trials }: Search, own: TrialOutcome, found: Found): Promise<Found> {
+  const { cure, outcome } = found;
+  // A single repeated message may miss a goal.
+  const mayRepeat = own.totalOf("twice") > 0 && own.isQuick;
+  const kept = own.goalsThatAre("kept");
+  const isEndangered = (goal: string) => outcome.marginalGoals.includes(goal);
+  const isNarrow = ((cure.closeGoals ?? []).length > 0 || kept.some(isEndangered)) && own.isQuick;
+  const isOpen = (goal: string) => !cure.goals.includes(goal) && !outcome.missedInRun.includes(goal);
+  // A backlog that still grows leaves a goal undecided with every seed.
+  const undecided = own.isQuick && !outcome.unsettled ? own.goalsThatAre("missed").filter(isOpen) : [];
+  const mayBeLucky = cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat || isNarrow);
+  const isDoubted = trials.hasRunsToSpare && (mayBeLucky || undecided.length > 0);
+  return { ...found, ...(isDoubted && (await withUnluckySeed(trials, cure, { kept, undecided }))) };
+}
+
+/** Tries a cure in a trouble that lasts longer and delays more, and in a slowdown of each part whose time-out it shortens. */
+export async function inOtherTroubles(search: Search, own: TrialOutcome, found: Found): Promise<Found> {
+  const { trials, scenario } = search;
+  const run = (sets: Overrides) =>
+    trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
+  const harder = await inHarderTrouble(search, run, own, found);
+  const withMembers = (more: Partial<Cure>) => ({ ...found, cure: { ...found.cure, ...harder, ...more } });
+  for (const { when, sets } of harder.backfires
+    ? []
+    : slowdowns(scenario, trials.scenarioAt(found.cure.set))) {
+    const after = await run(mergeOverrides(sets, found.cure.set));
+    const before = after && losesMany(after) ? await run(sets) : undefined;
+    const backfires = before && after && backfiring(when, before, after);
+    if (backfires) return withMembers({ backfires });
+  }
+  return withMembers({});
+}
+
+const losesMany = (run: TrialOutcome): boolean =>
+  run.people("unanswered") > LOSS_SHARES.some * run.people("asked");
+
+/** A cure backfires if it loses this many times the requests that the same trouble costs without it. */
+const BACKFIRE = 1.5;
+
+function backfiring(when: string, before: TrialOutcome, after: TrialOutcome): Cure["backfires"] {
+  const [was = 0, is = 0] = [before, after].map((run) => Math.round(run.people("unanswered")));
+  return losesMany(after) && is > BACKFIRE * was && isClearlyMore(is, was, after.trial.k)
+    ? { when, set: [...before.trial.sets], before: was, after: is }
+    : undefined;
+}
+
+/**
+ * A cure fits only this trouble if a harder one loses this many times as many requests in each minute, and more than this share of the requests
+ * that are lost without the cure.
+ */
+const [WORSE_MIN, SPARED] = [1.25, 0.1];
+
+async function inHarderTrouble(
+  { scenario }: Search,
+  run: (sets: Overrides) => Promise<TrialOutcome | undefined> | undefined,
+  own: TrialOutcome,
+  { cure, outcome, setsIfLonger }: Found,
+): Promise<Pick<Cure, "fitsOnlyThis" | "backfires">> {
+  const harder = harderTrouble(scenario);
+  const after = harder && (await run(mergeOverrides(harder.sets, setsIfLonger ?? cure.set)));
+  if (harder === undefined || after === undefined) return {};
+  // A harder trouble may also hit kinds of requests that the cure is not for.
+  const helped = Object.keys(cure.unansweredBy ?? {}).filter(
+    (step) => outcome.people("unanswered", step) < own.people("unanswered", step),
+  );
+  const lostIn = (one: TrialOutcome) =>
+    helped.length === 0 ? one.people("unanswered") : sum(helped, (step) => one.people("unanswered", step));
+  if (lostIn(after) / harder.longer <= WORSE_MIN * lostIn(outcome) + SPARED * lostIn(own)) return {};
+  // A harder trouble does more harm without the cure, too.
+  const before = await run(harder.sets);
+  const backfires = before && backfiring("the trouble is longer or worse", before, after);
+  if (backfires) return { fitsOnlyThis: true, backfires };
+  const shareLeft = (cured: TrialOutcome, uncured: TrialOutcome) =>
+    lostIn(cured) / Math.max(1, lostIn(uncured));
+  const helpsAsMuch = before !== undefined && shareLeft(after, before) < shareLeft(outcome, own) + SPARED;
+  return helpsAsMuch ? {} : { fitsOnlyThis: true };
+}

@@ -1,0 +1,138 @@
+import { expect, test } from "vitest";
+import { matching, sentencesOf } from "../result/findings/claims-of.ts";
+import { answerTo, steady } from "./some-minutes.ts";
+
+const USERS = "client: {retries: 1, timeout: {wifi: 10s, cellular: 10s}}";
+
+const slowShard = `${USERS}
+traffic: {search: ${steady(40)}}
+requests: {search: {does: [call: front]}}
+services:
+  front: {servers: 2, cores: 2, threads: 60, does: [logic: 4ms, all: [{call: index, shards: all}]], calls: {index: {timeout: 2s}}}
+  index: {shards: 4, servers: 8, cores: 2, threads: 16, does: [logic: {exponential: 15ms}]}
+faults: [{kind: grayService, service: index, shards: 1, servers: 1, slower: 30, at: 1min, for: 1min}]
+budgets:
+  - {id: up, figure: availability, min: 99.5%}
+  - {id: fast, figure: latency, step: search, max: 800ms}`;
+
+test("A time-out is as generous as the goals allow, and says that it backfires in a mild slowdown.", async () => {
+  const [first, second] = await answerTo("cure", slowShard);
+  expect(first).toMatch(/^What would help: a load balancer .+ and probably meets “fast”\.$/);
+  expect(second).toMatch(
+    /^What would help: a time-out of 360 ms .+ This change can backfire: if index gets four times as slow, [\d,]+ requests go unanswered with it, and none without it\.$/,
+  );
+}, 120_000);
+
+test("A larger pool that does harm in a worse fault is not said to help less.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `${USERS}
+traffic: {browse: ${steady(50, 4)}, pay: ${steady(10, 4)}}
+requests: {browse: {does: [call: web/browse]}, pay: {does: [call: web/pay]}}
+services:
+  web:
+    servers: 3
+    cores: 2
+    threads: 20
+    does: {browse: [logic: 15ms], pay: [logic: 20ms, call: fraud]}
+    calls: {fraud: {timeout: 9s, pool: 10, whenFull: fail}}
+partners: {fraud: {serviceTime: {exponential: 250ms}}}
+faults: [{kind: grayPartner, partner: fraud, delay: 7s, at: 1min, for: 90s}]
+budgets:
+  - {id: browsing, figure: availability, steps: [browse], min: 99.5%}
+  - {id: paying, figure: availability, steps: [pay], min: 99%}`,
+    4,
+  );
+  expect(first).toMatch(/ This change can backfire: if the trouble is longer or worse, /);
+  expect(first).not.toContain("helps less");
+}, 120_000);
+
+test("Lost calls get a retry, and an idle service keeps its threads.", async () => {
+  const all = await sentencesOf(
+    `${USERS}
+traffic: {login: ${steady(20)}}
+requests: {login: {does: [call: web]}}
+services:
+  web: {servers: 3, cores: 2, threads: 30, does: [logic: 10ms, call: auth], calls: {auth: {timeout: 1.7s}}}
+  auth: {servers: 2, cores: 2, threads: 30, does: [logic: 20ms]}
+faults: [{kind: degradeCalls, from: web, to: auth, loss: 30%, at: 1min, for: 1min}]
+budgets: [{id: up, figure: availability, min: 99.5%}]`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/^What would help: .*retr(y|ies) for calls to auth/));
+  expect(all.join()).not.toContain("only 4 threads");
+}, 120_000);
+
+const badServer = (failures: string, calls: string) => `client: {retries: 0}
+traffic: {get: ${steady(80)}}
+requests: {get: {does: [call: gateway]}}
+services:
+  gateway: {servers: 2, threads: none, cores: 1, does: [logic: 1ms, call: users], calls: {users: {${calls}}}}
+  users: {servers: 5, threads: 20, cores: 2, does: [logic: 20ms]}
+faults: [{kind: grayService, service: users, servers: 1, failures: ${failures}, at: 50s, for: 80s}]`;
+
+test("The errors of one bad server are retried at another server.", async () => {
+  const [first] = await answerTo("cure", badServer("60%", "timeout: 2s"));
+  expect(first).toMatch(/^What would help: one retry for calls to users\. .+ meets the goal “answered”\.$/);
+}, 120_000);
+
+test("A goal that a fix leaves undecided is told by the number of runs that miss it.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {retries: 0}
+traffic: {page: ${steady(70)}}
+requests: {page: {does: [call: app]}}
+services:
+  app: {servers: 4, threads: 30, cores: 2, start: {takes: 15s, slower: 4, for: 20s}, does: [logic: {exponential: 70ms}]}
+faults: [{kind: restartServers, service: app, maxSurge: 0, maxUnavailable: 2, at: 40s}]
+budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency, step: page, max: 1s}]`,
+  );
+  expect(all).toContainEqual(
+    matching(
+      /^What would help: a rolling update .+ with this change, \d of 20 runs missed the goal “fast”\.$/,
+    ),
+  );
+  // More servers that meet no goal come after all fixes that meet one.
+  expect(all.findLast((text) => text.startsWith("What would help"))).toMatch(/ still misses the goals /);
+}, 120_000);
+
+test("A count that only a lucky seed has comes with that of a typical run.", async () => {
+  const all = await answerTo(
+    "cure",
+    `${USERS}
+traffic: {api: ${steady(60)}}
+requests: {api: {does: [call: edge]}}
+services:
+  edge: {servers: 2, cores: 2, threads: 300, does: [logic: 2ms, call: orders], calls: {orders: {timeout: 1s, retries: 3}}}
+  orders: {servers: 2, cores: 2, threads: 8, queue: 44, does: [logic: {exponential: 45ms}]}
+faults: [{kind: grayService, service: orders, slower: 4, at: 1min, for: 15s}]
+budgets:
+  - {id: up, figure: availability, min: 99.5%}
+  - {id: back, figure: recovery, fault: grayService, max: 30s}`,
+  );
+  expect(all).toContainEqual(
+    matching(
+      / all requests would have been answered\. That run was lucky: in a typical run .+, \d{3} requests /,
+    ),
+  );
+}, 120_000);
+
+test("A setting that does harm alone is tried with more servers, and a goal on answers alone says so.", async () => {
+  const [first, second] = await answerTo(
+    "cure",
+    `${USERS}
+traffic: {page: ${steady(80, 4)}}
+requests: {page: {does: [call: app]}}
+services: {app: {servers: 6, cores: 1, threads: 20, does: [logic: {exponential: 58ms}]}}
+regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+faults: [{kind: loseIdc, idc: a, at: 1min, for: 2min}]
+budgets:
+  - {id: up, figure: availability, min: 99.5%}
+  - {id: fast, figure: latency, step: page, max: 2s}`,
+    4,
+  );
+  expect(first).toMatch(
+    /^What would help: passive health checks .+, and \d+ servers of app .+ meets the goal “up”/,
+  );
+  expect(second).toMatch(/ Only answered requests count for the goal “fast”\.$/);
+}, 120_000);
