@@ -298,7 +298,7 @@ async function triedBeside(
     const unsure = goals.filter((goal) => list.left.includes(goal));
     if (unsure.length > 0)
       return `${what} (met ${goalsText(unsure)} in a first run, but that was not confirmed)`;
-    return `${what} (${goals.length > 0 ? `also met ${goalsText(goals)} in a first run` : "reduces the harm"})`;
+    return `${what} (${goals.length > 0 ? `helps only with ${goalsText(goals)}` : "reduces the harm"})`;
   });
 }
 

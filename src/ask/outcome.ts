@@ -124,7 +124,9 @@ export class TrialOutcome {
   get caveats(): readonly Caveat[] {
     const { caveats = [], budgets = [] } = this.replications[0] ?? {};
     const { id = "", alone } = budgets.find((figure) => figure.alone !== undefined) ?? {};
-    const ofOneKind = alone && `judged alone, the ${alone.step} requests would miss ${goalsText([id])}`;
+    const ofOneKind =
+      alone &&
+      `${goalsText([id])} is met only by all requests together, not by the ${alone.step} requests alone`;
     return ofOneKind === undefined ? caveats : [{ kind: "harm", text: ofOneKind }, ...caveats];
   }
 

@@ -141,9 +141,13 @@ export function partsUnderSuspicion(
         ? lever.what
         : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
     const limits = exceeded.map((to) => roomyLimit(scenario, to));
-    // A standby may be too small, and a rate limit too low, only in a fault.
+    // A standby or a queue may be too small, and a rate limit too low, only in a fault.
     const isAmplifier =
-      [`partners.${lever.name}.limit`, `services.${lever.name}.overload.rate`].includes(lever.key) ||
+      [
+        `partners.${lever.name}.limit`,
+        `services.${lever.name}.overload.rate`,
+        `queues.${lever.name}.depthMax`,
+      ].includes(lever.key) ||
       [...partsHit(scenario)].some((part) => standbysOf(scenario, part).includes(lever.name ?? ""));
     return [{ ...suspectOf(name, [...sets, ...limits]), isMore: true, isAmplifier }];
   });
@@ -213,13 +217,22 @@ export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Susp
   }),
 ];
 
-/** Limits on open connections, because of which some servers had none. */
-export const connectionsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  connectionRefusers(result).map((to) => {
-    const { maxConnections = 0 } = scenario.services?.[to] ?? {};
-    const name = `the limit of ${wholeText(maxConnections)} connections to ${to}`;
-    return { ...suspectOf(name, [roomyLimit(scenario, to)]), isAmplifier: true };
+/** Limits on open connections, because of which some servers had none, and the scaling rules that added these servers. */
+export function connectionsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const { services = {} } = scenario;
+  const refusers = connectionRefusers(result);
+  const limits = refusers.map((to) => {
+    const name = `the limit of ${wholeText(services[to]?.maxConnections ?? 0)} connections to ${to}`;
+    return suspectOf(name, [roomyLimit(scenario, to)]);
   });
+  const rules = partsScaled(scenario, result, "starts").flatMap((name) => {
+    const { scaling, calls = {} } = services[name] ?? {};
+    return scaling === undefined || !refusers.some((to) => to in calls)
+      ? []
+      : suspectOf(`the autoscaler’s scale-up of ${name}`, [`services.${name}.scaling.max=${scaling.min}`]);
+  });
+  return [...limits, ...rules].map((suspect) => ({ ...suspect, isAmplifier: true }));
+}
 
 /** In queues whose messages were late: messages that fail at every attempt, and a customer whose messages all share a partition. */
 export function messagesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {

@@ -60,7 +60,7 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`,
     "to: 3min",
   );
   expect(all).toContainEqual(matching(/^What would help: .*retr(y|ies) for calls to auth/));
-  expect(all.join()).not.toContain("only 4 threads");
+  expect(all.join()).not.toContain("4 threads");
 }, 120_000);
 
 const badServer = (failures: string, calls: string) => `client: {retries: 0}
@@ -135,4 +135,62 @@ budgets:
     /^What would help: passive health checks .+, and \d+ servers of app .+ meets the goal “up”/,
   );
   expect(second).toMatch(/ Only answered requests count for the goal “fast”\.$/);
+}, 120_000);
+
+test("A pool leaves room for a rolling update, and the autoscaler that uses up connections is a cause.", async () => {
+  const system = `client: {retries: 0}
+traffic: {page: {background: [{from: 0s, to: 2min, rate: 30/s}, {from: 30s, to: 2min, rate: 65/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web:
+    cores: 1
+    threads: 50
+    start: {takes: 5s}
+    scaling: {by: cores, target: 40%, min: 3, max: 10}
+    does: [logic: 26ms, call: db]
+    calls: {db: {pool: 20, whenFull: wait, timeout: 2s}}
+  db: {threads: none, maxConnections: 97, cores: 4, does: [logic: 6ms]}`;
+  expect((await answerTo("cure", system, 2))[0]).toMatch(/^What would help: a pool of 7 connections /);
+  expect(await answerTo("why", system, 2)).toContainEqual(
+    matching(/^Cause: the autoscaler’s scale-up of web\./),
+  );
+}, 120_000);
+
+test("A statement time-out is advised against a lock that fills the database.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {retries: 0, timeout: {wifi: 5s, cellular: 5s}}
+traffic: {browse: ${steady(60, 1)}, buy: ${steady(15, 1)}}
+requests: {browse: {does: [call: web/browse]}, buy: {does: [call: web/buy]}}
+services:
+  web:
+    servers: 2
+    threads: 200
+    does: {browse: [logic: 3ms, call: db/products], buy: [logic: 5ms, call: db/orders]}
+    calls: {db: {pool: 10, whenFull: wait, timeout: 4s}}
+  db: {threads: 100, cores: 4, does: {products: [logic: 4ms], orders: [logic: 10ms]}}
+faults: [{kind: lockTable, service: db, work: orders, at: 20s, for: 20s}]
+budgets: [{id: browsing, figure: availability, steps: [browse], min: 99.9%}]`,
+    1,
+  );
+  expect(all).toContainEqual(matching(/^What would help: .+, after which db stops working on them\./));
+}, 120_000);
+
+test("Consumers that stand still for longer than a goal allows have to start sooner, and more of them load their partner.", async () => {
+  const [first, second] = await answerTo(
+    "cure",
+    `traffic: {order: ${steady(15, 2)}}
+requests: {order: {does: [publish: mails]}}
+queues: {mails: {consumers: 4, calls: smtp}}
+partners: {smtp: {serviceTime: 200ms}}
+faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 30s}]
+budgets: [{id: soon, figure: queueAge, max: 20s}]`,
+    2,
+  );
+  expect(first).toMatch(
+    /^What would help: starting the consumers of mails again after 10 s instead of 30 s, /,
+  );
+  expect(second).toMatch(
+    / consumers of mails instead of 4\. .+ Check that smtp can take that many calls at a time/,
+  );
 }, 120_000);

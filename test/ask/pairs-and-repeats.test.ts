@@ -34,7 +34,10 @@ faults: [{kind: stopConsumers, queue: mails, at: 30s, for: 40s}]
 budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]`;
 
 test("Two sizes of which neither helps alone are found as a pair.", async () => {
-  const [first] = await answerTo("cure", mails);
+  const [first] = await answerTo(
+    "cure",
+    mails.replace(/budgets: .*/, "budgets: [{id: soon, figure: lateRecords, of: mails, max: 30%}]"),
+  );
   expect(first).toMatch(
     /^What would help: \d+ consumers of mails instead of 6, and .+ the rate limit of smtp, provided that smtp agrees\./,
   );
@@ -119,7 +122,9 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
     2,
   );
   expect(all).toContainEqual(
-    matching(/^What would help: only 4 threads and a queue of 4 at each server of rows\./),
+    matching(
+      /^What would help: rejecting calls early at each server of rows \(4 threads instead of \d+, with a queue of 4\)\./,
+    ),
   );
 }, 120_000);
 

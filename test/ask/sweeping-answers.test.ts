@@ -42,7 +42,9 @@ budgets: [{id: up, figure: availability, min: 95%}]`),
     "plan",
   );
   expect(lines).toContain("No switch is needed for the slow partner cms alone.");
-  expect(lines).toContainEqual(matching(/judged alone, the pay requests would miss the goal “up”/));
+  expect(lines).toContainEqual(
+    matching(/the goal “up” is met only by all requests together, not by the pay requests alone/),
+  );
 });
 
 test.each(["why", "cure"] as const)(

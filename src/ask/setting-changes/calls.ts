@@ -1,6 +1,6 @@
 import { groups } from "d3-array";
 import { listText } from "../../result/listed.ts";
-import { durationText, percentText } from "../../result/number-text.ts";
+import { durationText, percentText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { lentThreads } from "../../scenario/services/lent-threads.ts";
@@ -41,7 +41,9 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
       ...together(blocked, (call) => limitOf(scenario, call)),
       ...shorterTimeouts(scenario, blocked),
       ...together(
-        blocked.filter(({ to, terms }) => isLimited(services[to], terms?.pool)),
+        calls.filter(
+          ({ from, to, terms }) => (full.has(from) || full.has(to)) && isLimited(services[to], terms?.pool),
+        ),
         (call) => cancelledCalls(scenario, call),
       ),
       ...limitsOfCallee(
@@ -187,11 +189,11 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   if (threads === "none" || places >= threads || callsOfService(service).length > 0) return [];
   const limits = calls.map((call) => timeoutFor(scenario, call));
   const changed = limits.find(({ sets }) => sets.length > 0);
-  const sizes = `only ${places} ${places === 1 ? "thread" : "threads"} and a queue of ${places}`;
+  const sizes = `${places} ${places === 1 ? "thread" : "threads"} instead of ${wholeText(threads)}, with a queue of ${places}`;
   const sets = [`services.${to}.threads=${places}`, `services.${to}.queue=${places}`];
-  const alone = { what: `${sizes} at each server of ${to}`, sets };
+  const alone = { what: `rejecting calls early at each server of ${to} (${sizes})`, sets };
   if (changed === undefined) return [alone];
-  const what = `a time-out of ${changed.text} for calls to ${to}, and ${sizes} at each of its servers`;
+  const what = `a time-out of ${changed.text} for calls to ${to}, and ${alone.what}`;
   // A shorter time-out may fail calls that the short queue lets through in time.
   return [alone, { what, sets: [...limits.flatMap((limit) => limit.sets), ...sets] }];
 }

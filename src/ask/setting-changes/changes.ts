@@ -20,6 +20,7 @@ import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
 import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
 import { scalingAndHealthChanges } from "./scaling-and-health.ts";
 import { longerQueues } from "./short-queues.ts";
+import { shorterStops } from "./shorter-stops.ts";
 import { outlastsItsCause } from "./trouble.ts";
 
 /**
@@ -55,6 +56,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...partnerTimeouts(scenario, result),
     ...missingBreakers(scenario),
     ...fewerConsumers(scenario, result),
+    ...shorterStops(scenario),
     ...longerHolds(scenario, result),
     ...lossyChanges(scenario, result),
     ...userRetryChanges(scenario, result),

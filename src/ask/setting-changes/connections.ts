@@ -16,20 +16,29 @@ import type { SettingChange } from "./change.ts";
 export function connectionChanges(scenario: Scenario, result: Result): SettingChange[] {
   const refusers = connectionRefusers(result);
   if (refusers.length === 0) return [];
-  return connectionDemands(scenario, estimateLoad(scenario)).flatMap((demand): SettingChange[] => {
-    const sets = fittingPools(demand, scenario);
-    if (!refusers.includes(demand.to)) return [];
-    const sizes = demand.pools.flatMap(({ from }, i) => {
-      const before = scenario.services?.[from]?.calls[demand.to]?.pool;
-      const size = sets[i]?.split("=")[1];
-      if (Number(size) === before) return [];
-      return `a pool of ${size} connection${size === "1" ? "" : "s"} from each server of ${from} to ${demand.to} instead of ${before}`;
-    });
-    return [
-      ...(sets.length === 0 || sizes.length === 0 ? [] : [{ what: listText(sizes), sets }]),
+  return connectionDemands(scenario, estimateLoad(scenario))
+    .filter(({ to }) => refusers.includes(to))
+    .flatMap((demand) => [
+      // A demand includes the servers of an update if the scenario has one.
+      ...(demand.pools.some(({ isUpdated }) => isUpdated) ? [1] : [WITH_UPDATES, 1]).flatMap((share) =>
+        smallerPools(scenario, { ...demand, limit: share * demand.limit }),
+      ),
       ...higherLimit(scenario, demand),
-    ];
+    ]);
+}
+
+/** The share of the limit that pools may take, because a rolling update runs old and new servers side by side. */
+const WITH_UPDATES = 0.8;
+
+function smallerPools(scenario: Scenario, demand: ConnectionDemand): SettingChange[] {
+  const sets = fittingPools(demand, scenario);
+  const sizes = demand.pools.flatMap(({ from }, i) => {
+    const before = scenario.services?.[from]?.calls[demand.to]?.pool ?? 0;
+    const size = Number(sets[i]?.split("=")[1] ?? before);
+    if (size === before) return [];
+    return `a pool of ${size} connection${size === 1 ? "" : "s"} from each server of ${from} to ${demand.to} instead of ${before}`;
   });
+  return sizes.length === 0 ? [] : [{ what: listText(sizes), sets }];
 }
 
 function higherLimit({ services = {} }: Scenario, { to, limit, pools }: ConnectionDemand): SettingChange[] {

@@ -69,11 +69,11 @@ export function picture(view: View, findings: readonly Finding[], faults: readon
     others.length === 0
       ? capitaliseSentence(words)
       : [view.before === undefined ? "This run" : "B, after the change"];
-  const { rate, ...shape } = peakOf(result, step);
+  const { rate, usualRate, ...shape } = peakOf(result, step);
   // Without other runs, the title names the requests. The chart shows when they ended, and the label when they began.
   const peak = {
     ...shape,
-    text: msg`${shape.isFlat ? "up to" : "peak:"} ${perSecond(rate)} ${others.length === 0 ? "offered" : words} a second`,
+    text: msg`${shape.isFlat ? "about" : "peak:"} ${perSecond(shape.isFlat ? usualRate : rate)} ${others.length === 0 ? "offered" : words} a second`,
   };
   const barRow = ({ text, spans }: Pick<Reaction, "text" | "spans">, look: string) =>
     timeRow(

@@ -277,7 +277,8 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
   const [lostByWindow, answers] = endsByWindow(result, steps);
   const all = inTwoOutages(spellsOf(lostByWindow, answers)).map(([from, to], i, spells): Spell => {
     const earliest = spells[i - 1]?.[1] ?? 0;
-    return [startOfStall(result, steps, startOfLosses(result, steps, [from, to], earliest), earliest), to];
+    const first = startOfStall(result, steps, startOfLosses(result, steps, [from, to], earliest), earliest);
+    return [first, endOfLosses(result, steps, [from, to], spells[i + 1]?.[0] ?? lostByWindow.length)];
   });
   const isOnAndOff = all.length > SPELLS_MAX;
   const [[from], [, to]] = [all[0], all.at(-1)] as [Spell, Spell];
@@ -359,6 +360,19 @@ function startOfLosses(result: Result, steps: readonly Step[], spell: Spell, ear
   )
     first--;
   return first;
+}
+
+/** If few requests fail each second, the last seconds of an outage may have fewer losses by chance. They count if all losses end with them. */
+function endOfLosses(result: Result, steps: readonly Step[], spell: Spell, latest: number): number {
+  const [, to] = spell;
+  const gap = GAP_MS / result.series.stepWindowMs;
+  const after = endsByWindow(result, steps)[0].slice(to, Math.min(latest, to + 2 * gap));
+  const windows = after.findLastIndex((lost) => lost > 0) + 1;
+  if (hasPackets(result) || windows === 0 || windows > gap || to + 2 * gap > latest) return to;
+  const isAlike =
+    lostShare(result, [[to, to + windows]], steps).value >=
+    STILL_BAD * lostShare(result, [spell], steps).value;
+  return isAlike ? to + windows : to;
 }
 
 /** A shorter time without answers before the first failure is not told [ms]. */

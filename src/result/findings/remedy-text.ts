@@ -19,6 +19,7 @@ import { areManyRequests, count, kinds, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import {
   doneTwiceText,
+  partnerLoadText,
   regionsText,
   smallerPoolsText,
   smallerStockText,
@@ -78,9 +79,6 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
     ...byLossesText(result, changed, finding.missed),
     ...lateButMetText(result, changed, met),
-    ...(finding.ofAnswers.length === 0
-      ? []
-      : [msg`Only answered requests count for ${{ name: goalsText(finding.ofAnswers) }}.`]),
     ...byRepeatsText(result, finding),
   ];
   // A change that sheds requests on purpose is told by their kind.
@@ -135,6 +133,9 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
             missed.length + undecided.length + changed.worse.length > 0 ? "And" : "But",
           ),
         ]),
+    ...(finding.ofAnswers.length === 0
+      ? []
+      : [msg`Only answered requests count for ${{ name: goalsText(finding.ofAnswers) }}.`]),
     ...(stillFailing.steps.length === 0
       ? []
       : [
@@ -166,6 +167,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
     ...regionsText(result, changed.set),
     ...smallerStockText(result, changed.set),
     ...doneTwiceText(result, changed.set),
+    ...partnerLoadText(result, changed.set),
     ...(smaller !== undefined &&
     unsettled === undefined &&
     !changed.unconfirmedGoals?.length &&

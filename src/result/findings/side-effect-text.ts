@@ -70,6 +70,23 @@ export function doneTwiceText(result: Result, all: readonly string[]): Sentence[
     : [msg`If ${{ name: partner }} completes a call that has timed out, its work is done twice.`];
 }
 
+/** More consumers make more calls, and a partner without a limit in the file takes them all. */
+export const partnerLoadText = (result: Result, all: readonly string[]): Sentence[] =>
+  all.flatMap((change) => {
+    const [, queue = "", count] = /^queues\.([^.]+)\.consumers=\D*(\d+)/.exec(change) ?? [];
+    const partner = String(scenarioValue(result, "queues", queue, "calls"));
+    const isUnlimited =
+      scenarioValue(result, "partners", partner) !== undefined &&
+      ["limit", "connections"].every(
+        (key) => !Number.isFinite(scenarioValue(result, "partners", partner, key)),
+      );
+    return isUnlimited && Number(count) > Number(scenarioValue(result, "queues", queue, "consumers"))
+      ? [
+          msg`Check that ${{ name: partner }} can take that many calls at a time: the file sets no limit for it.`,
+        ]
+      : [];
+  });
+
 /** A total of servers does not say where they have to be. */
 export const regionsText = (result: Result, all: readonly string[]): Sentence[] =>
   all.flatMap((change) => {

@@ -1,4 +1,4 @@
-import { median } from "d3-array";
+import { least, median } from "d3-array";
 import { windowsOf } from "../loss-windows.ts";
 import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
@@ -9,6 +9,8 @@ export interface Peak {
   readonly toMs: number;
   /** Requests a second. */
   readonly rate: SourcedNumber;
+  /** Requests a second in the ten seconds with the median number. */
+  readonly usualRate: SourcedNumber;
   /** Whether the rate hardly changes, so that no time stands out. */
   readonly isFlat: boolean;
 }
@@ -20,19 +22,24 @@ export function peakOf(result: Result, step: Step, ...more: Step[]): Peak {
   const { stepWindowMs, steps } = result.series;
   const windows = windowsOf(result, [step, ...more]);
   const [first, ...others] = windows;
-  if (first === undefined) return { fromMs: 0, toMs: 0, rate: constant(0), isFlat: true };
+  if (first === undefined)
+    return { fromMs: 0, toMs: 0, rate: constant(0), usualRate: constant(0), isFlat: true };
   const most = others.reduce((best, window) => (window.offered > best.offered ? window : best), first);
   // Without the time after the last request.
   const usual = median(windows, ({ offered }) => offered || undefined) ?? 0;
-  // A run may be shorter than ten seconds.
-  const lastsMs = (Math.min(most.span[1], steps[step].offered.length) - most.span[0]) * stepWindowMs;
-  const offered = [step, ...more]
-    .map((one) => sumAt(result, "series", "steps", one, "offered", most.span))
-    .reduce(plus);
+  const rateIn = ({ span }: typeof first) => {
+    // A run may be shorter than ten seconds.
+    const lastsMs = (Math.min(span[1], steps[step].offered.length) - span[0]) * stepWindowMs;
+    const offered = [step, ...more]
+      .map((one) => sumAt(result, "series", "steps", one, "offered", span))
+      .reduce(plus);
+    return dividedBy(offered, constant(Math.max(1, lastsMs) / 1000));
+  };
   return {
     fromMs: most.atMs,
     toMs: most.toMs,
-    rate: dividedBy(offered, constant(Math.max(1, lastsMs) / 1000)),
+    rate: rateIn(most),
+    usualRate: rateIn(least(windows, ({ offered }) => Math.abs(offered - usual)) ?? most),
     isFlat: most.offered < PEAK_MIN * usual,
   };
 }

@@ -287,7 +287,7 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   const { services = {}, partners = {} } = scenario;
   // The directly called service that leads to `to`: only its calls have a timeout and pool here.
   const next = calledIn(worksOf(loads)).find((name) => traverseCalls([name], calls).met.has(to)) as string;
-  const { retries = 0 } = service.calls[next] ?? {};
+  const { retries = 0, pool: ownPool = Number.POSITIVE_INFINITY } = service.calls[next] ?? {};
   const partner = partners[next];
   const callMs = Math.max(
     partner === undefined ? 0 : compileDistribution(partner.serviceTime).mean,
@@ -297,7 +297,7 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   const free = TARGET_LOAD * count - blocked.others;
   const timeoutMs = rounded((1000 * free) / triesRps);
   const connections = servers * (services[to]?.shards ?? 1);
-  const pool = Math.min(Math.floor(free / connections), lentThreads(threads));
+  const pool = Math.min(Math.floor(free / connections), lentThreads(threads), ownPool);
   const cures = [
     ...(timeoutMs >= ABOVE_MEAN * callMs ? [`timeout: ${durationText(timeoutMs).replace(" ", "")}`] : []),
     // A pool for `next` would also refuse requests that do not need `to`.

@@ -77,3 +77,26 @@ faults: [{kind: grayPartner, partner: main, silent: 100%, at: 10s, for: 30s}]
 budgets: [{id: up, figure: availability, min: 99.5%}]`);
   expect(all).toContainEqual(matching(/^Cause: too few connections to spare\. /));
 });
+
+test("A full queue that refuses requests is a cause, too.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {event: ${steady(20, 1)}}
+requests: {event: {does: [publish: hooks]}}
+partners: {crm: {serviceTime: 200ms}}
+queues: {hooks: {consumers: 12, calls: crm, depthMax: 100, whenFull: refuse, allowedLag: 1min}}
+faults: [{kind: grayPartner, partner: crm, delay: 2s, at: 10s, for: 25s}]
+budgets: [{id: up, figure: availability, min: 99.5%}]`);
+  expect(all).toContainEqual(matching(/^Cause: the full queue hooks\. /));
+});
+
+test("Health checks that let a failing server back in are not said to have noticed it for good.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 0}
+traffic: {page: ${steady(60)}}
+requests: {page: {does: [call: api]}}
+services: {api: {servers: 5, cores: 2, threads: 30, does: [logic: 20ms]}}
+faults: [{kind: grayService, service: api, servers: 1, failures: 60%, at: 10s}]`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/its health checks notice only on and off$/));
+}, 60_000);

@@ -50,9 +50,11 @@ export const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, g
       !cure.set.some((set) => rerun.set.some((other) => pathOf(other) === pathOf(set))),
   );
 
-/** A reader cannot guess that a burst ran into the quota of a partner or into a rate limiter, so the quota is a cause, too. */
+/** A reader cannot guess that a burst ran into the quota of a partner, a rate limiter or a full queue, so such a limit is a cause, too. */
 const isQuota = ({ set }: Comparison): boolean =>
-  set.every((change) => /^(partners\..+\.(limit|connections)|services\..+\.overload\.rate)=/.test(change));
+  set.every((change) =>
+    /^(partners\..+\.(limit|connections)|services\..+\.overload\.rate|queues\..+\.depthMax)=/.test(change),
+  );
 
 /** What was too small, by the sizes that a rerun enlarges. */
 export function shortageOf(result: Result, { set }: Rerun, more: string): { what: Sentence; more: Sentence } {

@@ -156,12 +156,24 @@ function reactionTo(result: Result, place: number): Sentence[] {
   const {
     kind = "",
     part = "",
+    atMs = 0,
+    untilMs = null,
     avoidedAfterMs = null,
     foundAfterMs = null,
   } = result.incidents?.[place] ?? {};
   // Other requests may still fail then, so nothing says that harm was avoided.
   const isService = scenarioValue(result, "services", part) !== undefined;
   const reaction = kind.endsWith("Line") ? "rerouted" : `${isService ? "servers " : ""}taken out of use`;
+  // A server that fails only some calls passes some health checks.
+  const isTakenBack =
+    kind === "grayService" &&
+    result.timeline.some(
+      (event) =>
+        event.kind === "unmask" &&
+        event.part === part &&
+        event.atMs > atMs &&
+        event.atMs < (untilMs ?? result.clock.toMs),
+    );
   const after = (name: string) => sumAt(result, "incidents", place, name);
   return [
     ...fatesOf(result, part),
@@ -169,7 +181,9 @@ function reactionTo(result: Result, place: number): Sentence[] {
       ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
       : foundAfterMs !== null && kind !== "restartServers"
         ? [
-            msg`${isService ? "its health checks notice" : "detected"} after ${withText(after("foundAfterMs"), durationText)}`,
+            isService && isTakenBack
+              ? ["its health checks notice only on and off"]
+              : msg`${isService ? "its health checks notice" : "detected"} after ${withText(after("foundAfterMs"), durationText)}`,
           ]
         : []),
   ];

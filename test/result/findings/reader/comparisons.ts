@@ -619,6 +619,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
         ? areGoals(compared, list, (goal) => goal.figure === "latency" && isWithin(goal))
         : "all requests are answered",
   ],
+  [
+    "Check that (\\S+) can take that many calls at a time: the file sets no limit for it",
+    ({ own, set }, partner) =>
+      (partner in (own.scenario.resolved.partners ?? {}) &&
+        set.some((change) => change.includes(".consumers="))) ||
+      "it adds no consumers of a partner",
+  ],
   // These sentences have no figures of the two runs.
   [
     "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",

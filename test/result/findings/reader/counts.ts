@@ -178,7 +178,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `The other requests did not get through either: nearly all were still waiting at ${TIME}`,
+    `The other .+ did not get through either: nearly all were still waiting at ${TIME}`,
     (own, end) => {
       const { text = "" } = own.findings?.find((one) => one.text.includes(" were still waiting at ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
@@ -534,7 +534,7 @@ export const COUNTS: readonly Form<Json>[] = [
 /** Warnings that `hongbao run` has other words for. */
 const WARNINGS: readonly Form<Json>[] = [
   [
-    "judged alone, the (\\S+) requests would miss the goal .+",
+    "the goal .+ is met only by all requests together, not by the (\\S+) requests alone",
     ({ totals }, step) =>
       totals[step]?.answered.full !== totals[step]?.offered || "these requests are all answered",
   ],

@@ -90,6 +90,7 @@ export interface Curve {
 type Outcome = "offered" | "attempts" | "full" | "degraded" | "refused" | "failed" | "inFlight";
 
 export interface Goal {
+  readonly figure?: string;
   readonly unsettled?: string;
   readonly id: string;
   readonly isKept: boolean | null;
