@@ -194,3 +194,29 @@ budgets: [{id: soon, figure: queueAge, max: 20s}]`,
     / consumers of mails instead of 4\. .+ Check that smtp can take that many calls at a time/,
   );
 }, 120_000);
+
+test("Servers that do not spread evenly are not advised for the loss of the emptier data centre without a warning.", async () => {
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 0}
+traffic: {page: ${steady(90)}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 3, threads: 30, cores: 1, does: [logic: {exponential: 26ms}]}}
+regions: [{id: eu, users: 100%, campuses: [a, b, c]}]
+faults: [{kind: loseIdc, idc: b, at: 1min, for: 80s}]
+budgets: [{id: up, figure: availability, min: 99.5%}, {id: fast, figure: latency, step: page, max: 1s}]`,
+    "to: 3min",
+  );
+  expect(all).toContainEqual(matching(/ 4 servers of web .+ Losing the data centre a may be worse, /));
+}, 120_000);
+
+test("A higher rate limit names the requests without a goal that it lets in.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {user: ${steady(30, 1)}, bot: {background: [{from: 20s, to: 50s, rate: 65/s}]}}
+requests: {user: {does: [call: api]}, bot: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 30, cores: 1, overload: {kind: tokenBucket, rate: 25/s, burst: 20}, does: [logic: 10ms]}
+budgets: [{id: up, figure: availability, steps: [user], min: 99.5%}]`);
+  expect(all).toContainEqual(
+    matching(/ The higher limit also admits the bot requests, which no goal covers\./),
+  );
+}, 120_000);

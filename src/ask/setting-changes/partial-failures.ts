@@ -80,10 +80,10 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
   });
 }
 
-/** Where a part answers some calls with an error at once, callers call again. A second retry is tried, too, because the first often fails. */
+/** Where a part answers some calls with an error at once, callers call again. More retries are tried, too, because the first often fails. */
 export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
   [...partsHit({ faults: scenario.faults.filter(failsSomeAtOnce) })].flatMap((to) =>
-    [1, 2]
+    [1, 2, 3]
       .flatMap((retries) => retriesOf(callsTo(scenario, to), retries))
       .map((change) => ({ ...change, ...conditionOfRepeats(scenario, to) })),
   );

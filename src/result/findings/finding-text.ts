@@ -249,7 +249,9 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       msg`Requests had been piling up since ${withTimeText(result, finding.waitingSinceMs)}.`,
     );
   if (finding.stalledUntilMs !== undefined)
-    sentences.push(msg`Hardly any answer came until ${withTimeText(result, finding.stalledUntilMs)}.`);
+    sentences.push(
+      msg`Hardly any ${kinds(result, steps)} were answered until ${withTimeText(result, finding.stalledUntilMs)}.`,
+    );
   if (finding.later !== undefined)
     sentences.push(
       msg`After that, ${count(finding.later.count)} more ${kinds(result, steps)} went unanswered until ${withTimeText(result, finding.later.untilMs)}.`,
@@ -303,7 +305,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
   const others =
     missed.length > 0 && undecided.length > 0
-      ? msg` Undecided: ${{ name: listText(undecided) }}${reason}.`
+      ? msg` ${{ name: capitalised(goalsText(undecided)) }} ${undecided.length === 1 ? "is" : "are"} undecided${reason}.`
       : [];
   return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${others}`;
 }

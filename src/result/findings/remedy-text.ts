@@ -18,11 +18,13 @@ import type { Comparison } from "./comparison.ts";
 import { areManyRequests, count, kinds, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import {
+  admittedText,
   doneTwiceText,
   partnerLoadText,
   regionsText,
   smallerPoolsText,
   smallerStockText,
+  unevenServersText,
   whyTimeoutText,
 } from "./side-effect-text.ts";
 import { goalsText, verdictText } from "./verdict-text.ts";
@@ -168,6 +170,8 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
     ...smallerStockText(result, changed.set),
     ...doneTwiceText(result, changed.set),
     ...partnerLoadText(result, changed.set),
+    ...unevenServersText(result, changed.set),
+    ...admittedText(result, changed.set),
     ...(smaller !== undefined &&
     unsettled === undefined &&
     !changed.unconfirmedGoals?.length &&

@@ -3,9 +3,12 @@ import { regionName } from "../first/words.ts";
 import { listText } from "../listed.ts";
 import { constant, msg, type Sentence, withText } from "../message.ts";
 import { wholeText } from "../number-text.ts";
-import { scenarioValue } from "../resolved.ts";
-import type { Result } from "../result.ts";
+import { scenarioList, scenarioValue } from "../resolved.ts";
+import type { Result, Step } from "../result.ts";
+import { stepsOf } from "../steps.ts";
+import { unansweredRequests } from "../unanswered.ts";
 import { neverReturn } from "./blocked-threads.ts";
+import { kinds } from "./count-text.ts";
 
 /** The smallest of the pools that shrink because their service gets more servers. No sentence if none does. */
 export function smallerPoolsText(result: Result, all: readonly string[]): Sentence[] {
@@ -86,6 +89,35 @@ export const partnerLoadText = (result: Result, all: readonly string[]): Sentenc
         ]
       : [];
   });
+
+/** Servers stand in the data centres in turn. If they do not spread evenly, a lost one with fewer of them is the easier case. */
+export const unevenServersText = (result: Result, all: readonly string[]): Sentence[] =>
+  all.flatMap((change) => {
+    const [, service, servers] = /^services\.([^.]+)\.servers=(\d+)$/.exec(change) ?? [];
+    const [lost = ""] = (result.incidents ?? []).flatMap(({ kind, part }) =>
+      kind === "loseIdc" ? part : [],
+    );
+    const [region, ...others] = scenarioList(result, "regions");
+    const campuses = others.length === 0 && Array.isArray(region?.campuses) ? region.campuses : [];
+    const spare = Number(servers) % campuses.length;
+    return service !== undefined && spare > 0 && campuses.indexOf(lost) >= spare
+      ? [
+          msg`Losing the data centre ${{ name: String(campuses[0]) }} may be worse, because more servers of ${{ name: service }} stand there.`,
+        ]
+      : [];
+  });
+
+/** A rate limit may be there to keep some requests out. */
+export function admittedText(result: Result, all: readonly string[]): Sentence[] {
+  const covered = scenarioList(result, "budgets").flatMap(({ step, steps = step }) => [steps].flat());
+  const isOfSomeKinds = covered.length > 0 && covered.every((step) => stepsOf(result).includes(step as Step));
+  const others = stepsOf(result).filter(
+    (step) => !covered.includes(step) && unansweredRequests(result, step).value > 0,
+  );
+  return isOfSomeKinds && others.length > 0 && all.some((change) => /\.overload\.rate=/.test(change))
+    ? [msg`The higher limit also admits the ${kinds(result, others)}, which no goal covers.`]
+    : [];
+}
 
 /** A total of servers does not say where they have to be. */
 export const regionsText = (result: Result, all: readonly string[]): Sentence[] =>

@@ -1,4 +1,4 @@
-import { least, median } from "d3-array";
+import { least, median, quantile } from "d3-array";
 import { windowsOf } from "../loss-windows.ts";
 import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
@@ -15,7 +15,7 @@ export interface Peak {
   readonly isFlat: boolean;
 }
 
-/** A peak is at least this many times as high as the usual rate. */
+/** A peak is at least this many times as high as the rate of the quieter times. */
 const PEAK_MIN = 1.3;
 
 export function peakOf(result: Result, step: Step, ...more: Step[]): Peak {
@@ -40,6 +40,7 @@ export function peakOf(result: Result, step: Step, ...more: Step[]): Peak {
     toMs: most.toMs,
     rate: rateIn(most),
     usualRate: rateIn(least(windows, ({ offered }) => Math.abs(offered - usual)) ?? most),
-    isFlat: most.offered < PEAK_MIN * usual,
+    // A rush may last for most of the run.
+    isFlat: most.offered < PEAK_MIN * (quantile(windows, 0.25, ({ offered }) => offered || undefined) ?? 0),
   };
 }

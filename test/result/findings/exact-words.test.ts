@@ -17,7 +17,7 @@ services:
   db: {threads: none, does: [wait: 2ms]}
 faults: [{kind: grayService, service: db, frozen: true, at: 10s, for: 22s}]
 budgets: [{id: up, figure: availability, min: 99%}]`);
-  expect(first).toMatch(/Hardly any answer came until 12:00:32\./);
+  expect(first).toMatch(/Hardly any \w+ requests were answered until 12:00:32\./);
 });
 
 test("A fault is not cleared while the few requests that it loses may miss a goal.", async () => {

@@ -626,6 +626,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
         set.some((change) => change.includes(".consumers="))) ||
       "it adds no consumers of a partner",
   ],
+  [
+    "Losing the data centre (\\S+) may be worse, because more servers of (\\S+) stand there",
+    ({ own, set }, campus, service) =>
+      (own.incidents?.every(({ part }) => part !== campus) === true &&
+        set.some((change) => change.startsWith(`services.${service}.servers=`))) ||
+      "that data centre is the lost one",
+  ],
+  [
+    "The higher limit also admits the (.+), which no goal covers",
+    ({ own, changed }, who) =>
+      answeredOf(changed, kindsIn(own, who)) > answeredOf(own, kindsIn(own, who)) || "it admits no more",
+  ],
   // These sentences have no figures of the two runs.
   [
     "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",

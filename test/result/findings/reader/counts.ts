@@ -201,9 +201,9 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `Hardly any answer came until ${TIME}`,
+    `Hardly any .+ were answered until ${TIME}`,
     (own, until) => {
-      const { text = "" } = own.findings?.find((one) => one.text.includes(" Hardly any answer ")) ?? {};
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" were answered until ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
       const { answered, offered } = between(
         own,
@@ -377,8 +377,12 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, list) => areGoals(own, list, false),
   ],
   [
-    String.raw`(?:${GOALS} u|U)ndecided: (.+?)(?: \(\d+ of \d+\))?(?:, because .+)?`,
+    String.raw`${GOALS} undecided: (.+?)(?: \(\d+ of \d+\))?(?:, because .+)?`,
     (own, list) => areGoals(own, list, null),
+  ],
+  [
+    "The goals? (“.+”.*?) (?:is|are) undecided(?:, because .+)?",
+    (own, list) => areGoals(own, list.replace(/[“”]/g, ""), null),
   ],
   [
     String.raw`(?:The (?:goal|expectation) was|(?:Both|All \d+) (?:goal|expectation)s were) met(?: in this run)?, at up to .+ a second`,
