@@ -97,7 +97,10 @@ export async function withUnluckySeed(
   const rest = [...new Set([...wanted, ...stillKept])].filter((goal) => !mostly.includes(goal));
   const missedByChance = missedByChanceIn(outcome, rest, often);
   const goals = [...mostly, ...(missedByChance?.goals ?? [])];
-  const neverMissed = undecided.filter((goal) => missedShare(goal) === 0);
+  // A run without a figure for a goal does not miss it either.
+  const neverMissed = undecided.filter(
+    (goal) => missedShare(goal) === 0 && outcome.stateOf(goal) !== "unseen",
+  );
   const likely = neverMissed.length > 0 && { closeGoals: [...new Set([...closeGoals, ...neverMissed])] };
   if (goals.length === 0) return likely ? { outcome, cure: { ...cure, ...likely } } : undefined;
   // Each goal needs a seed with which a reader can see it missed.

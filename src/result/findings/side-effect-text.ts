@@ -99,7 +99,9 @@ export const unevenServersText = (result: Result, all: readonly string[]): Sente
     );
     const [region, ...others] = scenarioList(result, "regions");
     const campuses = others.length === 0 && Array.isArray(region?.campuses) ? region.campuses : [];
-    const spare = Number(servers) % campuses.length;
+    // Each shard begins in another data centre.
+    const isSharded = Number(scenarioValue(result, "services", service ?? "", "shards")) > 1;
+    const spare = isSharded ? 0 : Number(servers) % campuses.length;
     return service !== undefined && spare > 0 && campuses.indexOf(lost) >= spare
       ? [
           msg`Losing the data centre ${{ name: String(campuses[0]) }} may be worse, because more servers of ${{ name: service }} stand there.`,

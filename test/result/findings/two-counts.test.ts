@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { renderReport } from "../../../src/report/report.ts";
 import { headline } from "../../../src/result/findings/headline.ts";
+import { peakOf } from "../../../src/result/first/peak.ts";
 import { plainText } from "../../../src/result/message.ts";
+import { customStep } from "../../../src/result/steps.ts";
 import { steady } from "../../ask/some-minutes.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";
 
@@ -100,3 +102,25 @@ faults: [{kind: grayService, service: api, servers: 1, failures: 60%, at: 10s}]`
   );
   expect(all).toContainEqual(matching(/its health checks notice only on and off$/));
 }, 60_000);
+
+test("A rush that lasts for most of a run is a peak, and a steady load is told by its usual rate.", async () => {
+  const peakWith = async (more: string) =>
+    peakOf(
+      await resultOf(`traffic: {page: {background: [{from: 0s, to: 1min, rate: 30/s}${more}]}}
+requests: {page: {does: [logic: 1ms]}}`),
+      customStep("page"),
+    );
+  expect((await peakWith(", {from: 20s, to: 1min, rate: 60/s}")).isFlat).toBe(false);
+  const { isFlat, rate, usualRate } = await peakWith("");
+  expect(isFlat).toBe(true);
+  expect(usualRate.value).toBeLessThan(rate.value);
+});
+
+test("An outage of rare requests ends with its last losses, although its last seconds have fewer.", async () => {
+  const result = await resultOf(`client: {retries: 0}
+traffic: {pay: ${steady(20, 1)}}
+requests: {pay: {does: [call: psp]}}
+partners: {psp: {serviceTime: 10ms}}
+faults: [{kind: grayPartner, partner: psp, failures: 60%, at: 10s, for: 20s}, {kind: grayPartner, partner: psp, failures: 25%, at: 30s, for: 4s}]`);
+  expect(textsOf(result)[0]).toMatch(/^From 12:00:10 to 12:00:3[45], /);
+});
