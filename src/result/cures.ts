@@ -37,7 +37,7 @@ export const cureSchema = z.strictObject({
   mostlyMissed: z.strictObject({ goals: z.array(z.string()), of: z.number() }).optional(),
   /** The median number of unanswered requests in these runs, if the run's own seed has far fewer. */
   usuallyUnanswered: z.number().nonnegative().optional(),
-  /** The goals that fewer of these runs miss. */
+  /** The goals that at most half of many runs miss. */
   missedByChance: missedByChanceSchema.optional(),
   /** Ids of goals in `missedByChance` that this run meets, and that the unchanged system misses with an unlucky seed, too. */
   alsoUnchanged: z.array(z.string()).optional(),

@@ -35,7 +35,7 @@ const GENEROUS_MS = 1000;
 const FACTORS = [8, 3];
 
 /**
- * The same change with longer time-outs, the longest first. A time-out that just fits the usual answers turns a mild slowdown into an outage.
+ * Variants of a change with longer time-outs, the longest first. A time-out that just fits the usual answers turns a mild slowdown into an outage.
  *
  * @param changed the scenario with the change
  */

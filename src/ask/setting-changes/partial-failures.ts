@@ -89,10 +89,10 @@ export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
   );
 
 /** Whether a fault fails under half of the calls to a part, or takes some of its servers, so that the next attempt may reach another one. */
-const failsSomeAtOnce = (fault: Fault): boolean =>
-  areSomeBad(fault)
-    ? fault.kind === "loseServers" || ("failures" in fault && (fault.failures ?? 0) > 0)
-    : failsNowAndThen(fault) && "failures" in fault && (fault.failures ?? 0) > 0;
+function failsSomeAtOnce(fault: Fault): boolean {
+  const hasErrors = "failures" in fault && (fault.failures ?? 0) > 0;
+  return areSomeBad(fault) ? fault.kind === "loseServers" || hasErrors : failsNowAndThen(fault) && hasErrors;
+}
 
 const areSomeBad = (fault: Fault): boolean =>
   (fault.kind === "grayService" || fault.kind === "loseServers") && (fault.servers ?? 0) > 0;

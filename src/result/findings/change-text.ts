@@ -2,7 +2,16 @@ import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetOf, figureOfGoal } from "../first/goal-words.ts";
 import { requestNoun } from "../first/words.ts";
 import { LONG_MS } from "../loss-windows.ts";
-import { constant, minus, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
+import {
+  capitalised,
+  constant,
+  minus,
+  msg,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { allowedLagMs } from "../parts/part-loads.ts";
 import { repeatedMessages } from "../people-of.ts";
@@ -12,6 +21,7 @@ import { hasPackets } from "../steps.ts";
 import { type Comparison, isRefuted } from "./comparison.ts";
 import { count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { Change, Worse } from "./run-pair.ts";
+import { goalsText } from "./verdict-text.ts";
 
 /** What makes an answer slow: "over 1 s at the servers". */
 export const overText = ({ limit }: Pick<Comparison, "limit">): Sentence =>
@@ -228,10 +238,10 @@ export function onlyWaitsText(result: Result, met: readonly string[], queue?: st
   });
   return goal === undefined || hasPackets(result)
     ? []
-    : [msg`The goal “${{ name: goal.id }}” counts only the wait for a consumer.`];
+    : [msg`${{ name: capitalised(goalsText([goal.id])) }} counts only the wait for a consumer.`];
 }
 
-/** As `onlyWaitsText`, for a change that leaves some messages late. */
+/** Why a change meets a goal on the age of messages, although it leaves some messages late. */
 export const lateButMetText = (result: Result, changed: Comparison, met: readonly string[]): Sentence[] =>
   changed.measure === "late" && changed.after.value > 0 && !changed.stillLost && !changed.moreLost
     ? onlyWaitsText(result, met, changed.inQueue?.queue)
