@@ -30,6 +30,8 @@ export interface AnswerDetails {
   readonly tone: AskResult["tone"];
   /** The most important one first: it is the headline. */
   readonly findings: readonly AnswerFinding[];
+  /** Causes or fixes of harm that misses no goal. They follow the warning about that harm. */
+  readonly beyondGoals?: readonly AnswerFinding[];
   readonly tries: readonly Try[];
   readonly more?: Pick<
     AskResult,

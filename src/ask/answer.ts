@@ -1,10 +1,12 @@
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
-import { answerRecords } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, answerRecords } from "../result/findings/answer-text.ts";
+import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { scenarioHash } from "../scenario/canonical.ts";
 import { type Experiment, trialRecord } from "./answer-details.ts";
 import { SEEDS_MAX } from "./base-run.ts";
+import { closeGoalsOf } from "./close-goals.ts";
 import { doubtsAboutOwnRun, unluckyRuns } from "./doubts.ts";
 import { addedGoals } from "./goals.ts";
 import { QUESTIONS } from "./questions.ts";
@@ -12,21 +14,29 @@ import { QUESTIONS } from "./questions.ts";
 /** Answers a question about a scenario, as one document. */
 export async function answer(question: keyof typeof QUESTIONS, asked: Experiment): Promise<AskResult> {
   // A lucky run has no harm to explain, and every fix would seem useless in it.
-  const unlucky = "isAboutRun" in QUESTIONS[question] ? await unluckyRuns(asked.trials) : undefined;
-  const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky.seed);
+  const { unlucky, count } = "isAboutRun" in QUESTIONS[question] ? await otherSeedsOf(asked) : {};
+  const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky);
   const { trials, scenario, commandOf } = experiment;
   const { answer } = await QUESTIONS[question].load();
-  const { tone, findings, tries, more } = await answer(experiment);
+  const { tone, findings, beyondGoals = [], tries, more } = await answer(experiment);
   const assumed = question === "alerts" ? [] : addedGoals(scenario);
-  const found = findings.flatMap(answerRecords);
+  const isCounted = ({ kind }: AnswerFinding) => count !== undefined && kind === "undecided";
+  const found = [...(count ? [count] : []), ...findings.filter((one) => !isCounted(one))].flatMap(
+    answerRecords,
+  );
   if (found.length === 0) found.push(...answerRecords({ kind: "noneMissed", isClear: tone === "good" }));
   const isReassuring = tone !== "bad" && question !== "alerts";
   const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
+  const { runs = 0, of = 0 } = (isMissed && (await unluckyRuns(trials))) || {};
+  const isLuck = ({ kind }: { kind: string }) => kind === "otherSeeds" && 2 * runs > of;
   const records = [
     ...(unlucky && tries.length > 0 ? answerRecords({ kind: "unlucky", ...unlucky }) : []),
+    // Whatever the question, its answer says little if the run was lucky.
+    ...doubts.filter(isLuck),
     ...found.filter(({ kind }) => !(isMissed && ["noneMissed", "undecided"].includes(kind))),
-    ...doubts,
+    ...doubts.filter((doubt) => !isLuck(doubt)),
+    ...beyondGoals.flatMap(answerRecords),
   ];
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   for (const { id, min = 0 } of assumed)
@@ -42,7 +52,7 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
       sha256: scenarioHash(scenario),
     },
     question,
-    tone: doubts.length === 0 && unlucky === undefined ? tone : "warn",
+    tone: doubts.length === 0 && !unlucky && !count ? tone : "warn",
     headline,
     told,
     findings: records,
@@ -53,9 +63,14 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   };
 }
 
-/** The experiment with another first seed, from which its other seeds derive as with `--seed`. */
-const withSeed = (asked: Experiment, seed: string): Experiment => ({
+async function otherSeedsOf({ trials, scenario }: Experiment): ReturnType<typeof closeGoalsOf> {
+  const unlucky = await unluckyRuns(trials);
+  return unlucky === undefined ? closeGoalsOf(trials, scenario) : { unlucky };
+}
+
+/** The experiment with a first seed that misses these goals, from which its other seeds derive as with `--seed`. */
+const withSeed = (asked: Experiment, { seed, goals }: NonNullable<Result["missedByChance"]>): Experiment => ({
   ...asked,
-  trials: asked.trials.on([], seedsOf(seed, SEEDS_MAX)),
+  trials: asked.trials.on([], seedsOf(seed, SEEDS_MAX), goals),
   commandOf: (sets) => asked.commandOf(sets, seed),
 });

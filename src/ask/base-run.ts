@@ -18,6 +18,8 @@ export interface ExperimentSetup<Of extends Window = Required<Window>> {
   readonly window: Of;
   /** The scenario's own seed, then more for questions that need several. */
   readonly seeds: readonly string[];
+  /** Goals that so many seeds miss that even a narrow miss with the first seed needs an answer. */
+  readonly oftenMissed?: readonly string[] | undefined;
 }
 
 /** A variant of the scenario, run with the first `seeds` seeds. */

@@ -8,15 +8,9 @@ import { findingsOf, firstFindings } from "../result/findings/findings.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
 import { isBeyond } from "../result/findings/slow-answers.ts";
 import { judgementOf } from "../result/judgement.ts";
-import { REPORTED_MIN } from "../result/loss-windows.ts";
-import { LOSS_SHARES } from "../result/losses.ts";
-import { sumAt } from "../result/message.ts";
-import { repeatedMessages } from "../result/people-of.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result, Tried } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
-import { coreStepsOf, hasPackets } from "../result/steps.ts";
-import { unansweredRequests } from "../result/unanswered.ts";
 import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { trialRecord } from "./answer-details.ts";
@@ -33,6 +27,7 @@ import { onsetOfLosses } from "./setting-changes/trouble.ts";
 import { Sizing } from "./sizing.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
 import { RunFailed, RunLimitError, Stopped, type Store, Trials } from "./trials.ts";
+import { wentWrong } from "./went-wrong.ts";
 import { triesOf } from "./why.ts";
 
 /** Budget of events to search for causes: a run without each of at most three faults, and one more, or about two seconds of work. */
@@ -121,7 +116,9 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     const found = await tried(cure, seedsFor(cure));
     if (found === cure || cure.goals.length + (cure.closeGoals?.length ?? 0) === 0) return found;
     const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
-    if (cure.caveat === undefined && !cure.closeGoals?.length && !first?.mayBeLucky) return found;
+    // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
+    const isAtEdge = hasCollapsed || cure.fitsOnlyThis || cure.closeGoals?.length;
+    if (!isAtEdge && cure.caveat === undefined && !first?.mayBeLucky) return found;
     const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));
     const kept = own.goals?.flatMap(({ id, isKept }) => (isKept === true ? id : [])) ?? [];
     return (await withUnluckySeed(all, found, { kept }, 1 + seedsForChance(own)))?.cure ?? found;
@@ -130,12 +127,14 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };
 }
 
-/** Tries the goals that a run does not miss with other seeds, if retries, a warning or a saturated part suggest that the run was lucky. */
+/** Tries the goals that a run does not miss with other seeds, if retries, a warning, a saturated part or a close figure suggest that the run was lucky. */
 export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick<Result, "missedByChance">> {
   const { goals = [], scale } = own;
   const seeds = seedsForChance(own);
   const ids = goals.flatMap(({ id, isKept, unsettled }) => (isKept === false || unsettled ? [] : id));
-  if (seeds < 2 || ids.length === 0 || judgementOf(own).doubt !== undefined || !mayBeLuckyRun(own)) return {};
+  const isClose = goals.some(({ id, isKept, between }) => isKept === null && between && ids.includes(id));
+  if (seeds < 2 || ids.length === 0 || judgementOf(own).doubt !== undefined) return {};
+  if (!isClose && !mayBeLuckyRun(own)) return {};
   const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + seeds).slice(1));
   const others = await trials.runIfAffordable({ sets: [], k: scale.k, seeds });
   const found = others && missedByChanceIn(others, ids);
@@ -300,21 +299,4 @@ function trialsOf(
     window: windowOf(read([]), { ...window, k: own.scale.k }),
   };
   return new Trials(setup, { version: "", store, executor, signal, own, ...limit });
-}
-
-/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing or repeated. */
-function wentWrong(own: Result): boolean {
-  const { goals = [], totals, scale } = own;
-  if (goals.some(({ isKept }) => isKept === false)) return true;
-  const isMany = (count: number, of: number) =>
-    count >= Math.max(LOSS_SHARES.some * of, REPORTED_MIN * scale.k);
-  const isUnsettled = goals.some(({ unsettled }) => unsettled !== undefined);
-  return (
-    isMany(unansweredRequests(own).value, isUnsettled ? 0 : sumAt(own, "totals", "*", "offered").value) ||
-    coreStepsOf(own).some((step) => isMany(unansweredRequests(own, step).value, totals[step].offered)) ||
-    Object.entries(own.books ?? {}).some(
-      ([queue, { missing, owed }]) =>
-        isMany(missing, owed) || (!hasPackets(own) && isMany(repeatedMessages(own, queue).value, owed)),
-    )
-  );
 }

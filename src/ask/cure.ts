@@ -33,6 +33,7 @@ import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
 import { MOST_ANSWERED_GOAL } from "./spared.ts";
 import { switchesThrown } from "./switches.ts";
 import { RunLimitError, Stopped, type Trials, unlessRunLimit } from "./trials.ts";
+import { wentWrong } from "./went-wrong.ts";
 
 /** A quick search uses a scale at which it can afford this many runs. */
 const RUNS = 12;
@@ -61,10 +62,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, result, cures: all, tuned, risky, left, tried, untried, maybe } = await cure(trials, scenario);
   const cures = all.filter((found) => !all.some((other) => hasSmallerSize(other, found)));
   const missed = own.goalsThatAre("missed");
-  // More seeds may have refuted a fix, which then has no sentence.
-  const shown = cures.filter(
-    (found) => found.cure.standby === undefined && remedyOf(result, found).length > 0,
-  );
+  const shown = cures.filter((found) => isShown(result, found));
   const perhaps = [
     ...maybe.flatMap(({ goals }) => goals),
     ...shown.flatMap(({ cure, outcome }) => [
@@ -102,10 +100,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     },
     { kind: "untried", all: untried },
   ];
+  const isOnlyHarmed =
+    missed.length + cures.length === 0 && own.isShort && trials.hasRunsToSpare && wentWrong(result);
+  const ofHarm = (isOnlyHarmed ? await quickCures(trials) : []).filter((found) => isShown(result, found));
   return {
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    tries: [{ what: "as it was", outcome: own }, ...shown.map(tryOf)],
+    beyondGoals: ofHarm.flatMap((found) => remedyOf(result, found)),
+    tries: [{ what: "as it was", outcome: own }, ...[...shown, ...ofHarm].map(tryOf)],
     more: {
       ...(untried.length === 0 ? {} : { untried: [...untried] }),
       ...(tuned.length === 0 ? {} : { settings: rangesData(tuned) }),
@@ -113,6 +115,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     },
   };
 }
+
+/** More seeds may have refuted a fix, which then has no sentence. */
+const isShown = (result: Result, found: Found): boolean =>
+  found.cure.standby === undefined && remedyOf(result, found).length > 0;
 
 /** What a change would do, and other sizes that do as much. */
 export function remedyOf(

@@ -38,13 +38,14 @@ export async function doubtsAboutOwnRun(
 }
 
 /** The goals on which the seeds of the unchanged scenario disagree. */
-export function undecidedIn(own: TrialOutcome): AnswerFinding[] {
-  const whyOpen = (goal: string) =>
-    budgetFigures(own.replications, goal).flatMap((figure) => unsettledIn([figure])?.why ?? [])[0];
-  return groups(own.goalsThatAre("edge"), whyOpen).map(([why, all]) =>
+export const undecidedIn = (own: TrialOutcome): AnswerFinding[] =>
+  groups(own.goalsThatAre("edge"), (goal) => whyUnsettled(own, goal)).map(([why, all]) =>
     why === undefined ? { kind: "undecided", all } : { kind: "growingInSome", all, tried: why },
   );
-}
+
+/** Why a longer run would fare worse for this goal, with any of the seeds. */
+export const whyUnsettled = ({ replications }: TrialOutcome, goal: string): string | undefined =>
+  budgetFigures(replications, goal).flatMap((figure) => unsettledIn([figure])?.why ?? [])[0];
 
 const runUnchanged = (trials: Trials, seeds: number) =>
   trials.runIfAffordable({ sets: [], k: trials.setup.window.k, seeds });
@@ -52,7 +53,8 @@ const runUnchanged = (trials: Trials, seeds: number) =>
 /** The runs with other seeds that miss goals, if the scenario's own run misses none. */
 export async function unluckyRuns(trials: Trials): Promise<Result["missedByChance"]> {
   const own = await runUnchanged(trials, 1);
-  const all = own?.mayBeLucky && own.goalsMissedIn(0).length === 0 && (await runUnchanged(trials, SEEDS_MAX));
+  const isInDoubt = own?.mayBeLucky || (own?.isQuick && own.closeGoals.length > 0 && trials.hasRunsToSpare);
+  const all = isInDoubt && own.goalsMissedIn(0).length === 0 && (await runUnchanged(trials, SEEDS_MAX));
   return all ? missedByChanceIn(all, [...all.readings.keys()]) : undefined;
 }
 
@@ -134,8 +136,8 @@ export async function withUnluckySeed(
   };
 }
 
-/** A fix does not "probably" meet a goal that this share of its runs miss, however narrowly. */
-const OFTEN = 0.2;
+/** A goal is not "probably" met if this share of the runs miss it, however narrowly. */
+export const OFTEN = 0.2;
 
 /**
  * The goals that some run of a trial clearly misses, and the number of runs that are beyond their limits; undefined if there are none.

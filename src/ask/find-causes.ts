@@ -1,3 +1,5 @@
+import { BUSY } from "../result/findings/shortage.ts";
+import { isBeyond } from "../result/findings/slow-answers.ts";
 import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { hasLittleHeadroom, headroomByPart, isGrowing } from "../result/parts/headroom.ts";
@@ -218,11 +220,11 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
   /** Runs without a burst that leave no losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
   async function withoutAmplifiers(scale: number): Promise<Without[]> {
     const harm = lossOf(own);
-    if (!own.isShort || !harm || own.people(harm) < REPORTED_MIN * scale || !suspects.some(isFault))
-      return [];
+    if (!own.isShort || !harm || own.people(harm) < REPORTED_MIN * scale) return [];
+    const besideFault = harm === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier];
     const isNew = (one: Suspect) =>
       suspects.every(({ name }) => name !== one.name) && trials.isValid(one.sets);
-    const untried = (harm === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier]).flatMap((isOfKind) =>
+    const untried = (suspects.some(isFault) ? besideFault : [isBurst]).flatMap((isOfKind) =>
       stages.flat().filter((one) => isOfKind(one) && (isAmplifier(one) || !suspects.some(isOfKind))),
     );
     const found: Without[] = [];
@@ -392,5 +394,13 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
         headroomByPart(result).filter((room) => hasLittleHeadroom(room) || isGrowing(result, room)),
       ),
     ],
+    // Requests wait for a busy part long before it is saturated.
+    result.goals?.some((goal) => /^(meanL|l)atency$/.test(goal.figure ?? "") && isBeyond(goal))
+      ? partsUnderSuspicion(
+          scenario,
+          result,
+          headroomByPart(result).filter(({ full }) => full.value >= BUSY),
+        )
+      : [],
   ];
 }

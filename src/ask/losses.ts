@@ -50,12 +50,19 @@ export async function ownOutcome(trials: Trials, scenario: Scenario): Promise<Tr
   const [first] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
   const until = first.isShort ? [] : lossesOfOne(first.goalsThatAre("missed"), scenario, first);
   const [own] = (await trials.run([{ sets: [], k, seeds: SEEDS, until }])) as [TrialOutcome];
-  return withMissesOfRun(own, scenario);
+  return withMissesOfRun(own, scenario, trials.setup.oftenMissed);
 }
 
 /** A goal that `hongbao run` calls missed counts as missed whatever other seeds show, because that run is what the user asks about. */
-export function withMissesOfRun(own: TrialOutcome, scenario: Scenario): TrialOutcome {
-  const { missedInRun } = own;
+export function withMissesOfRun(
+  own: TrialOutcome,
+  scenario: Scenario,
+  oftenMissed: readonly string[] = [],
+): TrialOutcome {
+  const missedInRun = [
+    ...own.missedInRun,
+    ...own.goalsMissedIn(0).filter((goal) => oftenMissed.includes(goal)),
+  ];
   const readings = [...own.readings].map(
     ([goal, all]) =>
       [goal, missedInRun.includes(goal) && own.stateOf(goal) === "edge" ? all.slice(0, 1) : all] as const,

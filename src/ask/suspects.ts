@@ -1,4 +1,5 @@
 import { timeOfDay } from "../result/clock-text.ts";
+import { isHiddenLimit } from "../result/findings/shortage.ts";
 import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
 import { durationText, percentText, wholeText } from "../result/number-text.ts";
@@ -27,11 +28,9 @@ import { shortVisibility } from "./setting-changes/consumers.ts";
 import { servicesWithCpuLimit } from "./setting-changes/cpu-limits.ts";
 import { costlyHedges } from "./setting-changes/hedges.ts";
 import { shortHolds } from "./setting-changes/holds.ts";
-import { standbysOf } from "./setting-changes/partners.ts";
 import { queuesWithPoison } from "./setting-changes/queues-and-retries.ts";
 import { cappedServices, idleScalingRules, partsScaled } from "./setting-changes/scaling-and-health.ts";
 import { shortQueues } from "./setting-changes/short-queues.ts";
-import { partsHit } from "./setting-changes/trouble.ts";
 import { slowReturnMs } from "./slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */
@@ -141,14 +140,7 @@ export function partsUnderSuspicion(
         ? lever.what
         : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
     const limits = exceeded.map((to) => roomyLimit(scenario, to));
-    // A standby or a queue may be too small, and a rate limit too low, only in a fault.
-    const isAmplifier =
-      [
-        `partners.${lever.name}.limit`,
-        `services.${lever.name}.overload.rate`,
-        `queues.${lever.name}.depthMax`,
-      ].includes(lever.key) ||
-      [...partsHit(scenario)].some((part) => standbysOf(scenario, part).includes(lever.name ?? ""));
+    const isAmplifier = isHiddenLimit(result, lever.key);
     return [{ ...suspectOf(name, [...sets, ...limits]), isMore: true, isAmplifier }];
   });
 }

@@ -81,9 +81,9 @@ export class Trials<Of extends Window = Required<Window>> {
   }
 
   /** Trials of the scenario with these overrides, and perhaps other seeds. Their runs count with these. */
-  on(sets: Overrides, seeds = this.setup.seeds): Trials<Of> {
+  on(sets: Overrides, seeds = this.setup.seeds, oftenMissed = this.setup.oftenMissed): Trials<Of> {
     const others = new Trials(
-      { ...this.setup, seeds, sets: mergeOverrides(this.setup.sets, sets) },
+      { ...this.setup, seeds, oftenMissed, sets: mergeOverrides(this.setup.sets, sets) },
       this.options,
     );
     others.eventsOf = this.eventsOf;

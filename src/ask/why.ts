@@ -1,6 +1,6 @@
 import { flatGroup } from "d3-array";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
-import { findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { listText } from "../result/listed.ts";
 import type { Result } from "../result/result.ts";
@@ -16,6 +16,7 @@ import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Suspect } from "./suspects.ts";
 import { goalsMetIn } from "./together.ts";
 import { type Trials, unlessRunLimit } from "./trials.ts";
+import { wentWrong } from "./went-wrong.ts";
 
 /** The causes among the run's findings, then goals that none of them explains. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
@@ -23,12 +24,15 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, result, suspects, causes } = found;
   const tries = [
     ...triesOf(found),
-    ...(causes.length > 0 ? await otherTriesOfRun(trials, scenario, found) : []),
+    ...(causes.length > 0 || wentWrong(result) ? await otherTriesOfRun(trials, scenario, found) : []),
   ];
   const edge = undecidedIn(own);
   const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
-  if (causes.length === 0) return { tone: "good", findings: [...edge, unseen], tries };
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
+  if (causes.length === 0) {
+    const ofHarm = findingsOn("why", { ...result, reruns }).filter(isProven);
+    return { tone: "good", findings: [...edge, unseen], beyondGoals: ofHarm, tries };
+  }
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
   // A single run has no verdict on a figure that keeps growing, or that few requests decide. Several runs have.
   const goals = result.goals?.map((goal) =>
@@ -38,10 +42,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const ofRun = findingsOn("why", { ...result, reruns, ...(goals && { goals }) }).filter(
     (one) => open.length === 0 || one.kind !== "ofRun" || one.finding.kind !== "notFound",
   );
-  const hasCause = ofRun.some(
-    (one) => one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind),
-  );
-  const isOnlyOpen = hasCause && open.length === causes.length;
+  const isOnlyOpen = ofRun.some(isProven) && open.length === causes.length;
   // A cause of the slow answers by which a goal is missed is a cause for that goal, even if it leaves too many of them.
   const hasPartialCause = (goal: string) =>
     isOnlyOpen || ofRun.some((one) => one.kind === "ofRun" && comparisonOf(one.finding)?.limit?.id === goal);
@@ -102,6 +103,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     },
   };
 }
+
+const isProven = (one: AnswerFinding): boolean =>
+  one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind);
 
 /** Whether a change ends most losses of some kind of requests, which may be too rare to count among all losses. */
 const sparesOneKind = (result: Result, before: TrialOutcome, after: TrialOutcome): boolean =>

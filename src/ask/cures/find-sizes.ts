@@ -245,7 +245,9 @@ async function equivalentSizes(
     if (after === undefined || !isAlike(after) || isRegression(before, after)) continue;
     // The size was fitted to the first seed, so it is held to as many seeds as the advised one.
     const confirmed = await run(after.trial.sets, list.own.seedsAtLimit);
-    if (advised.goals.every((goal) => confirmed !== undefined && list.isKept(confirmed, goal)))
+    // The sentence about such a size has no room for a warning.
+    if (confirmed === undefined || (confirmed.caveat ?? best.caveat) !== best.caveat) continue;
+    if (advised.goals.every((goal) => list.isKept(confirmed, goal) && !confirmed.isClose(goal)))
       found.push(way);
   }
   return found;

@@ -9,6 +9,7 @@ import {
   type ConnectionDemand,
   connectionDemands,
   fittingPools,
+  SURGE,
 } from "../../scenario/services/connections.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -20,15 +21,12 @@ export function connectionChanges(scenario: Scenario, result: Result): SettingCh
     .filter(({ to }) => refusers.includes(to))
     .flatMap((demand) => [
       // A demand includes the servers of an update if the scenario has one.
-      ...(demand.pools.some(({ isUpdated }) => isUpdated) ? [1] : [WITH_UPDATES, 1]).flatMap((share) =>
+      ...(demand.pools.some(({ isUpdated }) => isUpdated) ? [1] : [1 / SURGE, 1]).flatMap((share) =>
         smallerPools(scenario, { ...demand, limit: share * demand.limit }),
       ),
       ...higherLimit(scenario, demand),
     ]);
 }
-
-/** The share of the limit that pools may take, because a rolling update runs old and new servers side by side. */
-const WITH_UPDATES = 0.8;
 
 function smallerPools(scenario: Scenario, demand: ConnectionDemand): SettingChange[] {
   const sets = fittingPools(demand, scenario);

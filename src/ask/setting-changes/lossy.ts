@@ -62,7 +62,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     );
     const isRetried = some.some(({ terms }) => (terms?.retries ?? 0) > 0);
     return {
-      what: `answering${isChecked ? " requests and health checks" : ""} ${isOlder && failing === to ? "with the last known answer of" : "without"} ${failing} when it fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
+      what: `answering${isChecked ? " requests and health checks" : ""} ${isOlder && failing === to ? "with the last known answer of" : "without"} ${failing === to ? to : `the data of ${failing}`} when ${failing === to ? "it" : "that shard"} fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         `services.${from}.calls.${to}.whenFailed=goOn`,
@@ -70,7 +70,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       ...(callers !== "" && {
         condition:
           failing !== to
-            ? `${callers} may answer without this shard's part, or with an older answer`
+            ? `${callers} may answer without that data, or with an older answer`
             : isOlder
               ? `these calls only read, and ${callers} can always keep such an answer`
               : `${callers} may answer without ${to}, or with an older answer`,

@@ -34,6 +34,13 @@ export type AnswerFinding =
     }
   /** The answer is about the run with another seed, because the scenario's own run misses no goal. */
   | ({ readonly kind: "unlucky" } & NonNullable<Result["missedByChance"]>)
+  /** Goals close to their limits, and the few of many runs that miss one, all narrowly. */
+  | {
+      readonly kind: "nearLimit";
+      readonly goals: readonly string[];
+      readonly runs: number;
+      readonly of: number;
+    }
   /** Why the met goals of a run say less than they seem to. */
   | { readonly kind: "caveat"; readonly run: string; readonly caveat: string }
   /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
@@ -232,7 +239,11 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "noneMissed":
       return finding.isClear ? "These runs miss no goal." : "No goal is clearly missed.";
     case "unlucky":
-      return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs. This answer is about one of the runs with a miss: --seed=${finding.seed}.`;
+      return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs. This answer is about one of these runs, with the random numbers of --seed=${finding.seed}.`;
+    case "nearLimit":
+      return finding.runs === 0
+        ? `All ${finding.of} runs meet ${goals(finding.goals)}, some of them only narrowly.`
+        : `The scenario narrowly misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.`;
     case "caveat":
       return `A warning from ${finding.run}: ${finding.caveat}.`;
     case "tipping":

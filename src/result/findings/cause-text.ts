@@ -78,7 +78,7 @@ function partText(
 /** What else the runs show about a cause. */
 export function contextText(result: Result, finding: FindingOf<"cause">): Sentence[] {
   const { goals = [] } = result;
-  const { partner, isPartnerFirst, recoveredMs, missed, without } = finding;
+  const { partner, isPartnerFirst, isPartnerWhole, recoveredMs, missed, without } = finding;
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const counted = without.measure === "unanswered" ? "losses" : COUNTED[without.measure];
@@ -90,7 +90,9 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
     ...(partner === undefined || isPartnerFirst
       ? []
-      : [msg`The ${counted} needed both this cause and ${partner}. Removing either one helps.`]),
+      : [
+          msg`Leaving out ${partner} instead would also have prevented ${isPartnerWhole ? "" : "nearly all of "}the ${counted}.`,
+        ]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),

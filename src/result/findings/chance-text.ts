@@ -2,6 +2,7 @@ import { joined, type Key, msg, type Sentence, sumAt, withText } from "../messag
 import type { Result } from "../result.ts";
 import { TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
+import { isBeyond } from "./slow-answers.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** "6 of 20 runs", of a result with `missedByChance`, or of its cure at this path. */
@@ -20,8 +21,9 @@ export function isLuckyRun({ goals = [], missedByChance }: Result): boolean {
 export function chanceText(result: Result): Sentence {
   const { goals = [], seed = "", runs = 0, of = 0 } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
-  if (isLuckyRun(result) || runs >= (1 - TENTH) * of)
-    return msg`${isLuckyRun(result) ? "This run was lucky" : "More runs give a verdict"}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
+  const isLucky = 2 * runs > of && !result.goals?.some(isBeyond);
+  if (isLucky || runs >= (1 - TENTH) * of)
+    return msg`${isLucky ? "This run was lucky" : "More runs give a verdict"}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
   // The line of the goals has named those that this run leaves undecided.
   const isNamed = result.goals?.some(({ id, isKept }) => isKept === null && goals.includes(id));
   const isSecond = !isNamed && result.goals?.some(({ isKept }) => isKept === false);
@@ -40,7 +42,7 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
   const sentences = [
     // Some of these runs may have no verdict, so they did not all miss the goal.
     mostlyMissed &&
-      msg`But with this change, most of ${runs} runs still did not meet ${{ name: goalsText(mostly) }}.`,
+      msg`With this change, most of ${runs} runs still did not meet ${{ name: goalsText(mostly) }}.`,
     missedByChance &&
       msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${{ name: goalsText(sometimes, undefined, "or") }}.`,
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.

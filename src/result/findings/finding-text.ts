@@ -6,7 +6,7 @@ import { lowerCountText, numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
 import { lateQueues } from "../late-messages.ts";
 import { listText } from "../listed.ts";
-import { REPORTED_MIN } from "../loss-windows.ts";
+import { REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
 import {
   capitalised,
   capitaliseSentence,
@@ -299,7 +299,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const noun = areClaims ? "expectation" : "goal";
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
-    return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, at up to ${perSecond(peak)} ${kinds(result, busiest)} a second.${partly === undefined ? [] : msg` But ${partly}.`}`;
+    return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, with ${perSecond(peak)} ${kinds(result, busiest)} a second in the busiest ${withText(constant(WINDOW_MS), durationText)}.${partly === undefined ? [] : msg` But ${partly}.`}`;
   const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;

@@ -196,6 +196,8 @@ export type Finding = {
       readonly partner?: Sentence | undefined;
       /** Whether the partner comes earlier in the list, and has named this cause. */
       readonly isPartnerFirst?: boolean;
+      /** Whether no harm at all is left without the partner. */
+      readonly isPartnerWhole?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
       /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other harm is left. */

@@ -231,6 +231,20 @@ function periodText({ when, slices }: { when?: unknown; slices?: unknown }): str
 /** Figures of goals of which no count of requests or messages gives an idea. */
 const UNCOUNTED = ["meanLatency", "goodput", "amplification", "utilisation", "lag", "staleAge", "staleReads"];
 
+/** Whether a goal on availability covers only a small part of the losses that the first sentence counts. */
+function isOfFewLosses(result: Result, goal: Goal, told: readonly Step[]): boolean {
+  const { steps, answers } = budgetOf(result, goal) ?? {};
+  if (goal.figure !== "availability" || !Array.isArray(steps) || answers === "full" || hasPackets(result))
+    return false;
+  const lostOf = (some: readonly Step[]) => sum(some, (step) => unansweredRequests(result, step).value);
+  const covered = told.filter((step) => steps.includes(step));
+  const isJudged = (step: Step) =>
+    (result.goals ?? []).some(
+      (other) => other.figure === "availability" && [budgetOf(result, other)?.steps].flat().includes(step),
+    );
+  return covered.length > 0 && 2 * lostOf(told.filter(isJudged)) < lostOf(told);
+}
+
 function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
   const { goals = [] } = result;
   // A single lost request may spoil a second, which is no outage to a reader.
@@ -245,6 +259,7 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
       goal.isKept === false &&
       goal.value !== null &&
       (UNCOUNTED.includes(goal.figure ?? "") ||
+        isOfFewLosses(result, goal, lost?.steps ?? []) ||
         (goal.figure === "recovery" && seemsRecovered(goal) && !goal.text.includes(NOT_RECOVERED)) ||
         (goal.figure === "queueAge" && late(result).length === 0 && !goal.text.includes(LOST_COUNTS))) &&
       !isClaim(result, goal),

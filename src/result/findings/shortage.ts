@@ -7,12 +7,36 @@ import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 
 /** A part is blamed for what it lacks if it used at least this share of it. */
-const BUSY = 0.6;
+export const BUSY = 0.6;
 
 /** Whether a queue has more consumers than partitions, so that further consumers would have nothing to read. */
 function hasIdleConsumers(result: Result, queue: string): boolean {
   const setting = (...keys: string[]) => scenarioValue(result, "queues", queue, ...keys);
   return Number(setting("consumers", "all") ?? setting("consumers")) > Number(setting("partitions"));
+}
+
+/**
+ * Whether a size is one that a fault or burst runs into where a reader would not look: the quota of a partner, a rate limiter, the length of
+ * a queue, or any size of a standby.
+ */
+export function isHiddenLimit(result: Result, key: string): boolean {
+  if (/^(partners\..+\.(limit|connections)|services\..+\.overload\.rate|queues\..+\.depthMax)$/.test(key))
+    return true;
+  const [, name] = key.split(".");
+  return (result.incidents ?? []).some(({ part }) =>
+    Object.keys(result.services ?? {}).some((from) => {
+      const standby = scenarioValue(
+        result,
+        "services",
+        from,
+        "calls",
+        part.split(":")[0] ?? "",
+        "whenFailed",
+        "call",
+      );
+      return typeof standby === "string" && standby.split("/")[0] === name;
+    }),
+  );
 }
 
 /** What was too small, by the override that enlarged it: "too few servers of rows", "a saturated shard of store". */

@@ -301,6 +301,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
 };
 
 const FIGURE_NOUNS: Readonly<Record<string, (goal: GoalContext) => Sentence>> = {
+  availability: (of) => msg`share of answered ${requestsOf(of)}`,
   meanLatency: (of) => msg`mean latency of ${stepWords(of)}`,
   goodput: (of) => msg`rate of answers to ${requestsOf(of)}`,
   amplification: () => ["number of attempts for each request"],

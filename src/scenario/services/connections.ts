@@ -114,6 +114,9 @@ function connectionsUsed(scenario: Scenario, flow: LoadEstimate, from: string, t
   );
 }
 
+/** In a rolling update, Kubernetes starts up to a quarter more servers before it stops the old ones. */
+export const SURGE = 1.25;
+
 /** The most that chance makes of this mean: three standard deviations more. */
 const likelyMaximum = (mean: number): number => Math.ceil(mean + 3 * Math.sqrt(mean));
 

@@ -3,7 +3,13 @@ import { listText } from "../../result/listed.ts";
 import { countText } from "../../result/number-text.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import type { Scenario } from "../scenario.ts";
-import { type ConnectionDemand, connectionDemands, exceedsLimit, fittingPools } from "./connections.ts";
+import {
+  type ConnectionDemand,
+  connectionDemands,
+  exceedsLimit,
+  fittingPools,
+  SURGE,
+} from "./connections.ts";
 import { callsOfAccess, type ServiceSpec } from "./work.ts";
 
 const fullestFirst = (demands: readonly ConnectionDemand[]) =>
@@ -54,9 +60,6 @@ export function demandText(demand: ConnectionDemand): string {
   const when = demand.pools.some(({ isUpdated }) => isUpdated) ? "during a rolling update, " : "";
   return `${when}${listText(callers)} open up to ${countText(demand.open)} connections, but ${takesText(demand)}`;
 }
-
-/** In a rolling update, Kubernetes starts up to a quarter more servers before it stops the old ones. */
-const SURGE = 1.25;
 
 /** Services whose connections suffice for all servers, but not for a rolling update of their callers, which the scenario does not simulate. */
 export function notesOnUpdates(scenario: Scenario, flow: LoadEstimate): string[] {

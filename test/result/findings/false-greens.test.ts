@@ -153,7 +153,7 @@ budgets: [{id: up, figure: availability, min: 90%}]`)
   expect(await verdictOn("", rule(2))).toMatch(
     / But the scaling rule of web will stop servers after the end/,
   );
-  expect(await verdictOn(rush("30s"), rule(4))).toMatch(/^The goal was met, .* a second\.$/);
+  expect(await verdictOn(rush("30s"), rule(4))).toMatch(/^The goal was met, .* in the busiest 10 s\.$/);
 });
 
 test("A queue that catches up only after the traffic has ended leaves no verdict on the time that it takes.", async () => {

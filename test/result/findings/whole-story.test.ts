@@ -41,7 +41,7 @@ faults:
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
     matching(
-      /^Cause: first failed\. .* The losses needed both this cause and the failing partner second\. Removing either one helps\.$/,
+      /^Cause: first failed\. .* Leaving out the failing partner second instead would also have prevented the losses\.$/,
     ),
   );
   expect(all).toContain("Cause: second failed. Without that, all pay requests would have been answered.");

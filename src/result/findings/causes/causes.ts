@@ -15,6 +15,7 @@ import {
   isOfMessages,
   isWithin,
   isWithinNoise,
+  onlySendsFewer,
   TOGETHER,
   type Tried,
 } from "./tried.ts";
@@ -38,6 +39,7 @@ export function causes(result: Result): Finding[] {
       isHelping(one) &&
       !isDueToChance(one.comparison) &&
       !isWithinNoise(one) &&
+      !onlySendsFewer(result, one) &&
       !losesMessages(peopleOf(result), one.rerun, one.rerun.k),
   );
   const changes = withAllGoals(helping.filter(({ isSize }) => !isSize));

@@ -65,7 +65,11 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
     return {
       ...cause,
       ...(afterMs && { afterMs }),
-      ...(partner && { partner: partner.what, isPartnerFirst }),
+      ...(partner && {
+        partner: partner.what,
+        isPartnerFirst,
+        isPartnerWhole: partner.without.after.value === 0,
+      }),
       ...(overMs && { overMs }),
     };
   });

@@ -6,7 +6,7 @@ import type { Rerun } from "../../reruns.ts";
 import type { Result } from "../../result.ts";
 import { type Comparison, harmIn, isMinor, savedBy, savedLike, weightOf } from "../comparison.ts";
 import type { FindingOf } from "../finding.ts";
-import { shortageText } from "../shortage.ts";
+import { isHiddenLimit, shortageText } from "../shortage.ts";
 import { ALIKE, isWithin, leavesLittle, TOGETHER, type Tried } from "./tried.ts";
 
 /**
@@ -21,6 +21,7 @@ export function tooSmall(
   const main = changes.filter(({ comparison, goals }) => !isMinor(comparison, goals));
   const leftBy = (comparison: Comparison) =>
     harmIn(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
+  const isQuota = ({ set }: Comparison) => set.every((change) => isHiddenLimit(result, pathOf(change)));
   const sizes = all.filter(
     ({ comparison, goals }) =>
       main.length === 0 ||
@@ -48,12 +49,6 @@ export const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, g
       cure.goals.length > 0 &&
       cure.missed?.length === 0 &&
       !cure.set.some((set) => rerun.set.some((other) => pathOf(other) === pathOf(set))),
-  );
-
-/** A reader cannot guess that a burst ran into the quota of a partner, a rate limiter or a full queue, so such a limit is a cause, too. */
-const isQuota = ({ set }: Comparison): boolean =>
-  set.every((change) =>
-    /^(partners\..+\.(limit|connections)|services\..+\.overload\.rate|queues\..+\.depthMax)=/.test(change),
   );
 
 /** What was too small, by the sizes that a rerun enlarges. */

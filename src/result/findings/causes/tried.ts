@@ -5,9 +5,11 @@ import { budgetOf, figureOfGoal } from "../../first/goal-words.ts";
 import { WINDOW_MS } from "../../loss-windows.ts";
 import type { Rerun } from "../../reruns.ts";
 import { textMember } from "../../resolved.ts";
-import type { Goal, Result } from "../../result.ts";
+import type { Goal, Result, Step } from "../../result.ts";
+import { stepsOf } from "../../steps.ts";
 import { unansweredRequests } from "../../unanswered.ts";
 import { type Comparison, isMinor, isRefuted, isUselessWithOtherSeed } from "../comparison.ts";
+import { areManyRequests } from "../count-text.ts";
 import { requests, windowAt } from "../moments/moment.ts";
 
 /** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
@@ -104,6 +106,20 @@ export function isDueToChance(comparison: Comparison): boolean {
 /** A small effect shows nothing if another seed lacks it. Slow answers come in bunches, so their count varies far more than that of losses. */
 export const isWithinNoise = ({ comparison, goals }: Tried): boolean =>
   isMinor(comparison, goals) && (comparison.measure === "slow" || isUselessWithOtherSeed(comparison));
+
+/** Requests fare alike in two runs if one loses at least this part of the share that the other one loses. */
+const SAME_SHARE = 0.8;
+
+/** Without a burst, fewer requests fail simply because fewer are sent. The burst is no cause if each kind of requests fares as before. */
+export function onlySendsFewer(result: Result, { rerun, comparison, goals }: Tried): boolean {
+  const { set, asked, unanswered } = rerun;
+  if (goals.length > 0 || comparison.measure !== "unanswered" || asked === undefined) return false;
+  const faresAlike = (step: Step) =>
+    (unanswered[step] ?? 0) / (asked[step] ?? 0) >=
+    (SAME_SHARE * unansweredRequests(result, step).value) / result.totals[step].offered;
+  const lost = stepsOf(result).filter((step) => areManyRequests(result, unansweredRequests(result, step)));
+  return set.every((change) => change.startsWith("traffic.")) && lost.length > 0 && lost.every(faresAlike);
+}
 
 /** Whether a change leaves hardly any of the harm that it is told by. */
 export const leavesLittle = ({ measure, before, after }: Comparison): boolean =>

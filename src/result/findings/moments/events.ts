@@ -81,7 +81,14 @@ export function refusedConnections(result: Result): Moment[] {
     const end = since.findIndex(isEnd);
     const most = since.slice(0, end < 0 ? undefined : end).at(-1)?.text ?? text;
     const later = most === text ? [] : msg`later ${{ name: most.replace(/^.* (?=on )/, "") }}`;
-    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}`, later, part);
+    // Requests fail only once these servers have started, so the time would seem wrong.
+    const areStarting =
+      Number(scenarioValue(result, "services", part, "start", "takes")) >= NOTICED_MS &&
+      result.timeline.some(
+        (event) => event.kind === "scale" && event.part === part && event.atMs === at.value,
+      );
+    const which = areStarting ? ", counting those that are still starting" : "";
+    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}${which}`, later, part);
   });
 }
 

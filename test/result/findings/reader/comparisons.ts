@@ -322,7 +322,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "But with this change, most of (\\d+) runs still did not meet the goals? (.+)",
+    "With this change, most of (\\d+) runs still did not meet the goals? (.+)",
     async ({ own, set, simulate }, of, list) => {
       const missed: string[] = [];
       for (let n = 2; n <= Number(of); n++) {
@@ -553,14 +553,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return (isNear(is, stockIn(changed)) && isNear(was, stockIn(own))) || "another stock";
     },
   ],
-  // The form of the sentence before it repeats both runs.
-  [
-    "Removing either one helps",
-    ({ text }) => text.includes(" needed both this cause and ") || "there is one cause",
-  ],
   ["The goal “(.+)” counts only the wait for a consumer", ({ changed }, id) => isMetByWaits(changed, id)],
   [
-    "The (?:losses|(?:\\w+ )?(?:messages|answers)) needed both this cause and (.+)",
+    "Leaving out (.+) instead would also have prevented (?:nearly all of )?the (?:losses|(?:\\w+ )?(?:messages|answers))",
     async (compared, what) => {
       const { own, changed, simulate } = compared;
       const { set } =

@@ -385,8 +385,16 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, list) => areGoals(own, list.replace(/[“”]/g, ""), null),
   ],
   [
-    String.raw`(?:The (?:goal|expectation) was|(?:Both|All \d+) (?:goal|expectation)s were) met(?: in this run)?, at up to .+ a second`,
-    (own) => own.goals?.every(({ isKept }) => isKept === true) || "not all were met",
+    String.raw`(?:The (?:goal|expectation) was|(?:Both|All \d+) (?:goal|expectation)s were) met(?: in this run)?, with ${COUNT} .+ a second in the busiest 10 s`,
+    (own, rate) => {
+      const { fromMs, toMs } = own.clock;
+      const rates = range(fromMs, toMs, 10_000).map((ms) => between(own, ms, ms + 10_000).offered / 10);
+      const isPeak =
+        toMs - fromMs < 10_000 ||
+        "shake" in own.totals ||
+        Math.abs(numberIn(rate) - Math.max(...rates)) <= 0.06 * Math.max(...rates);
+      return own.goals?.every(({ isKept }) => isKept === true) ? isPeak || `${rates}` : "not all were met";
+    },
   ],
   [
     `At the time of .+?, (at least )?${COUNT} .+`,

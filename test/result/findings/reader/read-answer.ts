@@ -166,12 +166,38 @@ const thrown = ({ own, answer }: Asked, names?: readonly string[]): Changes[] =>
 
 const anyOf = (list: string): string[] => idsIn(list.replace(/ or (?=\S+( more)?$|")/, " and ")).ids;
 const areMissed = (asked: Asked, goals: string) => haveVerdict(asked, [[]], goalsIn(goals), false);
+
+/** Of the runs with the seeds "seed", "seed/2" and so on, this many are beyond the limit of one of the goals, and none clearly. */
+async function isMissedIn(
+  { own, simulate }: Asked,
+  goals: string,
+  said: number,
+  of: string,
+): Promise<Verdict> {
+  let runs = 0;
+  for (let i = 1; i <= Number(of); i++) {
+    const run = await simulate([], { seed: i === 1 ? own.seed : `${own.seed}/${i}`, k: own.scale.k });
+    const named = (run.goals ?? []).filter(({ id }) => goals.includes(`“${id}”`));
+    if (named.some(({ isKept }) => isKept === false)) return `run ${i} clearly misses a goal`;
+    runs += Number(!named.every(isWithin));
+  }
+  return runs === said || `${runs} runs miss a goal`;
+}
+
 const FAR = [1 / 8, 1 / 3, 3, 8];
 
 const FORMS: readonly Form<Asked>[] = [
   [
     "(?:No goal is clearly missed|These runs miss no goal)",
     async (asked) => (await clearGoals(asked, false)).join() || true,
+  ],
+  [
+    "All (\\d+) runs meet (.+), some of them only narrowly",
+    (asked, of, goals) => isMissedIn(asked, goals, 0, of),
+  ],
+  [
+    "The scenario narrowly misses (.+) in (\\d+) of (\\d+) runs",
+    (asked, goals, runs, of) => isMissedIn(asked, goals, Number(runs), of),
   ],
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
   ["At the lower loads that were tried, some runs may still miss (.+), so no limit was found", areMissed],

@@ -2,7 +2,7 @@
  * Reads the sentences of a run back, and works their figures out anew: from `result.json`, or from a run with the change that the sentence is
  * about. It uses no code of the simulator, so a wrong word or sum there cannot hide here.
  */
-import { COMPARISONS, isConfirmed, needsStandby } from "./comparisons.ts";
+import { COMPARISONS, isConfirmed, isWithin, needsStandby } from "./comparisons.ts";
 import { areTimesWhole, COUNTS } from "./counts.ts";
 import { type Claim, checked, type Form, type Json, msAt, type Simulate, type Verdict } from "./figures.ts";
 import { MOMENTS } from "./moments.ts";
@@ -65,13 +65,17 @@ async function verdictsOn(
   ];
 }
 
-/** The seed that the sentence names misses one of its goals, and the run itself misses none. */
+/** The seed that the sentence names misses one of its goals, and the run itself clearly misses none. A question also takes a narrow miss. */
 export async function isMissedByChance(own: Json, text: string, simulate: Simulate): Promise<Verdict> {
   const [, goals = "", seed = ""] = / misses (.+) in \d+ of \d+ runs\. .+ --seed=(.+)\.$/.exec(text) ?? [];
-  const misses = (run: Json) =>
-    run.goals?.some(({ id, isKept }) => isKept === false && goals.includes(`“${id}”`));
-  if (misses(own)) return "the run itself misses it";
-  return misses(await simulate([], { seed, k: own.scale.k })) || "that seed misses no such goal";
+  const named = (run: Json) => (run.goals ?? []).filter(({ id }) => goals.includes(`“${id}”`));
+  if (named(own).some(({ isKept }) => isKept === false)) return "the run itself misses it";
+  const isOfQuestion = text.includes("This answer is about");
+  return (
+    named(await simulate([], { seed, k: own.scale.k })).some(
+      (goal) => goal.isKept === false || (isOfQuestion && !isWithin(goal)),
+    ) || "that seed misses no such goal"
+  );
 }
 
 async function eachSentence<Context>(

@@ -1,0 +1,24 @@
+import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { LOSS_SHARES } from "../result/losses.ts";
+import { sumAt } from "../result/message.ts";
+import { repeatedMessages } from "../result/people-of.ts";
+import type { Result } from "../result/result.ts";
+import { coreStepsOf, hasPackets } from "../result/steps.ts";
+import { unansweredRequests } from "../result/unanswered.ts";
+
+/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing or repeated. */
+export function wentWrong(own: Result): boolean {
+  const { goals = [], totals, scale } = own;
+  if (goals.some(({ isKept }) => isKept === false)) return true;
+  const isMany = (count: number, of: number) =>
+    count >= Math.max(LOSS_SHARES.some * of, REPORTED_MIN * scale.k);
+  const isUnsettled = goals.some(({ unsettled }) => unsettled !== undefined);
+  return (
+    isMany(unansweredRequests(own).value, isUnsettled ? 0 : sumAt(own, "totals", "*", "offered").value) ||
+    coreStepsOf(own).some((step) => isMany(unansweredRequests(own, step).value, totals[step].offered)) ||
+    Object.entries(own.books ?? {}).some(
+      ([queue, { missing, owed }]) =>
+        isMany(missing, owed) || (!hasPackets(own) && isMany(repeatedMessages(own, queue).value, owed)),
+    )
+  );
+}

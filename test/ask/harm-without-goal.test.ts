@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { matching } from "../result/findings/claims-of.ts";
+import { answerTo, steady } from "./some-minutes.ts";
+
+const losesMessages = `traffic: {order: ${steady(15)}}
+requests: {order: {does: [call: app]}}
+services: {app: {servers: 2, threads: 20, does: [logic: 10ms, publish: jobs]}}
+queues: {jobs: {consumers: {all: 2}, serviceTime: 50ms, depthMax: 500, whenFull: dropOldest}}
+faults: [{kind: stopConsumers, queue: jobs, at: 30s, for: 80s}]
+budgets: [{id: up, figure: availability, min: 99.5%}]`;
+
+test.each([
+  ["why", /^Cause: the queue jobs stood still\. /],
+  ["cure", /^What would help: [\d,]+ places in the queue jobs instead of 500\. /],
+] as const)(
+  "Lost messages that no goal limits get an answer to %s, after the warning about them.",
+  async (question, words) => {
+    expect((await answerTo(question, losesMessages)).slice(0, 3)).toEqual([
+      "These runs miss no goal.",
+      matching(/^A warning from the scenario’s own run: .+ lost or given up\.$/),
+      matching(words),
+    ]);
+  },
+  120_000,
+);
