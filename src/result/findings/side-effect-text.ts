@@ -3,6 +3,7 @@ import { regionName } from "../first/words.ts";
 import { listText } from "../listed.ts";
 import { constant, msg, type Sentence, withText } from "../message.ts";
 import { wholeText } from "../number-text.ts";
+import { overridesAt } from "../override-path.ts";
 import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
 import { stepsOf } from "../steps.ts";
@@ -12,8 +13,7 @@ import { kinds } from "./count-text.ts";
 
 /** The smallest of the pools that shrink because their service gets more servers. No sentence if none does. */
 export function smallerPoolsText(result: Result, all: readonly string[]): Sentence[] {
-  const sizes = all.flatMap((change) => {
-    const [, from = "", to = "", size] = /^services\.([^.]+)\.calls\.([^.]+)\.pool=(\d+)$/.exec(change) ?? [];
+  const sizes = overridesAt(all, "services.*.calls.*.pool").flatMap(([from = "", to = "", size]) => {
     const isSmaller =
       all.some((other) => other.startsWith(`services.${from}.servers=`)) &&
       scenarioValue(result, "services", to, "maxConnections") !== undefined &&
@@ -30,9 +30,8 @@ export function smallerPoolsText(result: Result, all: readonly string[]): Senten
 
 /** More rows of an item share its stock, and a remainder is left over. */
 export const smallerStockText = (result: Result, all: readonly string[]): Sentence[] =>
-  all.flatMap((change) => {
-    const [, item = "", each] = /^items\.([^.]+)\.stock=(\d+)$/.exec(change) ?? [];
-    const rows = all.find((other) => other.startsWith(`items.${item}.count=`))?.split("=")[1];
+  overridesAt(all, "items.*.stock").flatMap(([item = "", each]) => {
+    const [, rows] = overridesAt(all, "items.*.count").find(([other]) => other === item) ?? [];
     const own = (key: string) => Number(scenarioValue(result, "items", item, key));
     const [now, before] = [Number(rows) * Number(each), own("count") * own("stock")];
     if (!(now < before)) return [];
@@ -44,10 +43,9 @@ export const smallerStockText = (result: Result, all: readonly string[]): Senten
 
 /** The calls whose time-outs these overrides set. */
 const timedCalls = (all: readonly string[]) =>
-  all.flatMap((change) => {
-    const [, from, to, time = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout=(.+)/.exec(change) ?? [];
+  overridesAt(all, "services.*.calls.*.timeout").map(([from = "", to = "", time = ""]) => {
     const ms = Number.parseFloat(time) * (time.endsWith("ms") ? 1 : time.includes("min") ? 60_000 : 1000);
-    return from === undefined || to === undefined ? [] : { from, to, ms };
+    return { from, to, ms };
   });
 
 /** Beside a change of another part, a time-out would seem to have nothing to do with the harm. */
@@ -75,8 +73,8 @@ export function doneTwiceText(result: Result, all: readonly string[]): Sentence[
 
 /** More consumers make more calls, and a partner without a limit in the file takes them all. */
 export const partnerLoadText = (result: Result, all: readonly string[]): Sentence[] =>
-  all.flatMap((change) => {
-    const [, queue = "", count] = /^queues\.([^.]+)\.consumers=\D*(\d+)/.exec(change) ?? [];
+  overridesAt(all, "queues.*.consumers").flatMap(([queue = "", consumers = ""]) => {
+    const [count] = /\d+/.exec(consumers) ?? [];
     const partner = String(scenarioValue(result, "queues", queue, "calls"));
     const isUnlimited =
       scenarioValue(result, "partners", partner) !== undefined &&
@@ -92,17 +90,16 @@ export const partnerLoadText = (result: Result, all: readonly string[]): Sentenc
 
 /** Servers stand in the data centres in turn. If they do not spread evenly, a lost one with fewer of them is the easier case. */
 export const unevenServersText = (result: Result, all: readonly string[]): Sentence[] =>
-  all.flatMap((change) => {
-    const [, service, servers] = /^services\.([^.]+)\.servers=(\d+)$/.exec(change) ?? [];
+  overridesAt(all, "services.*.servers").flatMap(([service = "", servers]) => {
     const [lost = ""] = (result.incidents ?? []).flatMap(({ kind, part }) =>
       kind === "loseIdc" ? part : [],
     );
     const [region, ...others] = scenarioList(result, "regions");
     const campuses = others.length === 0 && Array.isArray(region?.campuses) ? region.campuses : [];
     // Each shard begins in another data centre.
-    const isSharded = Number(scenarioValue(result, "services", service ?? "", "shards")) > 1;
+    const isSharded = Number(scenarioValue(result, "services", service, "shards")) > 1;
     const spare = isSharded ? 0 : Number(servers) % campuses.length;
-    return service !== undefined && spare > 0 && campuses.indexOf(lost) >= spare
+    return spare > 0 && campuses.indexOf(lost) >= spare
       ? [
           msg`Losing the data centre ${{ name: String(campuses[0]) }} may be worse, because more servers of ${{ name: service }} stand there.`,
         ]
@@ -123,12 +120,11 @@ export function admittedText(result: Result, all: readonly string[]): Sentence[]
 
 /** A total of servers does not say where they have to be. */
 export const regionsText = (result: Result, all: readonly string[]): Sentence[] =>
-  all.flatMap((change) => {
-    const [, service, regions = ""] = /^services\.([^.]+)\.servers=\{(.+,.+)\}$/.exec(change) ?? [];
-    const each = [...regions.matchAll(/([^\s,]+): (\d+)/g)].map(
+  overridesAt(all, "services.*.servers").flatMap(([service = "", regions = ""]) => {
+    const each = [...regions.matchAll(/([^\s,{]+): (\d+)/g)].map(
       ([, region = "", count]) => `${count} in ${regionName(result, region)}`,
     );
-    return service === undefined
+    return each.length < 2
       ? []
       : [
           msg`Of the servers of ${{ name: service }}, the change puts ${{ name: listText(each, each.length) }}.`,
