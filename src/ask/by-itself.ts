@@ -127,7 +127,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };
 }
 
-/** Tries the goals that a run does not miss with other seeds, if retries, a warning, a saturated part or a close figure suggest that the run was lucky. */
+/** Tries the goals that a run does not miss with other seeds, if retries, a warning, a busy service or a close figure suggest that the run was lucky. */
 export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick<Result, "missedByChance">> {
   const { goals = [], scale } = own;
   const seeds = seedsForChance(own);

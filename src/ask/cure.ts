@@ -236,6 +236,8 @@ export async function cure(
   await addBoth(search, isOnTop);
   if (!isQuick && own.isShort && untried.length === 0) {
     for (const first of partialFixes(list)) await addOnTop(search, first);
+    // One of these pairs may leave only a goal that a third change meets.
+    await addBoth(search, true);
     await addBestPair(search);
     await addCheaper(search);
   }

@@ -9,7 +9,7 @@ import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { capitalised } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { SEEDS_MAX } from "./base-run.ts";
+import { SEEDS, SEEDS_MAX } from "./base-run.ts";
 import { addedGoals } from "./goals.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
@@ -89,7 +89,7 @@ export async function withUnluckySeed(
   const narrow = closeGoals.filter((goal) => !added.includes(goal));
   const wanted = [...new Set([...cure.goals, ...narrow, ...unconfirmedGoals, ...undecided])];
   const stillKept = kept.filter((goal) => !cure.missed?.includes(goal));
-  if (outcome === undefined) return undefined;
+  if (outcome === undefined || outcome.replications.length < SEEDS) return undefined;
   const { replications: runs } = outcome;
   // A size is fitted to the first seed, which may have been a lucky one.
   const missedShare = (goal: string) =>

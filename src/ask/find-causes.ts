@@ -1,8 +1,8 @@
-import { BUSY } from "../result/findings/shortage.ts";
 import { isBeyond } from "../result/findings/slow-answers.ts";
 import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { hasLittleHeadroom, headroomByPart, isGrowing } from "../result/parts/headroom.ts";
+import { BUSY } from "../result/parts/part-loads.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { stepsOf } from "../result/steps.ts";

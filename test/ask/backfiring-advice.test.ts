@@ -43,7 +43,7 @@ budgets:
   - {id: paying, figure: availability, steps: [pay], min: 99%}`,
     4,
   );
-  expect(first).toMatch(/ This change can backfire: if the trouble is longer or worse, /);
+  expect(first).toMatch(/ This change can backfire: if the trouble is worse, /);
   expect(first).not.toContain("helps less");
 }, 120_000);
 

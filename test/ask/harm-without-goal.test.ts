@@ -11,7 +11,7 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`;
 
 test.each([
   ["why", /^Cause: the queue jobs stood still\. /],
-  ["cure", /^What would help: [\d,]+ places in the queue jobs instead of 500\. /],
+  ["cure", /^What would help: [\d,]+ slots in the queue jobs instead of 500\. /],
 ] as const)(
   "Lost messages that no goal limits get an answer to %s, after the warning about them.",
   async (question, words) => {

@@ -153,7 +153,7 @@ test("A full queue is the cause, not the set that has to reject its messages.", 
 sets: {count: 1}
 queues: {jobs: {${queue}, serviceTime: {exponential: 1.8ms}, depthMax: 5, whenFull: refuse}}`,
   });
-  expect(cause).toMatch(/^Cause: the full queue jobs\. /);
+  expect(cause).toMatch(/^Cause: the length limit of the queue jobs\. /);
   expect(chain).toContain("The queue jobs is full, and rejecting messages");
   expect(chain).not.toContain("rejecting requests");
 });

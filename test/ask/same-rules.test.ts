@@ -166,7 +166,7 @@ requests: {event: {does: [publish: ledger]}}
 queues: {ledger: {consumers: {all: 6}, serviceTime: 80ms, depthMax: 170, whenFull: dropOldest}}
 faults: [{kind: stopConsumers, queue: ledger, at: 5s, for: 20s}]`);
   expect(lines).toContainEqual(
-    matching(/^What would help: \d+ places .+ missing messages would have arrived\./),
+    matching(/^What would help: \d+ slots .+ missing messages would have arrived\./),
   );
 });
 

@@ -8,12 +8,21 @@ import type { SettingChange } from "./change.ts";
 
 /** Time that a prepared failover of a database takes [ms]. */
 const FAILOVER_MS = 30_000;
+/** Factors by which a failover is made faster, and the shortest time that is tried [ms]. */
+const FASTER = [4, 10];
+const FASTEST_MS = 1000;
 
-/** Databases that another data centre serves when their own is lost. */
+/** Databases that another data centre serves when their own is lost, or serves sooner. */
 export function databaseFailover(scenario: Scenario, { incidents = [] }: Result): SettingChange[] {
   const isLost = incidents.some(({ kind }) => kind === "loseIdc");
-  if (!isLost || !hasOnlyCustomRequests(scenario) || scenario.sets.elsewhere !== NO_LIMIT) return [];
-  if (!usesDatabase(estimateLoad(scenario))) return [];
+  if (!isLost || !hasOnlyCustomRequests(scenario) || !usesDatabase(estimateLoad(scenario))) return [];
+  const { elsewhere } = scenario.sets;
+  if (elsewhere !== NO_LIMIT)
+    return FASTER.filter((factor) => elsewhere / factor >= FASTEST_MS).map((factor) => ({
+      what: `a failover of databases to another data centre after ${durationText(elsewhere / factor)} instead of ${durationText(elsewhere)}`,
+      sets: [`sets.elsewhere=${duration.print(elsewhere / factor)}`],
+      condition: "the databases can fail over that fast",
+    }));
   return [
     {
       what: `a failover of databases to another data centre after ${durationText(FAILOVER_MS)}`,
@@ -22,10 +31,6 @@ export function databaseFailover(scenario: Scenario, { incidents = [] }: Result)
     },
   ];
 }
-
-/** Factors by which the election of a new primary is made faster, and the shortest time that is tried [ms]. */
-const FASTER = [4, 10];
-const FASTEST_MS = 1000;
 
 /** A new primary that takes over sooner, if the run had a failover that takes a fixed time. */
 export function fasterFailovers(scenario: Scenario, { timeline }: Result): SettingChange[] {

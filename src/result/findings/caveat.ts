@@ -8,7 +8,7 @@ import { RECOVERY_MS, REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { constant, joined, minus, msg, plainText, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
-import { FULL, partLoads } from "../parts/part-loads.ts";
+import { BUSY, FULL, hasServiceAbove } from "../parts/part-loads.ts";
 import { repeatedMessages } from "../people-of.ts";
 import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
@@ -168,15 +168,9 @@ export function mostlyDegradedText(result: Result): Sentence | undefined {
 export const hasRetries = ({ services = {}, scale }: Result): boolean =>
   Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
 
-/** Whether a service was saturated in some window. */
-const hasSaturatedService = (result: Result): boolean =>
-  partLoads(result).some(
-    ({ kind, full }) => kind.family === "services" && full.some((share) => (share ?? 0) > FULL),
-  );
-
-/** Whether retries, a saturated service or a warning suggest that a run with other random numbers may fare far worse. */
+/** Whether retries, a busy service or a warning suggest that a run with other random numbers may fare far worse. */
 export const mayBeLuckyRun = (result: Result): boolean =>
-  hasRetries(result) || hasSaturatedService(result) || caveatsOf(result).length > 0;
+  hasRetries(result) || hasServiceAbove(result, BUSY) || caveatsOf(result).length > 0;
 
 /** Whether a fault or a saturated service may make services or users repeat calls that have timed out. */
 export function mayRetryUnderStress(result: Result): boolean {
@@ -195,5 +189,5 @@ export function mayRetryUnderStress(result: Result): boolean {
         scenarioValue(result, "requests", step, "retries") ?? scenarioValue(result, "client", "retries"),
       ) > 0,
   );
-  return (areCallsRetried || doUsersRetry) && hasSaturatedService(result);
+  return (areCallsRetried || doUsersRetry) && hasServiceAbove(result, FULL);
 }

@@ -69,12 +69,13 @@ export function outcome(result: Result, comparison: Comparison): Sentence {
       return msg`${messages}${ofQueue} would have been handled twice${isNone ? [] : msg` instead of ${was}`}`;
     case "slow": {
       const { limit } = comparison;
-      const slow = counted(limit === undefined ? ["answers"] : requestNoun(result, limit.step));
+      const noun = limit === undefined ? ["answers"] : requestNoun(result, limit.step);
       // Only the limit of a goal has a sentence with its count before this one.
       if (isNone && limit === undefined)
         return msg`the ${was} ${inNumber(before, ["answers"])} that took ${overText(comparison)} would have been faster`;
-      const instead = isNone ? [] : msg` instead of ${was}`;
-      return msg`${slow} would have taken ${overText(comparison)}${instead}`;
+      // Behind the limit, the former count would read as a time.
+      const slow = isNone ? counted(noun) : msg`${about}${is} instead of ${was} ${inNumber(before, noun)}`;
+      return msg`${slow} would have taken ${overText(comparison)}`;
     }
     case "unanswered":
       return isNone

@@ -300,13 +300,13 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
     return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, with ${perSecond(peak)} ${kinds(result, busiest)} a second in the busiest ${withText(constant(WINDOW_MS), durationText)}.${partly === undefined ? [] : msg` But ${partly}.`}`;
+  // Behind a bare id, the reason would read as a part of it.
+  const open = msg`${{ name: capitalised(goalsText(undecided)) }} ${undecided.length === 1 ? "is" : "are"} undecided${whyOpen === undefined ? [] : msg`: ${{ name: whyOpen }}`}.`;
+  if (missed.length === 0 && whyOpen !== undefined && !areClaims) return open;
   const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
-  const others =
-    missed.length > 0 && undecided.length > 0
-      ? msg` ${{ name: capitalised(goalsText(undecided)) }} ${undecided.length === 1 ? "is" : "are"} undecided${reason}.`
-      : [];
+  const others = missed.length > 0 && undecided.length > 0 ? msg` ${open}` : [];
   return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${others}`;
 }
 

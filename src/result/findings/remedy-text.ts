@@ -184,7 +184,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
     ...(isForThisOnly &&
     finding.backfires === undefined &&
     !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
-      ? [["This change helps less if the trouble is longer or worse."]]
+      ? [["This change helps less if the trouble is worse."]]
       : []),
     ...backfireText(finding),
   ];

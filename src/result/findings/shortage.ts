@@ -2,12 +2,10 @@ import { partLabel } from "../first/words.ts";
 import { pathOf } from "../override-path.ts";
 import { bottlenecks, fullShards } from "../parts/bottlenecks.ts";
 import { inOwnWords, sizeAt, withName } from "../parts/kinds.ts";
+import { BUSY } from "../parts/part-loads.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
-
-/** A part is blamed for what it lacks if it used at least this share of it. */
-export const BUSY = 0.6;
 
 /** Whether a queue has more consumers than partitions, so that further consumers would have nothing to read. */
 function hasIdleConsumers(result: Result, queue: string): boolean {

@@ -12,6 +12,7 @@ import { listText } from "../listed.ts";
 import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../loss-windows.ts";
 import { type FormattedNumber, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
+import { BUSY, hasServiceAbove } from "../parts/part-loads.ts";
 import { type JsonRecord, scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Incident, Result, Step } from "../result.ts";
 import { coreStepsOf, customStep, hasPackets, stepsOf } from "../steps.ts";
@@ -119,8 +120,10 @@ function figureOf({ result, goal: { value, max, min, unit, between, figure }, pl
     withText(sumAt(result, "goals", place, ...path), (figure) =>
       roughFigureText(figure, unit, max, min, unit === "factor" ? 1 : null),
     );
-  return between === undefined
-    ? [rough("value")]
+  if (between === undefined) return [rough("value")];
+  // The range assumes that requests fare independently. Before a busy service, they wait and fail in bunches.
+  return !hasPackets(result) && hasServiceAbove(result, BUSY)
+    ? msg`${rough("value")} (other runs may differ widely)`
     : msg`${rough("value")} (in other runs perhaps ${rough("between", 0)} to ${rough("between", 1)})`;
 }
 

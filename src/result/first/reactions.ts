@@ -1,6 +1,16 @@
 import { hasLateCredits } from "../late-messages.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, windowsOf } from "../loss-windows.ts";
-import { capitaliseSentence, minus, msg, type Sentence, sumAt, withText, withTimeText } from "../message.ts";
+import {
+  capitaliseSentence,
+  constant,
+  minus,
+  msg,
+  type Sentence,
+  sumAt,
+  withText,
+  withTimeText,
+} from "../message.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Incident, Result, Step } from "../result.ts";
 import { mergedSpans, type Span } from "../span.ts";
 import { hasPackets } from "../steps.ts";
@@ -165,11 +175,18 @@ function failedOver(result: Result, faults: readonly FaultGroup[]): Reaction[] {
   const isStuck =
     (commits[windowAt(first.atMs) - 1] ?? 0) > 0 &&
     commits[windowAt(first.atMs + first.servesAfterMs) + 1] === 0;
+  // The leader of a lost data centre may be replaced long before requests are sent elsewhere.
+  const isOfCampus = result.incidents?.some(({ kind, atMs }) => kind === "loseIdc" && atMs === first.atMs);
+  const elsewhereMs = Number(scenarioValue(result, "sets", "elsewhere"));
+  const but =
+    isOfCampus && !hasPackets(result) && Number.isFinite(elsewhereMs) && elsewhereMs > 2 * first.servesAfterMs
+      ? msg`, but got requests only after ${timeText(constant(elsewhereMs))}`
+      : [isStuck ? ", but committed no writes at first" : ""];
   return [
     {
       text: isBack
         ? msg`No replica took over until the failed one was back, after ${after}`
-        : msg`A replica took over, after ${after}${isStuck ? ", but committed no writes at first" : ""}`,
+        : msg`A replica took over, after ${after}${but}`,
       spans: [{ fromMs: first.atMs, toMs: first.atMs + first.servesAfterMs }],
       fault: faultAt(result, faults, (part) => part.startsWith(first.set)),
     },

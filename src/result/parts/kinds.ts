@@ -258,7 +258,9 @@ export const PART_KINDS: readonly PartKind[] = [
     used: "taken",
     lost: { metric: "refusedShare", how: "full, and rejecting messages" },
     larger: [
-      counted("queues.*.depthMax", "places in the queue * in each set", { blamed: "the full queue *" }),
+      counted("queues.*.depthMax", "slots in the queue * in each set", {
+        blamed: "the length limit of the queue *",
+      }),
     ],
   },
   {

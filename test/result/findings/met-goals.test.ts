@@ -85,7 +85,7 @@ faults: [{kind: degradeCalls, from: web, to: ranker, loss: 16%, at: 100s, for: 3
 budgets: [{id: up, figure: availability, min: 99.9%}]`,
     "to: 180s, drain: 10s",
   );
-  expect(all).toContainEqual(matching(/^Goal undecided: up, because this run misses it by far, /));
+  expect(all).toContainEqual(matching(/^The goal “up” is undecided: this run misses it by far, /));
   expect(all).toContainEqual(
     matching(/^More runs give a verdict: the scenario misses the goal “up” in 20 of 20 runs\./),
   );

@@ -64,8 +64,8 @@ requests: {get: {does: [call: web]}}
 services: {web: {servers: 1, threads: 2, queue: 10, does: [logic: 50ms]}}`,
     "to: 150s, drain: 10s",
   );
-  expect(all).toContainEqual(matching(/^12:00:20 Far more get requests .* the rush “mail”$/));
-  expect(all).toContainEqual(matching(/^12:02:00 Far more get requests .* the rush “news”$/));
+  expect(all).toContainEqual(matching(/^12:00:20 The rush “mail” of get requests begins$/));
+  expect(all).toContainEqual(matching(/^12:02:00 The rush “news” of get requests begins$/));
 });
 
 test("A system that stays down after a rush is said not to recover.", async () => {

@@ -88,7 +88,7 @@ partners: {crm: {serviceTime: 200ms}}
 queues: {hooks: {consumers: 12, calls: crm, depthMax: 100, whenFull: refuse, allowedLag: 1min}}
 faults: [{kind: grayPartner, partner: crm, delay: 2s, at: 10s, for: 25s}]
 budgets: [{id: up, figure: availability, min: 99.5%}]`);
-  expect(all).toContainEqual(matching(/^Cause: the full queue hooks\. /));
+  expect(all).toContainEqual(matching(/^Cause: the length limit of the queue hooks\. /));
 });
 
 test("Health checks that let a failing server back in are not said to have noticed it for good.", async () => {

@@ -55,19 +55,20 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
     // A rare kind of requests has empty windows without ever being away.
     const isSurge =
       hasBegun && windows.slice(0, w).every(({ offered }) => SURGE_MIN * offered <= now.offered);
-    const text =
-      before.offered === 0 && !isSurge
-        ? msg`${many} ${hasBegun ? "come back" : "begin"}`
-        : msg`far more ${many} arrive than ten seconds before`;
+    const isNew = before.offered === 0 && !isSurge;
     const rush = scenarioList(result, "traffic", step, "rounds").find(
       ({ at }) => Number(at) >= before.atMs && Number(at) < now.toMs,
     );
     const name = textMember(rush ?? {}, "name");
     const { offered } = result.series.steps[step];
     const first = range(...now.span).find((second) => (offered[second] ?? 0) > 0);
-    const start = startOf(result, "stepWindowMs", first ?? now.span[0]);
-    const detail = name === "" ? [] : msg`the rush “${{ name }}”`;
-    return [{ step, surge: moment(result, start, "fault", capitaliseSentence(text), detail) }];
+    const start =
+      name === "" ? startOf(result, "stepWindowMs", first ?? now.span[0]) : constant(Number(rush?.at));
+    const unnamed = isNew
+      ? msg`${many} ${hasBegun ? "come back" : "begin"}`
+      : msg`far more ${many} arrive than ten seconds before`;
+    const text = name === "" ? unnamed : msg`the rush “${{ name }}” of ${many} begins`;
+    return [{ step, surge: moment(result, start, "fault", capitaliseSentence(text)) }];
   });
   // Requests that follow others only repeat their surge.
   const own = all.filter(({ step }) => !isFollowing(result, step));

@@ -165,6 +165,13 @@ const OUTCOMES: readonly Form<Compared>[] = [
     },
   ],
   [
+    `(?:about )?${COUNT} instead of ${COUNT} (.+) would have (taken over [^,]+)(?:, a difference that may be chance)?`,
+    (compared, now, was, who, verb) =>
+      numberIn(now) > numberIn(was) && /^(Minor c|C)ause/.test(compared.text)
+        ? "it is no better"
+        : areCounts(compared, countOf(compared.own, who, verb), now, was),
+  ],
+  [
     `the ${COUNT} degraded answers would have been complete`,
     (compared, was) => areCounts(compared, (run) => degradedOf(run), "0", was),
   ],
@@ -635,7 +642,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is longer or worse",
+    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is worse",
     () => true,
   ],
 ];

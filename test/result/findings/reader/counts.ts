@@ -381,7 +381,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, list) => areGoals(own, list, null),
   ],
   [
-    "The goals? (“.+”.*?) (?:is|are) undecided(?:, because .+)?",
+    "The goals? (“.+”.*?) (?:is|are) undecided(?:: .+)?",
     (own, list) => areGoals(own, list.replace(/[“”]/g, ""), null),
   ],
   [

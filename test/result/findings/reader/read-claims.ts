@@ -25,7 +25,7 @@ export async function falseClaims(
 }
 
 const isInNumber = (text: string): Verdict =>
-  !/(?<![\d,.]|in )1 (?!in |of |s |k |million |billion )(?:\w+ )?(?:requests|messages|answers|servers|calls)\b/.test(
+  !/(?<![\d,.]|in )1 (?!in |instead |of |s |k |million |billion )(?:\w+ )?(?:requests|messages|answers|servers|calls)\b/.test(
     text,
   ) || "one is no plural";
 
@@ -51,9 +51,10 @@ async function verdictsOn(
   const compared = { own, changed: await simulate(set), set, text, simulate };
   const isSure =
     own.findings?.some((other) => other.text.startsWith("Other random numbers confirm")) === true;
-  const hasCounts = / instead of [\d.,]+(?: \w+illion)?\.| would have been (?:answered|late)/.test(
-    text.slice(text.indexOf(". ")),
-  );
+  const hasCounts =
+    / instead of [\d.,]+(?: \w+illion)?\.|\d instead of [^.]+ would have taken | would have been (?:answered|late)/.test(
+      text.slice(text.indexOf(". ")),
+    );
   const isSaidSure =
     isSure &&
     hasCounts &&
