@@ -16,6 +16,8 @@ export interface SettingFix {
   /** Number of requests that remain unanswered, and of core requests among them, for single changes. */
   readonly lost?: number;
   readonly lostCore?: number;
+  /** Whether it meets a goal so narrowly that other seeds may miss it. */
+  readonly isNarrow?: boolean;
 }
 
 /** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
@@ -81,11 +83,15 @@ export async function settingFixes(
     const way = {
       ...{ ...wayOf([change]), goals: kept },
       ...{ lost: outcome.people("unanswered"), lostCore: outcome.lostCore },
+      isNarrow: kept.some((goal) => outcome.isClose(goal)),
     };
     const isWorse = isRegression(as, outcome);
     const isHarmless = isUnconditional && !isWorse;
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
-    if ((kept.length > 0 || isSparing) && !ways.some((other) => isMilder(other, way))) ways.push(way);
+    const milder = ways.find((other) => isMilder(other, way));
+    if (milder?.isNarrow && !way.isNarrow && kept.length === milder.goals.length)
+      ways[ways.indexOf(milder)] = way;
+    else if ((kept.length > 0 || isSparing) && milder === undefined) ways.push(way);
     const helps =
       2 * outcome.totalOf("missing") < as.totalOf("missing") ? [...kept, MOST_ANSWERED_GOAL] : kept;
     if (!isWorse) partial.push({ ...change, helps, distance: distanceOf(outcome) / distanceOf(as) });
