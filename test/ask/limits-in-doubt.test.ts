@@ -97,5 +97,7 @@ test("A recovery that throws the backlog away says so.", async () => {
 
 test("Consumers are advised to stay within the rate limit of their partner.", async () => {
   const [first] = await answerAbout(CODES, "cure");
-  expect(first).toMatch(/^What would help: 4 consumers of codes instead of 6\..* meets the goal “soon”/);
+  expect(first).toMatch(
+    /^What would help: 4 consumers of codes instead of 6 \(to stay within the rate limit of \w+\)\..* meets the goal “soon”/,
+  );
 });

@@ -195,7 +195,7 @@ budgets:
   - {id: up, figure: availability, min: 90%}`,
     "to: 3min",
   );
-  expect(all).toContainEqual(matching(/ Of the servers of api, the change puts \d+ in us and \d+ in eu\./));
+  expect(all).toContainEqual(matching(/ Of the servers of api, there would be \d+ in us and \d+ in eu\./));
 });
 
 test("Callers of a service that loses a server are advised to retry.", async () => {

@@ -40,7 +40,7 @@ test("If the file sets no cores, the verdict names the number that each server u
   );
   const written = await judged(shop, `services.app.cores=${need?.most}`);
   expect([written.isKept, written.result.needs]).toEqual([true, undefined]);
-  expect(written.says).toMatch(/^The goal was met, /);
+  expect(written.says).toMatch(/^The goal was met in this run, /);
   expect(written.says).not.toContain("assumes");
 });
 

@@ -9,7 +9,7 @@ import { sharedCaches } from "./cold-caches.ts";
 import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
-import { databaseFailover, fasterFailovers } from "./failover.ts";
+import { campusFailovers, fasterFailovers } from "./failover.ts";
 import { changesText } from "./fixes.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
@@ -42,7 +42,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...missingTimeouts(scenario),
     ...connectionChanges(scenario, result),
     ...callsOfSpares(scenario, result),
-    ...databaseFailover(scenario, result),
+    ...campusFailovers(scenario, result),
     ...fasterFailovers(scenario, result),
     ...standbyLimits(scenario, result),
     ...withoutRepeats(scenario, result),

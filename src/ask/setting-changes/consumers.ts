@@ -32,16 +32,19 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
       consumers === spec.consumersMax
         ? `one for each of its ${wholeText(consumers)} partitions`
         : wholeText(consumers);
-    const fewer = (counts: readonly number[]) =>
+    const fewer = (counts: readonly number[], aim = "") =>
       [...new Set(counts)]
         .filter((count) => count >= 1 && count < consumers)
         .map((count) => ({
-          what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${now}`,
+          what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${now}${aim}`,
           sets: [`queues.${name}.consumers=${isShared ? `{all: ${count}}` : count}`],
         }));
     const { limit } = scenario.partners?.[calls ?? ""] ?? {};
     if (calls !== undefined && limit !== undefined && partsWithoutHeadroom(result, "partners").has(calls))
-      return fewer([Math.floor((limit * usualMs(scenario, calls)) / 1000 / queueCount(spec, scenario))]);
+      return fewer(
+        [Math.floor((limit * usualMs(scenario, calls)) / 1000 / queueCount(spec, scenario))],
+        ` (to stay within the rate limit of ${calls})`,
+      );
     const called = calls === undefined ? [] : [...partsMet([serviceOf(calls)], services)];
     if (!called.some((part) => full.has(part) && areUsersWaitingFor(part))) return [];
     const { fromMs, toMs } = result.clock;

@@ -12,25 +12,31 @@ const FAILOVER_MS = 30_000;
 const FASTER = [4, 10];
 const FASTEST_MS = 1000;
 
-/** Databases that another data centre serves when their own is lost, or serves sooner. */
-export function databaseFailover(scenario: Scenario, { incidents = [] }: Result): SettingChange[] {
-  const isLost = incidents.some(({ kind }) => kind === "loseIdc");
-  if (!isLost || !hasOnlyCustomRequests(scenario) || !usesDatabase(estimateLoad(scenario))) return [];
-  const { elsewhere } = scenario.sets;
-  if (elsewhere !== NO_LIMIT)
-    return FASTER.filter((factor) => elsewhere / factor >= FASTEST_MS).map((factor) => ({
-      what: `a failover of databases to another data centre after ${durationText(elsewhere / factor)} instead of ${durationText(elsewhere)}`,
-      sets: [`sets.elsewhere=${duration.print(elsewhere / factor)}`],
-      condition: "the databases can fail over that fast",
-    }));
+/** Databases that another data centre serves when their own is lost. A failover of databases or users that exists is made faster. */
+export function campusFailovers(scenario: Scenario, { incidents = [] }: Result): SettingChange[] {
+  if (!incidents.some(({ kind }) => kind === "loseIdc") || !hasOnlyCustomRequests(scenario)) return [];
+  const { access, sets } = scenario;
+  const ofUsers = sooner("users to another region", "access", access.elsewhere);
+  if (!usesDatabase(estimateLoad(scenario))) return ofUsers;
+  if (sets.elsewhere !== NO_LIMIT) return [...sooner(DATABASES, "sets", sets.elsewhere), ...ofUsers];
   return [
     {
-      what: `a failover of databases to another data centre after ${durationText(FAILOVER_MS)}`,
+      what: `a failover of ${DATABASES} after ${durationText(FAILOVER_MS)}`,
       sets: [`sets.elsewhere=${duration.print(FAILOVER_MS)}`],
       condition: "the other data centre has copies of their data",
     },
+    ...ofUsers,
   ];
 }
+
+const DATABASES = "databases to another data centre";
+
+const sooner = (what: string, part: string, ms: number): SettingChange[] =>
+  FASTER.filter((factor) => ms !== NO_LIMIT && ms / factor >= FASTEST_MS).map((factor) => ({
+    what: `a failover of ${what} after ${durationText(ms / factor)} instead of ${durationText(ms)}`,
+    sets: [`${part}.elsewhere=${duration.print(ms / factor)}`],
+    condition: "the failover can be that fast",
+  }));
 
 /** A new primary that takes over sooner, if the run had a failover that takes a fixed time. */
 export function fasterFailovers(scenario: Scenario, { timeline }: Result): SettingChange[] {

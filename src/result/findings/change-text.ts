@@ -162,10 +162,12 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   if (doubt === undefined) return [];
   const { before, after } = doubt;
   const isOfSome = only !== undefined && measure === "unanswered";
-  const counted = msg`${inNumber(before, [COUNTED[measure]])}${isOfSome ? ` of ${only.length > 1 ? "those kinds" : "that kind"}` : ""}`;
+  const nounOf = (some: SourcedNumber) =>
+    msg`${inNumber(some, [COUNTED[measure]])}${isOfSome ? ` of ${only.length > 1 ? "those kinds" : "that kind"}` : ""}`;
+  const counted = nounOf(before);
   if (hasSeedWithoutHarm(comparison))
     return [
-      msg`${before.value === 0 ? "The problem itself" : "How bad it gets"} depends on chance: another run of the unchanged system had ${before.value === 0 ? "no" : msg`only ${count(before)}`} ${counted}.`,
+      msg`${before.value === 0 ? "The problem itself" : "How bad it gets"} depends on chance: the unchanged system had ${count(comparison.before)} ${nounOf(comparison.before)} in this run, and ${before.value === 0 ? "none" : msg`only ${count(before)}`} in another run.`,
     ];
   // Two counts would leave it to the reader to see that the cause is only a trigger.
   if (of === "cause" && isOnlyTrigger(comparison))

@@ -2,13 +2,18 @@
 
 import { max, sum } from "d3-array";
 import { endMsOf } from "../end-of-fault.ts";
+import { budgetOf } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
 import { lastPartWindow } from "../last-window.ts";
+import { REPORTED_MIN } from "../loss-windows.ts";
 import { minus, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../resolved.ts";
 import type { Result } from "../result.ts";
-import { hasPackets, stepsOf } from "../steps.ts";
+import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
+import { lostIn } from "../unanswered.ts";
+import { windowAt } from "./moments/moment.ts";
+import { goalsText } from "./verdict-text.ts";
 
 /** "a fault that loses requests began only 4 s before the end, so a longer run may miss goals" */
 export function cutOffText(result: Result): Sentence | undefined {
@@ -16,6 +21,7 @@ export function cutOffText(result: Result): Sentence | undefined {
   const what =
     (update && msg`${update} when the run ended`) ??
     lateFault(result) ??
+    lastingFault(result) ??
     laterRush(result) ??
     fillingQueue(result) ??
     pendingScaleDown(result);
@@ -42,6 +48,29 @@ function lateFault(result: Result): Sentence | undefined {
   if (place < 0) return undefined;
   const lasted = minus(sumAt(result, "clock", "toMs"), sumAt(result, "incidents", place, "atMs"));
   return msg`a fault that loses requests began only ${withText(lasted, (ms) => durationText(ms))} before the end`;
+}
+
+/** A fault without an end. A goal on the whole run may be met only thanks to the time before it. */
+function lastingFault(result: Result): Sentence | undefined {
+  const { incidents = [], goals = [], clock, scale } = result;
+  const fault = incidents.find(({ untilMs, harm }) => untilMs === null && harm?.kind === "unanswered");
+  if (fault === undefined || hasPackets(result)) return undefined;
+  // The first losses may have ended with a reaction to the fault.
+  const span = [windowAt(result, (fault.atMs + clock.toMs) / 2), windowAt(result, clock.toMs)] as const;
+  const goal = goals.find((one) => {
+    const { steps, when } = budgetOf(result, one) ?? {};
+    if (one.figure !== "availability" || one.isKept !== true || when !== undefined) return false;
+    const covered = Array.isArray(steps)
+      ? stepsOf(result).filter((step) => steps.includes(step))
+      : coreStepsOf(result);
+    const lost = sum(covered, (step) => lostIn(result, step, span).value);
+    const offered = sum(covered, (step) => sum(result.series.steps[step].offered.slice(...span)));
+    return lost >= REPORTED_MIN * scale.k && lost > (1 - (one.min ?? 0)) * offered;
+  });
+  return (
+    goal &&
+    msg`a fault without an end keeps losing more requests than ${{ name: goalsText([goal.id]) }} allows`
+  );
 }
 
 /** A rush after the file's own end. Files of the gala share the rounds of the whole evening. */

@@ -240,7 +240,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill && spells[0] !== undefined)
     sentences.push(
-      msg`The other ${kinds(result, steps)} did not get through either: nearly all were still waiting at ${withTimeText(result, spells[0].toMs)}.`,
+      msg`Nearly all other ${kinds(result, steps)} were still waiting at ${withTimeText(result, spells[0].toMs)}.`,
     );
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
     sentences.splice(

@@ -144,7 +144,11 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
           msg`${stillFailing.areAll ? "All" : "Most"} ${kinds(result, stillFailing.steps)} would still have gone unanswered.`,
         ]),
     ...(finding.isStillDown && stillFailing.steps.length === 0
-      ? [["Requests would still have been failing at the end of the run."]]
+      ? [
+          [
+            `${goals.length > 0 && missed.length === 0 ? "A few requests" : "Requests"} would still have been failing at the end of the run.`,
+          ],
+        ]
       : []),
     ...(unsettled === undefined || onlyDelaysHarm(finding)
       ? []

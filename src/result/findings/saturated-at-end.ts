@@ -61,7 +61,10 @@ function hotQueue(result: Result, last: number): { queue: string; busy: number }
   return Object.keys(result.books ?? {})
     .filter((queue) => scenarioValue(result, "queues", queue, "largest") !== undefined)
     .map((queue) => {
-      const { utilisation = [] } = result.series.parts.queues?.[queue] ?? {};
+      const { utilisation = [], depth = [] } = result.series.parts.queues?.[queue] ?? {};
+      // A consumer that is always busy with batches that are not full can take more.
+      const batch = Number(scenarioValue(result, "queues", queue, "batch", "size"));
+      if (batch > 1 && (depth[last] ?? 0) < batch) return { queue, busy: 0 };
       const ofAll = mean(utilisation.slice(0, last + 1).slice(-LAST_WINDOWS)) ?? 0;
       return { queue, busy: (consumerSkew(result, queue) ?? 0) * ofAll };
     })

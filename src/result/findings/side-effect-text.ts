@@ -127,6 +127,6 @@ export const regionsText = (result: Result, all: readonly string[]): Sentence[] 
     return each.length < 2
       ? []
       : [
-          msg`Of the servers of ${{ name: service }}, the change puts ${{ name: listText(each, each.length) }}.`,
+          msg`Of the servers of ${{ name: service }}, there would be ${{ name: listText(each, each.length) }}.`,
         ];
   });

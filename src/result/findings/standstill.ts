@@ -46,14 +46,14 @@ export function standstillText(result: Result): Sentence | undefined {
   });
   const longest = greatest(all, ({ from, to }) => to - from);
   if (longest === undefined) return undefined;
-  const [from, to] = [
-    startOf(result, "stepWindowMs", longest.from),
-    startOf(result, "stepWindowMs", longest.to),
-  ];
   const { step } = longest;
+  const { full, degraded, refused, failed, inFlight } = series.steps[step];
+  // Clients go on waiting after the traffic has ended.
+  let end = longest.to;
+  while ((inFlight[end] ?? 0) > 0 && (full[end] ?? 0) + (degraded[end] ?? 0) === 0) end++;
+  const [from, to] = [startOf(result, "stepWindowMs", longest.from), startOf(result, "stepWindowMs", end)];
   const [since, lasted] = [withTimeText(result, from), withText(minus(to, from), (ms) => durationText(ms))];
   const isClosed = hasClosedClients(result, step);
-  const { refused, failed, inFlight } = series.steps[step];
   const within = (counts: readonly number[]) => counts.slice(longest.from, longest.to);
   // Clients that give up again and again do not sit the time out.
   const isFailing = sum([...within(refused), ...within(failed)]) > REPEATED * (max(within(inFlight)) ?? 0);

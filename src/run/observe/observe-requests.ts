@@ -255,8 +255,7 @@ export function observeRecovery(
   const isBadSecond = badSecondTest(budget.good);
   const seconds = slicesOf(span, STEP_WINDOW_MS);
   const overMs = endOfTrouble(scenario, budget.fault, fromMs);
-  const during = seconds.filter((second) => second.toMs <= overMs);
-  const stalls = steps.map((step) => stalledSeconds(counts, step, during));
+  const stalls = steps.map((step) => stalledSeconds(counts, step, seconds, overMs));
   for (const second of seconds) {
     const { offered } = outcomesIn(counts, steps, second);
     const answering = steps.filter((_, i) => !stalls[i]?.has(second));

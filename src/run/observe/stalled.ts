@@ -8,13 +8,16 @@ import { countIn, outcomesIn } from "./request-outcomes.ts";
 const STALL_S = 10;
 
 /**
- * The seconds of a fault in which a step gives no answer at all. Requests that arrive shortly before the end of a lock
+ * The seconds in which a step gives no answer at all, from some time of a fault on. Requests that arrive shortly before the end of a lock
  * are answered after it, but the system has not recovered while they wait.
+ *
+ * @param overMs the end of the fault. Retries may keep a stall going long after it.
  */
 export function stalledSeconds(
   counts: readonly RequestCounts[],
   step: number,
   seconds: readonly Span[],
+  overMs: number,
 ): ReadonlySet<Span> {
   const stalls: Span[][] = [[]];
   for (const second of seconds)
@@ -23,6 +26,7 @@ export function stalledSeconds(
   const isOutage = (stall: readonly Span[]) => {
     const outcomes = stall.map((second) => outcomesIn(counts, [step], second));
     return (
+      stall.some((second, i) => second.toMs <= overMs && (outcomes[i]?.offered ?? 0) > 0) &&
       sum(outcomes, ({ offered }) => offered) >= REPORTED_MIN &&
       (stall.length >= STALL_S || outcomes.some(({ refused, failed }) => refused + failed > 0))
     );

@@ -426,7 +426,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
   [
-    "Requests would still have been failing at the end of the run",
+    "(?:A few r|R)equests would still have been failing at the end of the run",
     ({ changed }) =>
       between(changed, changed.clock.toMs - 10_000, Number.POSITIVE_INFINITY).lost > 0 ||
       "none fails at the end",
@@ -469,13 +469,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["(?:With it|In that run), (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["(?:This|It) ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
-    `(?:The problem itself|How bad it gets) depends on chance: another run of the unchanged system had (?:no|only ${COUNT}) .+`,
-    async (compared, few) => {
+    `(?:The problem itself|How bad it gets) depends on chance: the unchanged system had ${COUNT} .+ in this run, and (?:none|only ${COUNT}) in another run`,
+    async (compared, many, few) => {
+      const own = measureIn(compared)(compared.own);
+      if (!isNear(many, own)) return `this run has ${own}`;
       const all = await withOtherSeeds(compared);
       return (
-        all.some(
-          ({ before }) => isNear(few || "0", before) && before <= 0.11 * measureIn(compared)(compared.own),
-        ) || JSON.stringify(all)
+        all.some(({ before }) => isNear(few || "0", before) && before <= 0.11 * own) || JSON.stringify(all)
       );
     },
   ],
@@ -592,7 +592,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       JSON.stringify(changed.scenario.resolved).includes('"visibilityTimeout":') || "no queue has one",
   ],
   [
-    "Of the servers of (\\S+), the change puts (\\d+ in .+)",
+    "Of the servers of (\\S+), there would be (\\d+ in .+)",
     ({ set }, service, list) =>
       (list.match(/\d+(?= in )/g) ?? []).every((count) =>
         set.some(

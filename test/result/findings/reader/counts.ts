@@ -178,7 +178,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `The other .+ did not get through either: nearly all were still waiting at ${TIME}`,
+    `Nearly all other .+ were still waiting at ${TIME}`,
     (own, end) => {
       const { text = "" } = own.findings?.find((one) => one.text.includes(" were still waiting at ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
@@ -502,6 +502,21 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, lasted) =>
       own.incidents?.some(({ atMs }) => Math.abs(own.clock.toMs - atMs - msIn(lasted)) < 1000) === true ||
       "no fault began then",
+  ],
+  [
+    "But a fault without an end keeps losing more requests than the goal “(.+)” allows, so a longer run may miss goals",
+    (own, id) => {
+      const { atMs = Number.NaN } = own.incidents?.find(({ untilMs }) => untilMs === null) ?? {};
+      const { budgets = [] } = own.scenario.resolved as { budgets?: { id: string; steps?: unknown }[] };
+      const { steps } = budgets.find((budget) => budget.id === id) ?? {};
+      const { share } = between(
+        own,
+        (atMs + own.clock.toMs) / 2,
+        own.clock.toMs,
+        Array.isArray(steps) ? steps : undefined,
+      );
+      return share > 0.9 * (1 - (own.goals?.find((goal) => goal.id === id)?.min ?? 0)) || `${share} are lost`;
+    },
   ],
   [
     "But the update of (.+) had not finished when the run ended, so a longer run may miss goals",
