@@ -84,7 +84,7 @@ export function faultRows(
       const alone = lostAlone(finding, findings, fault);
       const cost =
         alone === undefined
-          ? harmMarkup(result, finding, harm, fault)
+          ? harmMarkup(result, finding, harm, fault, findings)
           : html`<b class="lost">${sentence([withText(alone, roundedCountText)])}</b> requests unanswered, even without the main cause`;
       const did = reactions.filter((reaction) => reaction.fault === fault);
       return timeRow(
@@ -152,6 +152,7 @@ function harmMarkup(
   finding: Finding | undefined,
   harm: HarmAtTime | undefined,
   fault?: FaultGroup,
+  findings: readonly Finding[] = [],
 ): Markup | null {
   if (finding?.kind === "cause" && finding.without.effect === "none")
     return sentence(
@@ -173,7 +174,7 @@ function harmMarkup(
     const cost = withText(savedWithout(finding), roundedCountText);
     const some = without.only && { unanswered: `${plainText(kinds(result, without.only))} unanswered` };
     const what = { ...COSTS, ...some, late: `messages ${lateWords(result)}` }[without.measure];
-    return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${otherCausesText(finding)}`;
+    return html`<b class="lost">${sentence([cost])}</b> ${what} because of it${otherCausesText(finding, findings)}`;
   }
   // A run without the fault had about as much harm in all, so the harm at its time has another cause.
   if (finding?.kind === "harmless" && finding.otherSeed === undefined && harm !== undefined)
@@ -215,10 +216,20 @@ function isAlikeWithout(result: Result, { places }: FaultGroup, { harm, count }:
 }
 
 /** Follows "because of it", unless runs have shown that the fault alone is the cause. */
-function otherCausesText({ isEachEnough, isAmbiguous, faults, partner }: FindingOf<"cause">): string {
+function otherCausesText(cause: FindingOf<"cause">, findings: readonly Finding[] = []): string {
+  const { isEachEnough, isAmbiguous, faults, partner, without } = cause;
   if (isEachEnough || isAmbiguous) return " or another fault";
   if (faults.length > 1) return " and another fault";
-  return partner === undefined ? "" : " and another cause";
+  // Counts that add up to more than the whole harm are of the same requests.
+  const isShared = findings.some(
+    (other) =>
+      other.kind === "cause" &&
+      other.without.before.value === without.before.value &&
+      !isWithin(without, other.without) &&
+      savedWithout(other).value > savedWithout(cause).value &&
+      (1 - SMALL) * savedWithout(cause).value > other.without.after.value,
+  );
+  return partner === undefined && !isShared ? "" : " and another cause";
 }
 
 /** A share of a count that chance may explain. */

@@ -206,10 +206,20 @@ function onlyLateText(lateOrMissing: Change, missing: Change): Sentence {
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */
 export function worseText(
   result: Result,
-  { worse, moreLate, moreLost, fewerMissing }: Comparison,
+  { worse, moreLate, moreLost, fewerMissing, effect, measure, after }: Comparison,
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, how, ...change }) => {
+    // The same count twice would be read as two harms.
+    const areAllLeft =
+      effect === "better" &&
+      measure === "unanswered" &&
+      how === measure &&
+      change.after.value === after.value;
+    if (areAllLeft && !change.isMost && change.before.value > 0) {
+      const [is, was] = pairOf(change.after, change.before);
+      return msg`those ${is} are all ${requestNoun(result, step)}, of which the unchanged system lost only ${was}.`;
+    }
     const fared = how === "unanswered" ? ["gone unanswered"] : msg`taken ${overText(change)}`;
     return increaseText(requestNoun(result, step), fared, change);
   });

@@ -295,7 +295,7 @@ const messages = (result: Result, queue: string): Sentence =>
   hasPackets(result) ? ["payments"] : msg`messages in the queue ${{ name: partLabel(result, queue) }}`;
 
 function goals(result: Result, finding: FindingOf<"goals">): Sentence {
-  const { missed, undecided, areClaims, of, busiest, peak, partly, whyOpen } = finding;
+  const { missed, undecided, areClaims, of, busiest, peak, partly, stall, whyOpen } = finding;
   const noun = areClaims ? "expectation" : "goal";
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
@@ -307,7 +307,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
   const others = missed.length > 0 && undecided.length > 0 ? msg` ${open}` : [];
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${others}`;
+  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
 }
 
 function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<"goals">): Sentence {

@@ -113,6 +113,8 @@ export type Finding = {
       readonly of: SourcedNumber;
       /** A kind of requests that would miss a met goal alone. */
       readonly partly?: Sentence;
+      /** The time without answers that missed a goal on recovery, although hardly any request failed. */
+      readonly stall?: Sentence;
       /** The reason why goals are undecided, unless another finding gives the reason. */
       readonly whyOpen?: string;
       /** Ids of goals on latency that unanswered requests have missed. The latency of the answers may look fine. */

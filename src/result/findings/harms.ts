@@ -38,6 +38,7 @@ import { unanswered } from "./outage.ts";
 import { timesOf } from "./outage-times.ts";
 import { growingQueueText, saturatedAtEndText } from "./saturated-at-end.ts";
 import { slowAnswers } from "./slow-answers.ts";
+import { standstillText } from "./standstill.ts";
 import { goalsText } from "./verdict-text.ts";
 
 /** The weight of a finding that comes after all counted harms, but before "all requests were answered". */
@@ -200,6 +201,9 @@ function goals(result: Result): Finding[] {
     alone &&
       msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`,
   );
+  const isUnrecovered = goals.some(({ figure, isKept }) => figure === "recovery" && isKept === false);
+  const stall =
+    isUnrecovered && !areManyRequests(result, unansweredRequests(result)) && standstillText(result);
   const slow = slowAnswers(result);
   const isByLosses = (goal: Goal) =>
     slow.find(({ id }) => id === budgetIdOf(goal))?.isTippedByLosses ?? goal.inTime !== undefined;
@@ -213,6 +217,7 @@ function goals(result: Result): Finding[] {
       byLosses,
       byLostMessages: goals.flatMap((goal) => (isMissedByLostMessages(result, goal) ? goal.id : [])),
       ...(partly && { partly }),
+      ...(stall && { stall }),
     },
   ];
 }

@@ -12,12 +12,17 @@ services:
 faults: [{kind: grayService, name: pause, service: pricing, slower: 5, at: 30s, for: 10s}]`;
 
 test("A stall that outlasts a short fault is no recovery, even if no request fails.", async () => {
-  const { goals, totals } = await resultOf(
+  const { goals, totals, findings } = await resultOf(
     `${storm}\nbudgets: [{id: back, figure: recovery, fault: pause, max: 30s}]`,
     "to: 2min",
   );
   expect(totals.quote.answered.full).toBe(totals.quote.offered);
   expect(goals).toMatchObject([{ id: "back", isKept: false, value: 90_000 }]);
+  expect(findings).toContainEqual(
+    expect.objectContaining({
+      text: matching(/^Goal missed: back\. From \S+ on, quote requests had to wait: /),
+    }),
+  );
 }, 180_000);
 
 test("The time without answers goes on after the traffic has ended.", async () => {

@@ -86,3 +86,21 @@ test("A pair of changes for one goal is joined with the fix of another goal.", a
     ),
   );
 }, 180_000);
+
+test("The page does not charge two faults with more requests than were lost in all.", async () => {
+  const result = await resultOf(
+    `traffic: {home: ${steady(70)}}
+requests: {home: {does: [call: front]}}
+services:
+  front: {servers: 3, threads: 20, cores: 2, does: [logic: 15ms, call: recs], calls: {recs: {timeout: 600ms, whenFailed: goOn}}}
+  recs: {servers: 2, threads: 50, cores: 2, does: [logic: 10ms]}
+faults:
+  - {kind: grayService, service: recs, delay: 2s, at: 10s, for: 2min}
+  - {kind: loseServers, service: front, servers: 2, at: 70s, for: 100s}`,
+    "to: 3min",
+  );
+  expect(pageOf(result).match(/unanswered because of it( and another cause)?/g)).toEqual([
+    "unanswered because of it and another cause",
+    "unanswered because of it",
+  ]);
+}, 120_000);

@@ -373,6 +373,15 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    `(?:But|And) those ${COUNT} are all (.+), of which the unchanged system lost only ${COUNT}`,
+    (compared, now, who, was) => {
+      const count = countOf(compared.own, who, "");
+      return count(compared.changed) > count(compared.own)
+        ? areCounts(compared, count, now, was)
+        : "they fare no worse";
+    },
+  ],
+  [
     `(?:But|And|Then|With it,) ${COUNT} (.+) would have ${VERBS}, instead of none`,
     (compared, now, who, verb) => areCounts(compared, countOf(compared.own, who, verb), now, "0"),
   ],

@@ -487,7 +487,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => between(own, own.clock.toMs, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
   ],
   [
-    `But from ${TIME} on, (?:all )?(.+) (?:had to wait: no answer came|failed) for (.+)`,
+    `(?:But f|F)rom ${TIME} on, (?:all )?(.+) (?:had to wait: no answer came|failed) for (.+)`,
     (own, from, who, lasted) => {
       const { answered } = between(own, msAt(own, from), msAt(own, from) + msIn(lasted), kindsIn(own, who));
       return answered === 0 || `${answered} were answered`;
