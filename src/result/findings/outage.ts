@@ -100,10 +100,12 @@ function standstillIn(
   if (spell === undefined || others.length > 0 || isOpenEnded || spell.share.value > NEARLY_ALL_ENDED)
     return { isStandstill: false };
   const [from, to] = spellOf(result, spell);
+  const answeredUntil = (end: number) => sum(steps, (step) => answeredIn(result, step, [from, end]).value);
   const isStalledUntil = (end: number) =>
-    sum(steps, (step) => answeredIn(result, step, [from, end]).value) <
-    (TENTH / 2) * offeredIn(result, steps, [from, end]);
-  if (isStalledUntil(to)) return { isStandstill: true };
+    answeredUntil(end) < (TENTH / 2) * offeredIn(result, steps, [from, end]);
+  // A few answers may be a good part of the requests that did not fail.
+  const notLost = (1 - spell.share.value) * offeredIn(result, steps, [from, to]);
+  if (isStalledUntil(to) && answeredUntil(to) < 2 * TENTH * notLost) return { isStandstill: true };
   let until = from;
   while (until < to && isStalledUntil(until + 1)) until++;
   const isLong = 2 * until > from + to && (until - from) * result.series.stepWindowMs >= STALL_MS;
