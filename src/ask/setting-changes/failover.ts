@@ -50,6 +50,6 @@ export function fasterFailovers(scenario: Scenario, { timeline }: Result): Setti
       `sets.storage.failover.detection=${duration.print(detection.value / factor)}`,
       `sets.storage.failover.election=${duration.print(election.value / factor)}`,
     ],
-    condition: "the database can fail over that fast, and no short pause makes it do so",
+    condition: "the database can fail over that fast, and a brief stall does not trigger a needless failover",
   }));
 }

@@ -176,8 +176,7 @@ export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
   if (/^the (\w+ )?limit [^,]+$/.test(plainText(what)) && !/,| and /.test(plainText(more)))
     return ["ten times that limit"];
   const [, service] = /^cores for (.+)$/.exec(size ?? "") ?? [];
-  if (plainText(more) === `ten times the servers of ${service}`)
-    return ["ten times as many (by adding servers)"];
+  if (plainText(more) === `ten times the servers of ${service}`) return ["ten times as many servers"];
   return plainText(more) === `ten times the ${size}`
     ? [`ten times as ${few === "few" ? "many" : "much"}`]
     : more;

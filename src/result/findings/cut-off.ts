@@ -5,11 +5,11 @@ import { endMsOf } from "../end-of-fault.ts";
 import { budgetOf } from "../first/goal-words.ts";
 import { partLabel } from "../first/words.ts";
 import { lastPartWindow } from "../last-window.ts";
-import { REPORTED_MIN } from "../loss-windows.ts";
+import { REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
 import { minus, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../resolved.ts";
-import type { Result } from "../result.ts";
+import type { Incident, Result } from "../result.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn } from "../unanswered.ts";
 import { windowAt } from "./moments/moment.ts";
@@ -36,6 +36,8 @@ export function unfinishedUpdateText(result: Result): Sentence | undefined {
 /** Within this time, time-outs and retries may not have shown the harm of a fault yet [ms]. */
 const SOON_MS = 30_000;
 
+const isLosing = ({ harm }: Incident): boolean => harm?.kind === "unanswered";
+
 function lateFault(result: Result): Sentence | undefined {
   const { incidents = [], clock } = result;
   const place = incidents.findIndex(
@@ -43,17 +45,18 @@ function lateFault(result: Result): Sentence | undefined {
       fault.atMs > clock.toMs - SOON_MS &&
       fault.atMs < clock.toMs &&
       (endMsOf(result, fault) ?? Number.POSITIVE_INFINITY) > clock.toMs &&
-      fault.harm?.kind === "unanswered",
+      (isLosing(fault) || (fault.untilMs === null && fault.atMs > clock.toMs - WINDOW_MS)),
   );
-  if (place < 0) return undefined;
+  const fault = incidents[place];
+  if (fault === undefined) return undefined;
   const lasted = minus(sumAt(result, "clock", "toMs"), sumAt(result, "incidents", place, "atMs"));
-  return msg`a fault that loses requests began only ${withText(lasted, (ms) => durationText(ms))} before the end`;
+  return msg`a fault ${isLosing(fault) ? "that loses requests" : "that does not stop"} began only ${withText(lasted, (ms) => durationText(ms))} before the end`;
 }
 
 /** A fault without an end. A goal on the whole run may be met only thanks to the time before it. */
 function lastingFault(result: Result): Sentence | undefined {
   const { incidents = [], goals = [], clock, scale } = result;
-  const fault = incidents.find(({ untilMs, harm }) => untilMs === null && harm?.kind === "unanswered");
+  const fault = incidents.find((one) => one.untilMs === null && isLosing(one));
   if (fault === undefined || hasPackets(result)) return undefined;
   // The first losses may have ended with a reaction to the fault.
   const span = [windowAt(result, (fault.atMs + clock.toMs) / 2), windowAt(result, clock.toMs)] as const;

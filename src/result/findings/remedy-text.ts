@@ -33,8 +33,10 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
   joined(
     [
       msg`What would help: ${finding.what}${ifText(finding)}.`,
+      // The effect is that of the whole change.
+      ...poolsText(result, finding),
       effectText(result, finding),
-      ...conditionsText(result, finding),
+      ...conditionsText(result, finding, []),
       // The number of unlucky runs, or the cause, has said that the harm depends on chance.
       ...((finding.chance && !hasSeedWithOutage(finding.changed)) ||
       (result.reruns?.length && hasSeedWithoutHarm(finding.changed))
@@ -120,8 +122,15 @@ function byRepeatsText(result: Result, { changed, missed }: FindingOf<"remedy">)
 const onlyDelaysHarm = ({ changed, goals, unsettled }: FindingOf<"remedy">): boolean =>
   unsettled !== undefined && goals.length === 0 && changed.effect === "better" && changed.after.value === 0;
 
+const poolsText = (result: Result, { what, changed }: FindingOf<"remedy">): Sentence[] =>
+  plainText(what).includes("a pool of") ? [] : smallerPoolsText(result, changed.set);
+
 /** What else a reader has to know of a remedy: its price and its limits. */
-export function conditionsText(result: Result, finding: FindingOf<"remedy">): Sentence[] {
+export function conditionsText(
+  result: Result,
+  finding: FindingOf<"remedy">,
+  pools = poolsText(result, finding),
+): Sentence[] {
   const { what, cost, changed, isForThisOnly, smaller, goals, missed, undecided, broken } = finding;
   const { degraded, unsettled, caveat, stillFailing, chance } = finding;
   return [
@@ -169,7 +178,7 @@ export function conditionsText(result: Result, finding: FindingOf<"remedy">): Se
       ? [["The maximum of the scaling rule has to rise, too."]]
       : []),
     ...whyTimeoutText(result, changed.set),
-    ...(plainText(what).includes("a pool of") ? [] : smallerPoolsText(result, changed.set)),
+    ...pools,
     ...regionsText(result, changed.set),
     ...smallerStockText(result, changed.set),
     ...doneTwiceText(result, changed.set),

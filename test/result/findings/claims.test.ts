@@ -27,7 +27,7 @@ test(
   PATIENCE_MS,
 );
 
-test.each(["w/88", "w/292", "w/412", "w/416", "w/469", "z/12", "ab/107"])(
+test.each(["w/88", "w/292", "w/412", "w/416", "w/469", "z/12", "ab/107", "ab/312", "ab/343"])(
   "No sentence about the random system %s, which has a rare course, is refuted.",
   async (seed) => {
     const text = variedSystem(seed);

@@ -20,15 +20,17 @@ export function leftOut(result: Result): Moment[] {
     const start = startOf(result, "partWindowMs", since);
     const event = result.timeline.findIndex(({ kind, part }) => kind === "mask" && part === name);
     const first = eventAt(result, event);
+    // The series may have windows without a server that is left out, although the first one has not passed a check since.
+    const isStillOut = (result.timeline[event]?.untilMs ?? 0) > start.value;
     const called = { name: partLabel(result, name) };
     return [
       {
         ...moment(
           result,
-          first.value > start.value ? first : start,
+          first.value > start.value || isStillOut ? first : start,
           "broke",
           failedChecksText(result, name),
-          since < crowded ? [] : msg`${called} rejects requests`,
+          since < crowded || (isStillOut && first.value < start.value) ? [] : msg`${called} rejects requests`,
           name,
         ),
         full: {

@@ -460,7 +460,12 @@ function waitsFor(
   isAlone: boolean,
 ): Sentence {
   const what = kind.family === "clusters" ? "workers" : "threads";
-  const waited = blockingCallees(result, callerOf(kind, name), span);
+  // Threads that are blocked only later are no reason for busy cores.
+  const waited = blockingCallees(
+    result,
+    callerOf(kind, name),
+    kind.what === "cores" ? [span[0], span[0] + 1] : span,
+  );
   const [first] = waited;
   if (first === undefined) return [];
   const isPool = isPoolFull(result, first, span);

@@ -498,7 +498,7 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => JSON.stringify(own).includes('"closed":') || "no clients wait for their answers",
   ],
   [
-    "But a fault that loses requests began only (.+) before the end, so a longer run may miss goals",
+    "But a fault that (?:loses requests|does not stop) began only (.+) before the end, so a longer run may miss goals",
     (own, lasted) =>
       own.incidents?.some(({ atMs }) => Math.abs(own.clock.toMs - atMs - msIn(lasted)) < 1000) === true ||
       "no fault began then",
