@@ -40,12 +40,14 @@ const isLosing = ({ harm }: Incident): boolean => harm?.kind === "unanswered";
 
 function lateFault(result: Result): Sentence | undefined {
   const { incidents = [], clock } = result;
+  // A fault that lasts for most of a short run has been tested as well as the rest.
+  const lastMs = Math.max(clock.toMs - WINDOW_MS, (clock.fromMs + clock.toMs) / 2);
   const place = incidents.findIndex(
     (fault) =>
       fault.atMs > clock.toMs - SOON_MS &&
       fault.atMs < clock.toMs &&
       (endMsOf(result, fault) ?? Number.POSITIVE_INFINITY) > clock.toMs &&
-      (isLosing(fault) || (fault.untilMs === null && fault.atMs > clock.toMs - WINDOW_MS)),
+      (isLosing(fault) || (fault.untilMs === null && fault.atMs > lastMs)),
   );
   const fault = incidents[place];
   if (fault === undefined) return undefined;
