@@ -1,6 +1,7 @@
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import { type AnswerFinding, answerRecords } from "../result/findings/answer-text.ts";
+import { doMostRunsMiss } from "../result/findings/chance-text.ts";
 import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { scenarioHash } from "../scenario/canonical.ts";
@@ -28,14 +29,14 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const isReassuring = tone !== "bad" && question !== "alerts";
   const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
-  const { runs = 0, of = 0 } = (isMissed && (await unluckyRuns(trials))) || {};
-  const isLuck = ({ kind }: { kind: string }) => kind === "otherSeeds" && 2 * runs > of;
+  const wasLucky = isMissed && doMostRunsMiss(await unluckyRuns(trials));
+  const comesFirst = ({ kind }: { kind: string }) => wasLucky && kind === "otherSeeds";
   const records = [
     ...(unlucky && tries.length > 0 ? answerRecords({ kind: "unlucky", ...unlucky }) : []),
     // Whatever the question, its answer says little if the run was lucky.
-    ...doubts.filter(isLuck),
+    ...doubts.filter(comesFirst),
     ...found.filter(({ kind }) => !(isMissed && ["noneMissed", "undecided"].includes(kind))),
-    ...doubts.filter((doubt) => !isLuck(doubt)),
+    ...doubts.filter((doubt) => !comesFirst(doubt)),
     ...beyondGoals.flatMap(answerRecords),
   ];
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);

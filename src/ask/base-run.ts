@@ -18,7 +18,7 @@ export interface ExperimentSetup<Of extends Window = Required<Window>> {
   readonly window: Of;
   /** The scenario's own seed, then more for questions that need several. */
   readonly seeds: readonly string[];
-  /** Goals that so many seeds miss that even a narrow miss with the first seed needs an answer. */
+  /** Goals that many seeds miss. A question counts these goals as missed even if the first seed misses them only narrowly. */
   readonly oftenMissed?: readonly string[] | undefined;
 }
 

@@ -117,8 +117,8 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     if (found === cure || cure.goals.length + (cure.closeGoals?.length ?? 0) === 0) return found;
     const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
     // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
-    const isAtEdge = hasCollapsed || cure.fitsOnlyThis || cure.closeGoals?.length;
-    if (!isAtEdge && cure.caveat === undefined && !first?.mayBeLucky) return found;
+    const needsManySeeds = hasCollapsed || cure.fitsOnlyThis || cure.closeGoals?.length;
+    if (!needsManySeeds && cure.caveat === undefined && !first?.mayBeLucky) return found;
     const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));
     const kept = own.goals?.flatMap(({ id, isKept }) => (isKept === true ? id : [])) ?? [];
     return (await withUnluckySeed(all, found, { kept }, 1 + seedsForChance(own)))?.cure ?? found;

@@ -100,14 +100,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     },
     { kind: "untried", all: untried },
   ];
-  const isOnlyHarmed =
+  const hasHarmWithinGoals =
     missed.length + cures.length === 0 && own.isShort && trials.hasRunsToSpare && wentWrong(result);
-  const ofHarm = (isOnlyHarmed ? await quickCures(trials) : []).filter((found) => isShown(result, found));
+  const fixesOfHarm = (hasHarmWithinGoals ? await quickCures(trials) : []).filter((found) =>
+    isShown(result, found),
+  );
   return {
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    beyondGoals: ofHarm.flatMap((found) => remedyOf(result, found)),
-    tries: [{ what: "as it was", outcome: own }, ...[...shown, ...ofHarm].map(tryOf)],
+    beyondGoals: fixesOfHarm.flatMap((found) => remedyOf(result, found)),
+    tries: [{ what: "as it was", outcome: own }, ...[...shown, ...fixesOfHarm].map(tryOf)],
     more: {
       ...(untried.length === 0 ? {} : { untried: [...untried] }),
       ...(tuned.length === 0 ? {} : { settings: rangesData(tuned) }),

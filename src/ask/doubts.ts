@@ -58,13 +58,17 @@ export async function unluckyRuns(trials: Trials): Promise<Result["missedByChanc
   return all ? missedByChanceIn(all, [...all.readings.keys()]) : undefined;
 }
 
+/** Whether the unchanged run ends in an outage, and is quick enough to try its fixes with many seeds. */
+export const isQuickCollapse = async (trials: Trials, own: TrialOutcome): Promise<boolean> =>
+  own.isQuick && hasLastingOutage(await trials.result());
+
 /** The outcome of the same trial with more seeds, and with many if the system may collapse. */
 export async function withManySeeds(
   trials: Trials,
   own: TrialOutcome,
   outcome: TrialOutcome,
 ): Promise<TrialOutcome> {
-  const mayTip = outcome.mayBeLucky || (own.isQuick && hasLastingOutage(await trials.result()));
+  const mayTip = outcome.mayBeLucky || (await isQuickCollapse(trials, own));
   const seeds = mayTip ? SEEDS_MAX : own.seedsAtLimit;
   return (trials.hasRunsToSpare && (await trials.runIfAffordable({ ...outcome.trial, seeds }))) || outcome;
 }

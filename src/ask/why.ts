@@ -30,8 +30,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
   if (causes.length === 0) {
-    const ofHarm = findingsOn("why", { ...result, reruns }).filter(isProven);
-    return { tone: "good", findings: [...edge, unseen], beyondGoals: ofHarm, tries };
+    const causesOfHarm = findingsOn("why", { ...result, reruns }).filter(isProven);
+    return { tone: "good", findings: [...edge, unseen], beyondGoals: causesOfHarm, tries };
   }
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
   // A single run has no verdict on a figure that keeps growing, or that few requests decide. Several runs have.

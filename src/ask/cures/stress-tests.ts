@@ -1,9 +1,8 @@
 import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
-import { hasLastingOutage } from "../../result/findings/harms.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import { isClearlyMore } from "../../result/significance.ts";
-import { withUnluckySeed } from "../doubts.ts";
+import { isQuickCollapse, withUnluckySeed } from "../doubts.ts";
 import { harderTrouble, slowdowns } from "../harder-trouble.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
@@ -22,7 +21,7 @@ export async function withManyRuns({ trials }: Search, own: TrialOutcome, found:
   const isOpen = (goal: string) => !cure.goals.includes(goal) && !outcome.missedInRun.includes(goal);
   // A backlog that still grows leaves a goal undecided with every seed.
   const undecided = own.isQuick && !outcome.unsettled ? own.goalsThatAre("missed").filter(isOpen) : [];
-  const mayCollapse = own.isQuick && hasLastingOutage(await trials.result());
+  const mayCollapse = await isQuickCollapse(trials, own);
   const mayBeLucky = cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat || isNarrow || mayCollapse);
   const isDoubted = trials.hasRunsToSpare && (mayBeLucky || undecided.length > 0);
   return { ...found, ...(isDoubted && (await withUnluckySeed(trials, cure, { kept, undecided }))) };

@@ -16,7 +16,7 @@ export interface SettingFix {
   /** Number of requests that remain unanswered, and of core requests among them, for single changes. */
   readonly lost?: number;
   readonly lostCore?: number;
-  /** Whether it meets a goal so narrowly that other seeds may miss it. */
+  /** Whether the fix meets a goal so narrowly that other seeds may miss the goal. */
   readonly isNarrow?: boolean;
 }
 

@@ -11,17 +11,18 @@ export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
   return msg`${runs("runs")} of ${runs("of")} runs`;
 }
 
+export const doMostRunsMiss = (missed: Result["missedByChance"]): boolean =>
+  missed !== undefined && 2 * missed.runs > missed.of;
+
 /** Whether a run meets all goals, although most other runs miss one. Its own verdict would then mislead. */
-export function isLuckyRun({ goals = [], missedByChance }: Result): boolean {
-  const { runs = 0, of = 0 } = missedByChance ?? {};
-  return 2 * runs > of && goals.every(({ isKept }) => isKept === true);
-}
+export const isLuckyRun = ({ goals = [], missedByChance }: Result): boolean =>
+  doMostRunsMiss(missedByChance) && goals.every(({ isKept }) => isKept === true);
 
 /** The goals that other seeds miss, although the run itself does not. */
 export function chanceText(result: Result): Sentence {
   const { goals = [], seed = "", runs = 0, of = 0 } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
-  const isLucky = 2 * runs > of && !result.goals?.some(isBeyond);
+  const isLucky = doMostRunsMiss(result.missedByChance) && !result.goals?.some(isBeyond);
   if (isLucky || runs >= (1 - TENTH) * of)
     return msg`${isLucky ? "This run was lucky" : "More runs give a verdict"}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
   // The line of the goals has named those that this run leaves undecided.

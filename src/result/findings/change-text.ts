@@ -73,7 +73,7 @@ export function outcome(result: Result, comparison: Comparison): Sentence {
       // Only the limit of a goal has a sentence with its count before this one.
       if (isNone && limit === undefined)
         return msg`the ${was} ${inNumber(before, ["answers"])} that took ${overText(comparison)} would have been faster`;
-      // Behind the limit, the former count would read as a time.
+      // After the time limit, a reader would take the old count for a second time.
       const slow = isNone ? counted(noun) : msg`${about}${is} instead of ${was} ${inNumber(before, noun)}`;
       return msg`${slow} would have taken ${overText(comparison)}`;
     }
@@ -210,7 +210,7 @@ export function worseText(
   word = "But",
 ): Sentence[] {
   const each = worse.map(({ step, how, ...change }) => {
-    // The same count twice would be read as two harms.
+    // A reader would take a repeated count for a second harm.
     const areAllLeft =
       effect === "better" &&
       measure === "unanswered" &&

@@ -40,7 +40,7 @@ const isLosing = ({ harm }: Incident): boolean => harm?.kind === "unanswered";
 
 function lateFault(result: Result): Sentence | undefined {
   const { incidents = [], clock } = result;
-  // A fault that lasts for most of a short run has been tested as well as the rest.
+  // A fault that lasts for most of a short run needs no warning.
   const lastMs = Math.max(clock.toMs - WINDOW_MS, (clock.fromMs + clock.toMs) / 2);
   const place = incidents.findIndex(
     (fault) =>

@@ -300,7 +300,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const some = missed.length > 0 ? missed : undecided;
   if (some.length === 0)
     return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, with ${perSecond(peak)} ${kinds(result, busiest)} a second in the busiest ${withText(constant(WINDOW_MS), durationText)}.${partly === undefined ? [] : msg` But ${partly}.`}`;
-  // Behind a bare id, the reason would read as a part of it.
+  // After a goal's bare id, a reader would take the reason for a part of that id.
   const open = msg`${{ name: capitalised(goalsText(undecided)) }} ${undecided.length === 1 ? "is" : "are"} undecided${whyOpen === undefined ? [] : msg`: ${{ name: whyOpen }}`}.`;
   if (missed.length === 0 && whyOpen !== undefined && !areClaims) return open;
   const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";

@@ -178,7 +178,7 @@ function failedOver(result: Result, faults: readonly FaultGroup[]): Reaction[] {
   // The leader of a lost data centre may be replaced long before requests are sent elsewhere.
   const isOfCampus = result.incidents?.some(({ kind, atMs }) => kind === "loseIdc" && atMs === first.atMs);
   const elsewhereMs = Number(scenarioValue(result, "sets", "elsewhere"));
-  const but =
+  const limitation =
     isOfCampus && !hasPackets(result) && Number.isFinite(elsewhereMs) && elsewhereMs > 2 * first.servesAfterMs
       ? msg`, but got requests only after ${timeText(constant(elsewhereMs))}`
       : [isStuck ? ", but committed no writes at first" : ""];
@@ -186,7 +186,7 @@ function failedOver(result: Result, faults: readonly FaultGroup[]): Reaction[] {
     {
       text: isBack
         ? msg`No replica took over until the failed one was back, after ${after}`
-        : msg`A replica took over, after ${after}${but}`,
+        : msg`A replica took over, after ${after}${limitation}`,
       spans: [{ fromMs: first.atMs, toMs: first.atMs + first.servesAfterMs }],
       fault: faultAt(result, faults, (part) => part.startsWith(first.set)),
     },

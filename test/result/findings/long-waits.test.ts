@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { answerTo, steady } from "../../ask/some-minutes.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";
 
-/** Clients retry for so long that none gives up, although a storm of retries stops all answers for minutes. */
+/** A retry storm stops all answers for minutes. No request fails, because each client retries 16 times. */
 const storm = `client: {timeout: {wifi: 3s, cellular: 3s}, retries: 16}
 traffic: {quote: ${steady(60, 2)}}
 requests: {quote: {does: [call: edge]}}

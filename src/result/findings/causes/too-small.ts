@@ -21,11 +21,13 @@ export function tooSmall(
   const main = changes.filter(({ comparison, goals }) => !isMinor(comparison, goals));
   const leftBy = (comparison: Comparison) =>
     harmIn(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
-  const isQuota = ({ set }: Comparison) => set.every((change) => isHiddenLimit(result, pathOf(change)));
+  const enlargesHiddenLimit = ({ set }: Comparison) =>
+    set.every((change) => isHiddenLimit(result, pathOf(change)));
   const sizes = all.filter(
     ({ comparison, goals }) =>
       main.length === 0 ||
-      (isQuota(comparison) && (goals.length > 0 || savedBy(comparison) > EXPLAINED * harmIn(comparison))) ||
+      (enlargesHiddenLimit(comparison) &&
+        (goals.length > 0 || savedBy(comparison) > EXPLAINED * harmIn(comparison))) ||
       goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
       (!isMinor(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
   );
@@ -34,7 +36,7 @@ export function tooSmall(
   if (best === undefined) return [];
   const { rerun, comparison, goals } = best;
   const share = most > 0 ? Math.min(1, Math.max(0, leftBy(comparison)) / savedBy(comparison)) : 1;
-  const weight = Math.max(share, isQuota(comparison) ? ALIKE : 0) * weightOf(comparison);
+  const weight = Math.max(share, enlargesHiddenLimit(comparison) ? ALIKE : 0) * weightOf(comparison);
   const shortage = shortageOf(result, rerun, rerun.what ?? "");
   return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
 }
