@@ -155,7 +155,7 @@ export function conditionsText(
     ...(finding.isStillDown && stillFailing.steps.length === 0
       ? [
           [
-            `${goals.length > 0 && missed.length === 0 ? "A few requests" : "Requests"} would still have been failing at the end of the run.`,
+            `${goals.length > 0 && missed.length === 0 ? "Some requests" : "Requests"} would still have been failing at the end of the run.`,
           ],
         ]
       : []),

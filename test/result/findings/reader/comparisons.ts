@@ -435,7 +435,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, count) => isNear(count, lostOf(changed)) || `${lostOf(changed)} are lost`,
   ],
   [
-    "(?:A few r|R)equests would still have been failing at the end of the run",
+    "(?:Some r|R)equests would still have been failing at the end of the run",
     ({ changed }) =>
       between(changed, changed.clock.toMs - 10_000, Number.POSITIVE_INFINITY).lost > 0 ||
       "none fails at the end",
