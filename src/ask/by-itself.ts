@@ -1,32 +1,31 @@
 import type { Executor } from "../execute/executor.ts";
-import type { Window } from "../execute/task.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
-import { hasRetries, mayBeLuckyRun } from "../result/findings/caveat.ts";
+import { hasRetries } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { findingsOf, firstFindings } from "../result/findings/findings.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
-import { isBeyond } from "../result/findings/slow-answers.ts";
-import { judgementOf } from "../result/judgement.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result, Tried } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { trialRecord } from "./answer-details.ts";
-import { SEEDS_MAX, windowOf } from "./base-run.ts";
+import { SEEDS_MAX } from "./base-run.ts";
 import { type Cures, cure } from "./cure.ts";
 import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
-import { missedByChanceIn, withUnluckySeed } from "./doubts.ts";
+import { withUnluckySeed } from "./doubts.ts";
 import { why } from "./find-causes.ts";
 import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
+import { type SearchSetup, trialsOf } from "./search-setup.ts";
 import { onsetOfLosses } from "./setting-changes/trouble.ts";
 import { Sizing } from "./sizing.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
-import { RunFailed, RunLimitError, Stopped, type Store, Trials } from "./trials.ts";
+import { RunFailed, RunLimitError, Stopped, Trials } from "./trials.ts";
+import { seedsForChance } from "./verdict-of-seeds.ts";
 import { wentWrong } from "./went-wrong.ts";
 import { triesOf } from "./why.ts";
 
@@ -51,20 +50,6 @@ const OTHER_SEEDS = [
 const AFTER_COLLAPSE = 3;
 /** Number of other seeds for the cause of a collapse, and for a fix that meets a goal which chance decides without the cause, too. */
 const IN_DOUBT = 6;
-/** Budget of events to try a run that meets its goals with other seeds: about two seconds of work. */
-const CHANCE_EVENTS = 3e6;
-const seedsForChance = ({ events }: Result): number =>
-  Math.min(SEEDS_MAX - 1, Math.floor(CHANCE_EVENTS / events));
-
-interface SearchSetup {
-  /** Reads the scenario with overrides, and with its good budgets as goals. */
-  readonly read: (sets: Overrides) => Scenario;
-  readonly window: Window;
-  readonly executor: Executor;
-  readonly signal?: AbortSignal;
-  /** Holds finished runs, so that several searches do not repeat them. */
-  readonly store?: Store;
-}
 
 /** Searches for causes after a failed run, within its event budget. `hongbao ask why` searches longer and is more certain. */
 export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Rerun[]> {
@@ -84,7 +69,7 @@ export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Reru
   }
 }
 
-/** Tries the met goals, causes and fixes that a reader sees first with other seeds, too. */
+/** Tries the causes and fixes that a reader sees first with other seeds, too. */
 export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<Result> {
   const usual = OTHER_SEEDS.find(({ events }) => own.events <= events)?.seeds ?? 0;
   // The report shows all fixes, and after a collapse any of them may have been lucky.
@@ -124,23 +109,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     return (await withUnluckySeed(all, found, { kept }, 1 + seedsForChance(own)))?.cure ?? found;
   };
   const cures = own.cures && (await Promise.all(own.cures.map(confirmed)));
-  return { ...own, ...(reruns && { reruns }), ...(cures && { cures }), ...(await chanceOfRun(own, asked)) };
-}
-
-/** Tries the goals that a run does not miss with other seeds, if retries, a warning, a busy service or a close figure suggest that the run was lucky. */
-export async function chanceOfRun(own: Result, asked: SearchSetup): Promise<Pick<Result, "missedByChance">> {
-  const { goals = [], scale } = own;
-  const seeds = seedsForChance(own);
-  const ids = goals.flatMap(({ id, isKept, unsettled }) => (isKept === false || unsettled ? [] : id));
-  const isClose = goals.some(({ id, isKept, between }) => isKept === null && between && ids.includes(id));
-  if (seeds < 2 || ids.length === 0 || judgementOf(own).doubt !== undefined) return {};
-  if (!isClose && !mayBeLuckyRun(own)) return {};
-  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + seeds).slice(1));
-  const others = await trials.runIfAffordable({ sets: [], k: scale.k, seeds });
-  const found = others && missedByChanceIn(others, ids);
-  if (found === undefined) return {};
-  const isOwnBeyond = goals.some((goal) => found.goals.includes(goal.id) && isBeyond(goal));
-  return { missedByChance: { ...found, runs: found.runs + Number(isOwnBeyond), of: 1 + seeds } };
+  return { ...own, ...(reruns && { reruns }), ...(cures && { cures }) };
 }
 
 interface Found {
@@ -285,18 +254,4 @@ async function curesOfLongRun(
       list.add(outcome, cure, { place });
   }
   return { cures: list.found, tried };
-}
-
-/** Trials that start from a finished run, by default with its seed. */
-function trialsOf(
-  own: Result,
-  { read, window, executor, signal, store = memoryStore() }: SearchSetup,
-  limit: { readonly eventsMax?: number; readonly eventsForOwn?: number },
-  seeds: readonly string[] = [own.seed],
-): Trials {
-  const setup = {
-    ...{ sets: [], read, seeds },
-    window: windowOf(read([]), { ...window, k: own.scale.k }),
-  };
-  return new Trials(setup, { version: "", store, executor, signal, own, ...limit });
 }

@@ -20,6 +20,7 @@ import { findSizes } from "./cures/find-sizes.ts";
 import { addBestPair, addCheaper, addTogether, type Change, wordsOf } from "./cures/pairs.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
+import { addSecondServers } from "./cures/second-server.ts";
 import { standbyAdvice } from "./cures/standby.ts";
 import { undecidedIn } from "./doubts.ts";
 import { ownOutcome } from "./losses.ts";
@@ -202,7 +203,7 @@ export async function cure(
       // Time-outs and queues for the most work that measurements allow are safe for less.
       find: () => findSettings(search, settingChanges(workRangeOf(scenario)?.ends[1] ?? scenario, result)),
     },
-    { what: SIZES, find: () => findSizes(search, result) },
+    { what: SIZES, find: () => findSizes(search, result).then(() => addSecondServers(search, result)) },
     ...(scenario.switches === undefined
       ? []
       : [

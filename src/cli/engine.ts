@@ -51,6 +51,13 @@ export interface LoadedScenario {
     own: Result,
     onTry: (tried: RecoveryTry) => void,
   ): Promise<RecoveryProbe>;
+  /** Tries the goals of a run with other seeds, if the run leaves doubts. */
+  withVerdictOfSeeds(
+    options: RunOptions,
+    own: Result,
+    executor: Executor,
+    signal: AbortSignal,
+  ): Promise<Result>;
   /** Runs it again without each suspected cause; empty if no goal was missed, or if that takes too long. */
   withoutEach(options: RunOptions, own: Result, executor: Executor, signal: AbortSignal): Promise<Rerun[]>;
   /** Finds changes that would have met the missed goals. Unless `isThorough`, it gives up after some seconds. */

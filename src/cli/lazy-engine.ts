@@ -128,6 +128,10 @@ async function loadedArchitecture(
         probeRecovery(scenario, trigger, result, (other) => run(other, options), onTry),
       );
     },
+    withVerdictOfSeeds: async (options, result, executor, signal) => {
+      const { withVerdictOfSeeds } = await import("../ask/verdict-of-seeds.ts");
+      return withVerdictOfSeeds(result, { ...(await changeable(options)), executor, signal });
+    },
     withoutEach: async (options, result, executor, signal) => {
       const { causesOfRun } = await import("../ask/by-itself.ts");
       return causesOfRun(result, { ...(await changeable(options)), executor, signal });

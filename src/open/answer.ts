@@ -1,5 +1,6 @@
-import { causesOfRun, chanceOfRun, curesOfRun, searchedEvents } from "../ask/by-itself.ts";
+import { causesOfRun, curesOfRun, searchedEvents } from "../ask/by-itself.ts";
 import { withGoals } from "../ask/goals.ts";
+import { withVerdictOfSeeds } from "../ask/verdict-of-seeds.ts";
 import { runWithWorkRange } from "../ask/work-range.ts";
 import type { Executor } from "../execute/executor.ts";
 import { inProcess } from "../execute/in-process.ts";
@@ -73,7 +74,7 @@ async function explain(
   };
   const simulated = await runWithWorkRange(scenario, options);
   if (signal.aborted) return;
-  const plain = JSON.parse(encodeResult(simulated)) as Result;
+  const plain = asWritten(simulated);
   tell({ kind: "result", result: plain, findings: findingsIn(plain) });
   if (isRunOnly) return;
 
@@ -84,14 +85,17 @@ async function explain(
     executor: withProgress(inProcess(), searchedEvents(simulated), tell),
     signal,
   };
-  const reruns = await causesOfRun(simulated, search);
+  const judged = await withVerdictOfSeeds(simulated, search);
+  const reruns = await causesOfRun(judged, search);
   if (signal.aborted) return;
-  const explained = reruns.length === 0 ? plain : { ...plain, reruns };
+  const explained = {
+    ...(judged === simulated ? plain : asWritten(judged)),
+    ...(reruns.length > 0 && { reruns }),
+  };
   if (reruns.length > 0) tell({ kind: "causes", findings: findingsIn(explained) });
-  const { members } = await curesOfRun(simulated, search);
-  const chance = await chanceOfRun(simulated, search);
+  const { members } = await curesOfRun(judged, search);
   if (signal.aborted) return;
-  const mended = { ...explained, ...members, ...chance };
+  const mended = { ...explained, ...members };
   tell({ kind: "fixes", fixes: fixesIn(mended), findings: findingsIn(mended) });
 
   function read(set: readonly string[]): Scenario {
@@ -102,6 +106,9 @@ async function explain(
     return withGoals(changed);
   }
 }
+
+/** A result with the digits of its `result.json`. */
+const asWritten = (result: Result): Result => JSON.parse(encodeResult(result)) as Result;
 
 async function answerLab(lab: LabScenario, { signal, tell }: Question): Promise<void> {
   const result = await runLab(lab, { shouldStop: () => signal.aborted });
@@ -127,6 +134,10 @@ function findingsIn(result: Result): Findings {
   return {
     headline: plainText(headline(result)),
     tone: judgementOf(result).tone,
+    goals: (result.goals ?? []).map(({ id, isKept }) => ({
+      ...{ id, isKept },
+      isByChance: result.missedByChance?.goals.includes(id) === true,
+    })),
     first: first.map(written),
     reduced: first.some(({ kind }) => kind === "reduced") ? [] : reduced.map(written),
     moments: momentsOf(result).map(({ atMs, at, text, role, part }) => ({

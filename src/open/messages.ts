@@ -1,7 +1,7 @@
 import type { Answer as Verdict } from "../result/answer.ts";
 import type { Finding, Moment, Question } from "../result/findings/finding.ts";
 import type { Judgement } from "../result/judgement.ts";
-import type { Result } from "../result/result.ts";
+import type { Goal, Result } from "../result/result.ts";
 import type { Problem } from "../scenario/problem.ts";
 import type { FileContent } from "./file-content.ts";
 
@@ -81,6 +81,8 @@ export interface Findings {
   /** At most 14 words. */
   readonly headline: string;
   readonly tone: Judgement["tone"];
+  /** The verdict on each goal, and whether other seeds miss a goal that this run does not miss. */
+  readonly goals: readonly (Pick<Goal, "id" | "isKept"> & { readonly isByChance: boolean })[];
   /** The findings that a reader should see first, in the order of `hongbao run`. */
   readonly first: readonly FindingText[];
   /** Answers that lack a part, such as orders without a payment, unless `first` has them. Nobody would call such orders fine. */

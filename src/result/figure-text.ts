@@ -131,6 +131,9 @@ export function timesText(factor: number): string {
 /** In the text of a latency goal that counts unanswered requests as slow ones. */
 export const NO_ANSWER_COUNTS = "no answer counting as";
 
+/** In the text of a goal that is undecided, because other seeds may be on the other side of its limit. */
+export const TOO_CLOSE = "too close to its limit for one run to tell";
+
 /** In the text of a queue's age, before the age with which lost messages count. */
 export const LOST_COUNTS = "a lost message counting as";
 

@@ -4,7 +4,7 @@ import { LOSS_SHARES } from "./losses.ts";
 import { dividedBy, plus, type SourcedNumber, sumAt } from "./message.ts";
 import { scenarioList, textMember } from "./resolved.ts";
 import type { Result, Step } from "./result.ts";
-import { coreStepsOf, customStep, hasPackets, stepsOf } from "./steps.ts";
+import { coreStepsOf, hasPackets, stepsOf, stepsOfBudget } from "./steps.ts";
 import { unansweredRequests } from "./unanswered.ts";
 
 /** The requests that a report is about: those of the step that lost most, and of other steps that lost many. */
@@ -64,12 +64,8 @@ function mostAffectedStep(result: Result): Step {
 /** Steps with a missed availability goal. */
 function stepsUnanswered(result: Result): Step[] {
   const missed = (result.goals ?? []).filter(({ isKept }) => isKept === false).map(budgetIdOf);
-  const found = scenarioList(result, "budgets").flatMap((budget): readonly Step[] => {
-    const { steps } = budget;
-    if (!missed.includes(textMember(budget, "id")) || textMember(budget, "figure") !== "availability")
-      return [];
-    if (Array.isArray(steps)) return steps.map((step) => customStep(String(step)));
-    return steps === "whole" ? stepsOf(result) : steps === "core" ? coreStepsOf(result) : [];
-  });
+  const found = scenarioList(result, "budgets")
+    .filter((budget) => missed.includes(textMember(budget, "id")) && budget.figure === "availability")
+    .flatMap((budget) => stepsOfBudget(result, budget));
   return [...new Set(found)];
 }

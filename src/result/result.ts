@@ -445,6 +445,8 @@ const goalSchema = z.strictObject({
   between: z.tuple([z.number(), z.number()]).optional(),
   /** `null` if one run cannot decide: too little was simulated, or the figure is too close to its limit. */
   isKept: z.boolean().nullable(),
+  /** If one run could not decide, but runs with other seeds did: how many runs miss the goal, with this one. */
+  missedIn: z.strictObject({ runs: z.number(), of: z.number() }).optional(),
   /** The kind of request that misses the limit by far, although all kinds together meet it, and its value. */
   alone: z.strictObject({ step: z.string(), value: z.number() }).optional(),
   /** Why a longer run would give another figure: a part is permanently overloaded. */

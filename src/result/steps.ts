@@ -14,6 +14,15 @@ export function coreStepsOf({ steps }: Pick<Result, "steps">): readonly Step[] {
     : steps.filter(({ core }) => core).map(({ name }) => customStep(name));
 }
 
+/** The steps that a budget's `steps` covers as a whole. The gala's groups of packets count other things than requests, and have none. */
+export function stepsOfBudget(
+  result: Pick<Result, "steps">,
+  { steps }: { steps?: unknown } = {},
+): readonly Step[] {
+  if (Array.isArray(steps)) return steps.map((step) => customStep(String(step)));
+  return steps === "whole" ? stepsOf(result) : steps === "core" ? coreStepsOf(result) : [];
+}
+
 /** Whether all steps are core steps, so that texts need not distinguish them. */
 export const isAllCore = (result: Pick<Result, "steps">): boolean =>
   coreStepsOf(result).length === stepsOf(result).length;

@@ -6,6 +6,7 @@ import { chanceText, isLuckyRun } from "./findings/chance-text.ts";
 import type { Finding, Moment } from "./findings/finding.ts";
 import { findingText } from "./findings/finding-text.ts";
 import { findingsOf, firstFindings, momentsOf } from "./findings/findings.ts";
+import { isBeyond } from "./findings/slow-answers.ts";
 import { describedIn } from "./first/about.ts";
 import { timesOf, timeText } from "./first/at-servers.ts";
 import { linePicture } from "./first/line-picture.ts";
@@ -39,7 +40,7 @@ const COLUMNS_MAX = 80;
 const CHAIN_MIN = 4;
 
 /**
- * The beginning of the summary: what happened. If `isOpeningFinal`, it can be printed before the search for causes.
+ * The beginning of the summary: what happened. It can be printed before the search for causes.
  *
  * @param colour whether to mark the first sentence with terminal colours
  */
@@ -50,9 +51,10 @@ export function opening(result: Result, colour: boolean): string {
   return `${[...marked, ...others.flat()].join("\n")}\n`;
 }
 
-/** Whether no experiment changes the opening. Other seeds may show that a run which meets all goals was lucky. */
+/** Whether other seeds cannot change the opening. They may show that a run which meets all goals was lucky, or that a narrow miss is no chance. */
 export function isOpeningFinal(result: Result): boolean {
   const { goals = [] } = result;
+  if (goals.some((goal) => goal.isKept === null && isBeyond(goal))) return false;
   const areAllMet = goals.length > 0 && goals.every(({ isKept }) => isKept === true);
   return hasPackets(result) || !areAllMet || !mayBeLuckyRun(result);
 }

@@ -1,5 +1,5 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
-import { sliceText } from "../result/figure-text.ts";
+import { sliceText, TOO_CLOSE } from "../result/figure-text.ts";
 import { budgetFigure } from "../result/figures/budget-figures.ts";
 import {
   asksForGood,
@@ -44,7 +44,7 @@ export function goalsOf(
           ? [`${eachText(budget.slices.each)}${figure.badSlices > 0 ? ` but ${figure.badSlices}` : ""}`]
           : []),
         ...(few === undefined ? [] : [`of ${few} simulated: too few to tell`]),
-        ...(isClose ? ["too close to its limit for one run to tell"] : []),
+        ...(isClose ? [TOO_CLOSE] : []),
       ].join(", "),
       unit: figure.unit,
       // Figures are written with six digits, and a share below 1 must not become 1.

@@ -52,6 +52,7 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
         fails: 1,
       }),
       withoutEach: async () => [],
+      withVerdictOfSeeds: async (_options, own) => own,
       withOtherSeeds: async (_options, own) => own,
       firstCures: async (_options, _own, { isThorough }) =>
         isThorough ? ADVISED : { members: {}, tries: [] },

@@ -155,7 +155,7 @@ const shorterLock = ({ service, work, for: lasts }: FaultOf<"lockTable">, key: s
     ? []
     : [
         {
-          what: `locking ${work === undefined ? "the tables" : `the table of ${work}`} in ${service} for only ${durationText(LOCKED_MS)}${lasts === undefined ? "" : ` instead of ${durationText(lasts)}`}`,
+          what: `locking ${work === undefined ? "the tables" : `the table for “${work}”`} in ${service} for only ${durationText(LOCKED_MS)}${lasts === undefined ? "" : ` instead of ${durationText(lasts)}`}`,
           sets: [`${key}.for=${duration.print(LOCKED_MS)}`],
           condition: "the lock can be shortened, as in an online schema change",
         },

@@ -151,14 +151,16 @@ async function runArchitecture(
       context,
       progress,
     );
-    const isEarly = (await import("../../result/summary.ts")).isOpeningFinal(simulated);
-    if (isEarly && !flag(args, "json")) await printOpening(simulated, terminal, progress);
+    let isOpeningDue = !flag(args, "json");
+    const onVerdict = async (judged: Result): Promise<void> => {
+      if (isOpeningDue) await printOpening(judged, terminal, progress);
+      isOpeningDue = false;
+    };
+    if ((await import("../../result/summary.ts")).isOpeningFinal(simulated)) await onVerdict(simulated);
     const [explained, unexplained] = await withWhy(scenario, stoppable, simulated, {
-      args,
-      context,
-      progress,
+      ...{ args, context, progress, onVerdict },
     });
-    if (!isEarly && !flag(args, "json")) await printOpening(explained, terminal, progress);
+    await onVerdict(explained);
     progress?.note("writing the result and its report");
     const command = commandOf(file, scenario, options, args);
     const written = await write(
@@ -258,6 +260,14 @@ async function simulateBoth(
   }
 }
 
+interface SearchContext {
+  readonly args: Arguments;
+  readonly context: Context;
+  readonly progress: ProgressLine | undefined;
+  /** Called once other seeds have tried the goals, before the search for causes. */
+  readonly onVerdict: (judged: Result) => Promise<void>;
+}
+
 /**
  * Adds to a result what happened without each suspected cause, and the changes that would have helped. The search for changes has no
  * time limit with `--advise`; otherwise it is skipped with `--beside`. An error of these searches is returned, not thrown, so that the
@@ -267,7 +277,7 @@ async function withWhy(
   scenario: LoadedScenario,
   options: RunOptions,
   simulated: Result,
-  { args, context, progress }: { args: Arguments; context: Context; progress: ProgressLine | undefined },
+  { args, context, progress, onVerdict }: SearchContext,
 ): Promise<[Result, error?: unknown]> {
   const isAdvised = flag(args, "advise");
   const isExplained = !flag(args, "no-why");
@@ -277,17 +287,19 @@ async function withWhy(
   const watch = setInterval(() => options.shouldStop?.() === true && stop.abort(), 200);
   const executor = await context.engine.executor(options.threads ?? 1);
   const { signal } = stop;
-  let explained = simulated;
+  let [judged, explained] = [simulated, simulated];
   try {
     if (isExplained) {
+      judged = explained = await scenario.withVerdictOfSeeds(options, simulated, executor, signal);
+      await onVerdict(judged);
       progress?.note("looking for the cause");
-      const reruns = await scenario.withoutEach(options, simulated, executor, signal);
-      if (signal.aborted) return [simulated];
-      if (reruns.length > 0) explained = { ...simulated, reruns: [...reruns, ...(simulated.reruns ?? [])] };
+      const reruns = await scenario.withoutEach(options, judged, executor, signal);
+      if (signal.aborted) return [judged];
+      if (reruns.length > 0) explained = { ...judged, reruns: [...reruns, ...(judged.reruns ?? [])] };
     }
     if (!isAdvised && args.beside !== undefined) return [explained];
     progress?.note("looking for a fix");
-    const { members, tries } = await scenario.firstCures(options, simulated, {
+    const { members, tries } = await scenario.firstCures(options, judged, {
       executor,
       signal,
       isThorough: isAdvised,

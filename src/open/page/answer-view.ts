@@ -79,7 +79,7 @@ export class AnswerView {
     fill(byId("change"), changeMarkup(answer));
     byId("headline").textContent = `${findings.headline.replace(/\.$/, "")}.`;
     byId("headline").className = findings.tone;
-    fill(byId("goals"), goalsMarkup(result));
+    fill(byId("goals"), goalsMarkup(findings));
     fill(byId("findings"), findingsMarkup(answer));
     const moments = findings.moments.map(
       ({ at, atMs, text }) => html`<li><button data-at="${atMs}">${at}</button><span>${text}</span></li>`,
@@ -143,18 +143,19 @@ function changeMarkup({ before, findings: { unanswered: now } }: Answer): Markup
   return html`${roundedCountText(before)} unanswered → <b class="${tone}">${roundedCountText(now)}</b>`;
 }
 
-function goalsMarkup({ goals = [] }: Result): Markup {
+function goalsMarkup({ goals }: Findings): Markup {
   if (goals.length === 0)
     return html`<li class="none"><button data-act="goal">Set a goal: 99.9 % answered</button></li>`;
-  const others = goals.flatMap(({ id, isKept }) => {
-    if (isKept === true) return [];
+  const others = goals.flatMap(({ id, isKept, isByChance }) => {
+    if (isKept === true)
+      return isByChance ? [html`<li class="open">Goal missed in other runs: ${id}</li>`] : [];
     return [
       isKept === false
         ? html`<li class="missed">Goal missed: ${id}</li>`
         : html`<li class="open">Goal undecided: ${id}</li>`,
     ];
   });
-  const met = goals.filter(({ isKept }) => isKept === true).map(({ id }) => id);
+  const met = goals.filter(({ isKept, isByChance }) => isKept === true && !isByChance).map(({ id }) => id);
   return html`${others}${met.length > 0 && html`<li class="met">${met.length > 3 ? `${met.length} goals met` : `${met.length > 1 ? "Goals" : "Goal"} met: ${met.join(", ")}`}</li>`}`;
 }
 

@@ -11,8 +11,8 @@ import { durationText } from "../number-text.ts";
 import { BUSY, FULL, hasServiceAbove } from "../parts/part-loads.ts";
 import { repeatedMessages } from "../people-of.ts";
 import { scenarioList, scenarioValue } from "../resolved.ts";
-import type { Result, Step } from "../result.ts";
-import { coreStepsOf, hasPackets } from "../steps.ts";
+import type { Result } from "../result.ts";
+import { coreStepsOf, hasPackets, stepsOfBudget } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
@@ -136,11 +136,9 @@ function repeatsText(result: Result): Sentence | undefined {
 
 /** Many unanswered requests of a core kind that no goal on availability covers. */
 function unjudgedLossesText(result: Result): Sentence | undefined {
-  const isJudged = (step: Step) =>
-    scenarioList(result, "budgets").some(
-      ({ figure, steps, severity }) =>
-        figure === "availability" && severity !== "off" && (!Array.isArray(steps) || steps.includes(step)),
-    );
+  const judged = scenarioList(result, "budgets")
+    .filter(({ figure, severity }) => figure === "availability" && severity !== "off")
+    .flatMap((budget) => stepsOfBudget(result, budget));
   const found = (hasPackets(result) ? [] : coreStepsOf(result))
     .map((step) => ({
       step,
@@ -149,7 +147,8 @@ function unjudgedLossesText(result: Result): Sentence | undefined {
     }))
     .find(
       ({ step, count, of }) =>
-        count.value > Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.many * of.value) && !isJudged(step),
+        count.value > Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.many * of.value) &&
+        !judged.includes(step),
     );
   return (
     found &&

@@ -11,6 +11,15 @@ export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
   return msg`${runs("runs")} of ${runs("of")} runs`;
 }
 
+/** A sentence on each goal that only the runs with other seeds have decided, after a space. */
+export const missedInRunsText = (result: Result): Sentence =>
+  (result.goals ?? []).flatMap(({ id, missedIn }, place) => {
+    const runs = (name: string) => withText(sumAt(result, "goals", place, "missedIn", name), String);
+    return missedIn === undefined
+      ? []
+      : msg` With different random numbers, ${runs("runs")} of ${runs("of")} runs missed ${{ name: goalsText([id]) }}.`;
+  });
+
 export const doMostRunsMiss = (missed: Result["missedByChance"]): boolean =>
   missed !== undefined && 2 * missed.runs > missed.of;
 

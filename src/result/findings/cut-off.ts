@@ -10,7 +10,7 @@ import { minus, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { durationText } from "../number-text.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../resolved.ts";
 import type { Incident, Result } from "../result.ts";
-import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
+import { hasPackets, stepsOf, stepsOfBudget } from "../steps.ts";
 import { lostIn } from "../unanswered.ts";
 import { windowAt } from "./moments/moment.ts";
 import { goalsText } from "./verdict-text.ts";
@@ -63,11 +63,9 @@ function lastingFault(result: Result): Sentence | undefined {
   // The first losses may have ended with a reaction to the fault.
   const span = [windowAt(result, (fault.atMs + clock.toMs) / 2), windowAt(result, clock.toMs)] as const;
   const goal = goals.find((one) => {
-    const { steps, when } = budgetOf(result, one) ?? {};
-    if (one.figure !== "availability" || one.isKept !== true || when !== undefined) return false;
-    const covered = Array.isArray(steps)
-      ? stepsOf(result).filter((step) => steps.includes(step))
-      : coreStepsOf(result);
+    const budget = budgetOf(result, one);
+    if (one.figure !== "availability" || one.isKept !== true || budget?.when !== undefined) return false;
+    const covered = stepsOfBudget(result, budget);
     const lost = sum(covered, (step) => lostIn(result, step, span).value);
     const offered = sum(covered, (step) => sum(result.series.steps[step].offered.slice(...span)));
     return lost >= REPORTED_MIN * scale.k && lost > (1 - (one.min ?? 0)) * offered;

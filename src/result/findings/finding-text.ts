@@ -29,7 +29,7 @@ import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
 import { cause, moreText, outcomeAndGoals, possibleCause, sameText } from "./cause-text.ts";
 import { mayBeLuckyRun } from "./caveat.ts";
-import { chanceText } from "./chance-text.ts";
+import { chanceText, missedInRunsText } from "./chance-text.ts";
 import { onlyWaitsText, overText } from "./change-text.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 import { savedBy } from "./comparison.ts";
@@ -109,7 +109,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "tooSmall":
       return msg`Cause: ${finding.what}. With ${moreText(finding)}, ${outcomeAndGoals(result, finding.enlarged, finding.goals, { isLarger: true })}`;
     case "during":
-      return msg`At the time of ${finding.what}${aftermathText(finding)}, ${finding.harm.kind === "slow" ? msg`at least ${withText(finding.count, lowerCountText)}` : count(finding.count)} ${harmClause(result, finding.harm)}${othersText(finding)}.`;
+      return during(result, finding);
     case "harmless":
       if (finding.otherSeed !== undefined) return possibleCause(result, finding);
       return msg`${harmlessLabel(result, finding)} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
@@ -152,6 +152,21 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return msg`No sufficient fix was found. Consider a standby for ${part} (not simulated).`;
     }
   }
+}
+
+/** "When carrier failed now and then, 40 ship requests went unanswered, and none at other times." */
+function during(result: Result, finding: FindingOf<"during">): Sentence {
+  const { what, happened, harm, hasAftermath } = finding;
+  const when =
+    happened === undefined
+      ? msg`At the time of ${what}${aftermathText(finding)}`
+      : msg`When ${happened}${hasAftermath ? ", and afterwards" : ""}`;
+  const many =
+    harm.kind === "slow" ? msg`at least ${withText(finding.count, lowerCountText)}` : count(finding.count);
+  // A reader would add these requests to those of the first sentence.
+  const isAll =
+    harm.kind === "unanswered" && !hasAftermath && finding.count.value === unansweredRequests(result).value;
+  return msg`${when}, ${many} ${harmClause(result, harm)}${isAll ? ", and none at other times" : othersText(finding)}.`;
 }
 
 /** A fault that costs no request may well have made messages late. */
@@ -307,7 +322,7 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
   const others = missed.length > 0 && undecided.length > 0 ? msg` ${open}` : [];
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
+  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${missedInRunsText(result)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
 }
 
 function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<"goals">): Sentence {

@@ -226,7 +226,9 @@ export type Finding = {
   | {
       /** Harm beside a fault that no run has left out: a coincidence in time, not a cause. */
       readonly kind: "during";
+      /** The fault as a noun, and as a clause if it has one. */
       readonly what: Sentence;
+      readonly happened: Sentence | undefined;
       readonly faults: readonly number[];
       readonly harm: Pick<FaultHarm, "kind" | "of">;
       readonly count: SourcedNumber;

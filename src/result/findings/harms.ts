@@ -27,7 +27,7 @@ import { allowedLagMs } from "../parts/part-loads.ts";
 import { isOnlyRepeating, repeatedMessages } from "../people-of.ts";
 import { isJsonRecord, textMember } from "../resolved.ts";
 import type { Goal, Result, Step } from "../result.ts";
-import { hasPackets, stepsOf } from "../steps.ts";
+import { hasPackets, stepsOf, stepsOfBudget } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
@@ -290,18 +290,16 @@ function measuredGoal(result: Result): Pick<FindingOf<"goals">, "measured"> {
       ...(good && {
         good,
         isOfFull: budget.answers === "full",
-        isBelowBefore: isBelowBeforeFaults(result, budget, good.value),
+        isBelowBefore: isBelowBeforeFaults(result, stepsOfBudget(result, budget), good.value),
       }),
     },
   };
 }
 
 /** Losses that a system has anyway may keep it from ever counting as recovered. */
-function isBelowBeforeFaults(result: Result, { steps }: { steps?: unknown }, good: number): boolean {
+function isBelowBeforeFaults(result: Result, steps: readonly Step[], good: number): boolean {
   const firstMs = min(result.incidents ?? [], ({ atMs }) => atMs) ?? result.series.fromMs;
-  const series = stepsOf(result)
-    .filter((step) => !Array.isArray(steps) || steps.includes(step))
-    .flatMap((step) => result.series.steps[step] ?? []);
+  const series = steps.flatMap((step) => result.series.steps[step] ?? []);
   const windows = Math.floor((firstMs - result.series.fromMs) / result.series.stepWindowMs);
   return range(windows).some((at) => {
     const lost = sum(series, ({ refused, failed }) => (refused[at] ?? 0) + (failed[at] ?? 0));

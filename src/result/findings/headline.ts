@@ -118,16 +118,25 @@ function nearlyAll(result: Result, findings: readonly Finding[]): Sentence[] | u
   ];
 }
 
-/** A missed goal, or a kind of requests that would miss one, in versions from exact to short. Otherwise, good news would read as a pass. */
+/** A missed or undecided goal, or a kind of requests that would miss one, in versions from exact to short. Otherwise, good news would read as a pass. */
 function otherHarm(result: Result, findings: readonly Finding[]): Sentence[] {
-  const { missed = [], areClaims } = findings.find((finding) => finding.kind === "goals") ?? {};
+  const {
+    missed = [],
+    undecided = [],
+    areClaims,
+  } = findings.find((finding) => finding.kind === "goals") ?? {};
   if (areClaims) return [];
   if (missed.length > 0) {
     const were = missed.length === 1 ? "was" : "were";
     return [msg`${{ name: goalsText(missed) }} ${were} missed`, msg`not all goals were met`];
   }
   const alone = partlyMet(result);
-  return alone === undefined ? saturation(result) : [aloneText(result, alone)];
+  if (alone !== undefined) return [aloneText(result, alone)];
+  const open = [
+    msg`${{ name: goalsText(undecided) }} ${undecided.length === 1 ? "is" : "are"} undecided`,
+    msg`not all goals have a verdict`,
+  ];
+  return [...saturation(result), ...(undecided.length > 0 ? open : [])];
 }
 
 /** An overload that the end of the run has cut off, in versions from exact to short. */

@@ -189,7 +189,7 @@ function grayText(result: Result, incident: Incident): string {
 }
 
 /** Whether a failover began when a copy of a database crashed. The gala's readers know the copies by their names. */
-const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boolean =>
+export const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boolean =>
   kind === "crashReplica" &&
   !hasPackets(result) &&
   result.timeline.some(

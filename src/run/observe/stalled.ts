@@ -8,10 +8,10 @@ import { countIn, outcomesIn } from "./request-outcomes.ts";
 const STALL_S = 10;
 
 /**
- * The seconds in which a step gives no answer at all, from some time of a fault on. Requests that arrive shortly before the end of a lock
- * are answered after it, but the system has not recovered while they wait.
+ * The seconds in which a step gives no answer at all. Requests that arrive shortly before the end of a lock are answered after it, but the
+ * system has not recovered while they wait. Retries may bring about a stall after their fault has ended.
  *
- * @param overMs the end of the fault. Retries may keep a stall going long after it.
+ * @param overMs the end of the fault. After it, only a long stall counts.
  */
 export function stalledSeconds(
   counts: readonly RequestCounts[],
@@ -25,10 +25,10 @@ export function stalledSeconds(
     else stalls.push([]);
   const isOutage = (stall: readonly Span[]) => {
     const outcomes = stall.map((second) => outcomesIn(counts, [step], second));
+    const isOfFault = stall.some((second, i) => second.toMs <= overMs && (outcomes[i]?.offered ?? 0) > 0);
     return (
-      stall.some((second, i) => second.toMs <= overMs && (outcomes[i]?.offered ?? 0) > 0) &&
       sum(outcomes, ({ offered }) => offered) >= REPORTED_MIN &&
-      (stall.length >= STALL_S || outcomes.some(({ refused, failed }) => refused + failed > 0))
+      (stall.length >= STALL_S || (isOfFault && outcomes.some(({ refused, failed }) => refused + failed > 0)))
     );
   };
   return new Set(stalls.filter(isOutage).flat());

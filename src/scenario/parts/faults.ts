@@ -239,7 +239,7 @@ const KINDS = {
   ),
   lockTable: kind(
     [],
-    ({ work }) => (work === undefined ? "all tables locked" : `table of ${work} locked`),
+    ({ work }) => (work === undefined ? "all tables locked" : `table for “${work}” locked`),
     { one: "locked table", many: "locked tables", happens: "a table of * is locked" },
     {
       service: service(),

@@ -96,7 +96,7 @@ test("A size that meets goals only with a lucky seed is said to miss them in mos
 
 test("A fault whose harm is too small to prove is named with the harm at its time.", async () => {
   const all = await answerAbout(whole(HOTELS, 3), "why");
-  expect(all).toContainEqual(matching(/^At the time of the fault “hrs flaky”, /));
+  expect(all).toContainEqual(matching(/^When hrs .+ requests went unanswered/));
   expect(all).toContainEqual(matching(/, other runs may miss the goals “booking” and “searching”\.$/));
 });
 

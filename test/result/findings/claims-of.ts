@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { causesOfRun, curesOfRun, withOtherSeeds } from "../../../src/ask/by-itself.ts";
 import { withGoals } from "../../../src/ask/goals.ts";
+import { withVerdictOfSeeds } from "../../../src/ask/verdict-of-seeds.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { findingRecords } from "../../../src/result/findings/records.ts";
@@ -23,12 +24,13 @@ type Read = (set: readonly string[]) => Scenario;
  * @param isWhole whether to search for remedies, and to try other seeds, which takes most of the time
  */
 export async function explained(read: Read, isWhole: boolean) {
-  const own = await run(read([]));
   const search = {
     read: (set: readonly string[]) => withGoals(read(set)),
     window: {},
     executor: inProcess(),
   };
+  const simulated = await run(read([]));
+  const own = isWhole ? await withVerdictOfSeeds(simulated, search) : simulated;
   const reruns = await causesOfRun(own, search);
   // A search whose first change is refused would end without a word.
   if (own.goals?.some(({ isKept }) => isKept === false) && own.incidents?.length && own.events < SEARCHED)

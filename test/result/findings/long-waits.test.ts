@@ -25,6 +25,14 @@ test("A stall that outlasts a short fault is no recovery, even if no request fai
   );
 }, 180_000);
 
+test("A stall that begins only after its fault is no recovery either.", async () => {
+  const { goals } = await resultOf(
+    `${storm.replace("for: 10s", "for: 2s")}\nbudgets: [{id: back, figure: recovery, fault: pause, max: 30s}]`,
+    "to: 2min",
+  );
+  expect(goals).toMatchObject([{ id: "back", isKept: false }]);
+}, 180_000);
+
 test("The time without answers goes on after the traffic has ended.", async () => {
   const [first] = await sentencesOf(
     `${storm}\nbudgets: [{id: up, figure: availability, min: 99%}]`,

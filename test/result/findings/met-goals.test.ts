@@ -73,7 +73,7 @@ budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(await refuted(answer)).toEqual([]);
 });
 
-test("If all other seeds miss a goal that one run leaves undecided, chance is not said to decide it.", async () => {
+test("If all other seeds miss a goal that one run leaves undecided, the goal is missed, and gets its cause.", async () => {
   const all = await sentencesOf(
     `client: {retries: 0}
 traffic: {query: {background: [{from: 0s, to: 180s, rate: 30/s}]}}
@@ -85,10 +85,11 @@ faults: [{kind: degradeCalls, from: web, to: ranker, loss: 16%, at: 100s, for: 3
 budgets: [{id: up, figure: availability, min: 99.9%}]`,
     "to: 180s, drain: 10s",
   );
-  expect(all).toContainEqual(matching(/^The goal “up” is undecided: this run misses it by far, /));
-  expect(all).toContainEqual(
-    matching(/^More runs give a verdict: the scenario misses the goal “up” in 20 of 20 runs\./),
+  expect(all).toContain(
+    "Goal missed: up. With different random numbers, 20 of 20 runs missed the goal “up”.",
   );
+  expect(all).toContainEqual(matching(/^Cause: /));
+  expect(all).not.toContainEqual(matching(/undecided|Chance decides/));
 });
 
 test("A goal on the age of messages counts the time for which a partner works on a message.", async () => {

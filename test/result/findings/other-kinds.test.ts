@@ -28,9 +28,7 @@ const texts = (result = own) => findingRecords(result).map(({ text }) => text);
 
 test("The harm at the time of a fault says that it includes the aftermath, and that other requests failed, too.", () => {
   expect(texts()).toContainEqual(
-    matching(
-      /^At the time of .* and after it, \d+ pay requests went unanswered, besides [\d,]+ other requests\.$/,
-    ),
+    matching(/^When .*, and afterwards, \d+ pay requests went unanswered, besides [\d,]+ other requests\.$/),
   );
   const words = first(viewOf(own)).text.replace(/<[^>]*>/g, "");
   expect(words).toMatch(

@@ -37,7 +37,7 @@ faults:
   - {kind: grayPartner, partner: erp, failures: 100%, at: 30s, for: 20s}
 budgets: [{id: up, figure: availability, min: 99%}]`);
   expect(all).toContainEqual(matching(/^Cause: erp failed\./));
-  expect(all).not.toContainEqual(matching(/^At the time of the slow service web/));
+  expect(all).not.toContainEqual(matching(/^When web was slow/));
 });
 
 test("A fault in one region is told with its region.", async () => {

@@ -152,9 +152,7 @@ faults: [{kind: grayService, service: pay, delay: 1900ms, at: 20s, for: 30s}]
 budgets: [{id: up, figure: availability, min: 99%}]
 `);
   // 20 requests a second for 30 s.
-  expect(all).toContainEqual(
-    matching(/^At the time of .+, at least (5[5-9]|6[0-5])0 buy requests took over 1 s\.$/),
-  );
+  expect(all).toContainEqual(matching(/^When .+, at least (5[5-9]|6[0-5])0 buy requests took over 1 s\.$/));
 });
 
 test("Degraded answers are counted for every kind of requests that has many.", async () => {

@@ -10,7 +10,7 @@ import { areManyRequests } from "../count-text.ts";
 import type { Finding } from "../finding.ts";
 import { harmAtTimeOf } from "../harm-at-time.ts";
 import { requestFindings } from "../harms.ts";
-import { faultName } from "./fault-names.ts";
+import { clauseOf, faultName } from "./fault-names.ts";
 import { ENOUGH, isSingle, stillMissed, TOGETHER, type Tried } from "./tried.ts";
 
 /** Faults without which as much harm is done. Several may do harm only together, so a single rerun has to leave out all of them. */
@@ -99,6 +99,6 @@ export function during(result: Result, group: FaultGroup): Finding[] {
   if (count.value < REPORTED_MIN) return [];
   // Below a sentence about an outage, slow answers at another time would read as its cause.
   if (harm.harm.kind === "slow" && areManyRequests(result, unansweredRequests(result))) return [];
-  const what = faultName(result, group);
-  return [{ question: "why", kind: "during", weight: count.value, faults: group.places, what, ...harm }];
+  const words = { what: faultName(result, group), happened: clauseOf(result, group) };
+  return [{ question: "why", kind: "during", weight: count.value, faults: group.places, ...words, ...harm }];
 }

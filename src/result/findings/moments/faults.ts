@@ -1,5 +1,5 @@
 import { groups } from "d3-array";
-import { inRegionText, serversHitText } from "../../first/fault-words.ts";
+import { inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
 import { approximateCountText, roundedCountText } from "../../first/people-text.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN } from "../../loss-windows.ts";
@@ -32,7 +32,11 @@ import { eventAt, moment } from "./moment.ts";
 export function faults(result: Result): Moment[] {
   const { incidents = [], timeline, clock } = result;
   const byFault = groups(
-    incidents.map((incident, place) => ({ ...incident, place })),
+    incidents.map((incident, place) => ({
+      ...{ ...incident, place },
+      // Readers take a replica for a copy that only answers reads.
+      text: isOfPrimary(result, incident) ? incident.text.replace("replica", "the primary") : incident.text,
+    })),
     ({ text, atMs, untilMs }) => JSON.stringify([text, atMs, untilMs]),
   );
   const nameOf = (incident: Incident) =>

@@ -397,8 +397,10 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `At the time of .+?, (at least )?${COUNT} .+`,
-    (own, isLowerBound, count) => {
+    `(?:At the time of|When) .+?, (at least )?${COUNT} .+?(, and none at other times)?`,
+    (own, isLowerBound, count, isAll) => {
+      if (isAll && Math.abs(numberIn(count) - lostOf(own)) > 0.051 * lostOf(own))
+        return `${lostOf(own)} in all`;
       const harms = (own.incidents ?? []).map(({ harm }) => harm?.count ?? 0);
       const [least, most] = isLowerBound ? [0.9, 1] : [0.949, 1.051];
       return (

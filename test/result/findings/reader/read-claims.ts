@@ -46,7 +46,10 @@ async function verdictsOn(
       text,
     )
   )
-    return [areTimesWhole(own, text), ...(await eachSentence(COUNTS, own, text))];
+    return [
+      areTimesWhole(own, text),
+      ...(await eachSentence([...COUNTS, missedInRuns(simulate)], own, text)),
+    ];
   if (set.length === 0) return ["no run proves it"];
   const compared = { own, changed: await simulate(set), set, text, simulate };
   const isSure =
@@ -78,6 +81,20 @@ export async function isMissedByChance(own: Json, text: string, simulate: Simula
     ) || "that seed misses no such goal"
   );
 }
+
+/** Repeats the runs with all seeds, and counts those beyond the goal's limit. */
+const missedInRuns = (simulate: Simulate): Form<Json> => [
+  String.raw`With different random numbers, (\d+) of (\d+) runs missed the goal “(.+)”`,
+  async (own, said, all, id) => {
+    let missed = 0;
+    for (let run = 1; run <= Number(all); run++) {
+      const seed = `${own.seed}/${run}`;
+      const { goals = [] } = run === 1 ? own : await simulate([], { seed, k: own.scale.k });
+      if (goals.some((goal) => goal.id === id && !isWithin(goal))) missed++;
+    }
+    return (missed === Number(said) && 2 * missed > Number(all)) || `${missed} runs miss it`;
+  },
+];
 
 async function eachSentence<Context>(
   forms: readonly Form<Context>[],

@@ -1,0 +1,33 @@
+import type { Executor } from "../execute/executor.ts";
+import type { Window } from "../execute/task.ts";
+import type { Result } from "../result/result.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { windowOf } from "./base-run.ts";
+import { memoryStore } from "./memory-store.ts";
+import type { Overrides } from "./overrides.ts";
+import { type Store, Trials } from "./trials.ts";
+
+/** What the experiments after a run need. */
+export interface SearchSetup {
+  /** Reads the scenario with overrides, and with its good budgets as goals. */
+  readonly read: (sets: Overrides) => Scenario;
+  readonly window: Window;
+  readonly executor: Executor;
+  readonly signal?: AbortSignal;
+  /** Holds finished runs, so that several searches do not repeat them. */
+  readonly store?: Store;
+}
+
+/** Trials that start from a finished run, by default with its seed. */
+export function trialsOf(
+  own: Result,
+  { read, window, executor, signal, store = memoryStore() }: SearchSetup,
+  limit: { readonly eventsMax?: number; readonly eventsForOwn?: number },
+  seeds: readonly string[] = [own.seed],
+): Trials {
+  const setup = {
+    ...{ sets: [], read, seeds },
+    window: windowOf(read([]), { ...window, k: own.scale.k }),
+  };
+  return new Trials(setup, { version: "", store, executor, signal, own, ...limit });
+}
