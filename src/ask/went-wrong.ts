@@ -1,12 +1,14 @@
+import { lateQueues } from "../result/late-messages.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { sumAt } from "../result/message.ts";
+import { stuckQueues } from "../result/parts/headroom.ts";
 import { repeatedMessages } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { coreStepsOf, hasPackets } from "../result/steps.ts";
 import { unansweredRequests } from "../result/unanswered.ts";
 
-/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing or repeated. */
+/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing, repeated, or ever later. */
 export function wentWrong(own: Result): boolean {
   const { goals = [], totals, scale } = own;
   if (goals.some(({ isKept }) => isKept === false)) return true;
@@ -16,6 +18,7 @@ export function wentWrong(own: Result): boolean {
   return (
     isMany(unansweredRequests(own).value, isUnsettled ? 0 : sumAt(own, "totals", "*", "offered").value) ||
     coreStepsOf(own).some((step) => isMany(unansweredRequests(own, step).value, totals[step].offered)) ||
+    lateQueues(own).some(({ queue }) => stuckQueues(own).includes(queue)) ||
     Object.entries(own.books ?? {}).some(
       ([queue, { missing, owed }]) =>
         isMany(missing, owed) || (!hasPackets(own) && isMany(repeatedMessages(own, queue).value, owed)),

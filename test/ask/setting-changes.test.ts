@@ -127,7 +127,7 @@ faults: [{kind: grayService, service: ads, delay: 10s, at: 10s, for: 20s}]`;
   expect(conditions("read: 1, call: ads], calls: {ads: {optional: false}}")).toEqual([]);
   // Only a kept answer can replace the only call of a request, and nothing can if the request does nothing else.
   expect(conditions("logic: 5ms, call: ads]")).toEqual([
-    "these calls only read, and web can always keep such an answer",
+    "calls to ads only read, and web can always keep such an answer",
   ]);
   expect(conditions("logic: 5ms, call: ads], calls: {ads: {cache: {hit: 50%, entries: 100}}}")).toEqual([]);
   expect(conditions("logic: 1ms, call: ads]")).toEqual([]);

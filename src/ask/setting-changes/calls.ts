@@ -1,4 +1,5 @@
 import { groups } from "d3-array";
+import { NO_SLOWER } from "../../result/cures.ts";
 import { listText } from "../../result/listed.ts";
 import { durationText, percentText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -80,16 +81,15 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
       (of?.retries ?? 0) > 0 ? [{ to, set: `services.${name}.calls.${to}.retries=0` }] : [],
     ),
   );
-  const longer = (calls: ReturnType<typeof shortTimeouts>) =>
-    calls.map(({ from, to, timeout, enoughMs, set }) => ({
-      what: `a time-out of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
-      sets: [set],
-    }));
+  const longer = ({ from, to, timeout, enoughMs, set }: ReturnType<typeof shortTimeouts>[number]) => ({
+    what: `a time-out of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
+    sets: [set],
+  });
   return [
     ...terms,
     ...breakers,
     ...pauses,
-    ...longer(shortTimeouts(scenario, result)),
+    ...shortTimeouts(scenario, result).map(longer),
     ...(again.length === 0
       ? []
       : [
@@ -99,9 +99,9 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
           },
         ]),
     // Waiting longer holds more threads in a worse fault.
-    ...longer(timeoutsBelowDelay(scenario)).map((change) => ({
-      ...change,
-      condition: "the fault gets no worse",
+    ...timeoutsBelowDelay(scenario).map((call) => ({
+      ...longer(call),
+      condition: `${call.to} ${NO_SLOWER}`,
     })),
   ];
 }

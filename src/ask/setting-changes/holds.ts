@@ -4,8 +4,8 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { duration } from "../../scenario/units/unit.ts";
 import type { SettingChange } from "./change.ts";
 
-/** A hold that is too short is tried this many times as long. */
-const LONGER = 3;
+/** A hold that is too short is tried these many times as long. The longer it is, the fewer units are sold for a while. */
+const LONGER = [2, 3];
 
 /** Items whose holds expired before users came to keep their units, with the time of the hold [ms]. */
 export const shortHolds = ({ items = {} }: Scenario, result: Result): { item: string; hold: number }[] =>
@@ -14,8 +14,10 @@ export const shortHolds = ({ items = {} }: Scenario, result: Result): { item: st
   );
 
 export const longerHolds = (scenario: Scenario, result: Result): SettingChange[] =>
-  shortHolds(scenario, result).map(({ item, hold }) => ({
-    what: `holding ${item} for ${durationText(LONGER * hold)} instead of ${durationText(hold)}`,
-    sets: [`items.${item}.hold=${duration.print(LONGER * hold)}`],
-    condition: `other users may wait that long for ${item} that nobody pays for`,
-  }));
+  shortHolds(scenario, result).flatMap(({ item, hold }) =>
+    LONGER.map((factor) => ({
+      what: `holding ${item} for ${durationText(factor * hold)} instead of ${durationText(hold)}`,
+      sets: [`items.${item}.hold=${duration.print(factor * hold)}`],
+      condition: `other users may wait that long for ${item} that nobody pays for`,
+    })),
+  );

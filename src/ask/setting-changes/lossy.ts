@@ -72,7 +72,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
           failing !== to
             ? `${callers} may answer without that data, or with an older answer`
             : isOlder
-              ? `these calls only read, and ${callers} can always keep such an answer`
+              ? `calls to ${to} only read, and ${callers} can always keep such an answer`
               : `${callers} may answer without ${to}, or with an older answer`,
       }),
     };

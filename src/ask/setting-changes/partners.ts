@@ -78,16 +78,19 @@ const HEADROOM = 2;
 
 /** A higher rate limit for partners that stand in for a failed part, and cannot take its calls. */
 export function standbyLimits(scenario: Scenario, result: Result): SettingChange[] {
-  const full = partsWithoutHeadroom(result, "partners");
-  const standbys = new Set([...partsHit(scenario)].flatMap((part) => standbysOf(scenario, part)));
-  return [...standbys].flatMap((name): SettingChange[] => {
-    const { limit = NO_LIMIT } = scenario.partners?.[name] ?? {};
-    const calls = Object.entries(result.series.parts.calls ?? {}).filter(([call]) =>
-      call.endsWith(` > ${name}`),
+  const hit = [...partsHit(scenario)];
+  const peakOf = (to: string) =>
+    sum(Object.entries(result.series.parts.calls ?? {}), ([call, { callsRps = [] }]) =>
+      call.endsWith(` > ${to}`) ? max(callsRps, Number) : 0,
     );
-    const peak = sum(calls, ([, { callsRps = [] }]) => max(callsRps, Number));
+  const full = partsWithoutHeadroom(result, "partners");
+  return [...new Set(hit.flatMap((part) => standbysOf(scenario, part)))].flatMap((name): SettingChange[] => {
+    const { limit = NO_LIMIT } = scenario.partners?.[name] ?? {};
+    // Callers that wait for the failed part may never reach the limit, until another change frees them.
+    const replaced = sum(hit, (part) => (standbysOf(scenario, part).includes(name) ? peakOf(part) : 0));
+    const peak = full.has(name) ? peakOf(name) : replaced;
     const enough = roundedUp(HEADROOM * peak);
-    if (!full.has(name) || enough <= limit) return [];
+    if ((!full.has(name) && peak <= limit) || enough <= limit) return [];
     const at = (count: number): SettingChange => ({
       what: `a limit of ${wholeText(count)} calls a second at ${name} instead of ${countText(limit, 2)}`,
       sets: [`partners.${name}.limit=${count}/s`],

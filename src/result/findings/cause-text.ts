@@ -78,7 +78,7 @@ function partText(
 /** What else the runs show about a cause. */
 export function contextText(result: Result, finding: FindingOf<"cause">): Sentence[] {
   const { goals = [] } = result;
-  const { partner, isPartnerFirst, isPartnerWhole, recoveredMs, missed, without } = finding;
+  const { partner, hasPartnerOwnLine, isPartnerWhole, recoveredMs, missed, without } = finding;
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
   const counted = without.measure === "unanswered" ? "losses" : COUNTED[without.measure];
@@ -88,7 +88,7 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
       ? []
       : [msg`The outage would then have ended by ${withTimeText(result, recoveredMs)}.`]),
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
-    ...(partner === undefined || isPartnerFirst
+    ...(partner === undefined || hasPartnerOwnLine
       ? []
       : [
           msg`Leaving out ${partner} instead would also have prevented ${isPartnerWhole ? "" : "nearly all of "}the ${counted}.`,

@@ -200,7 +200,11 @@ function onlyLateText(lateOrMissing: Change, missing: Change): Sentence {
     minus(lateOrMissing.before, missing.before),
     minus(lateOrMissing.after, missing.after),
   ];
-  return increaseText(["messages"], ["arrived late"], { before, after });
+  const saved = minus(missing.before, missing.after);
+  // If no other message is late because of the change, a second pair of counts would read as a new harm.
+  return Math.abs(after.value - before.value - saved.value) <= TENTH * saved.value && saved.value > 1
+    ? msg`those ${count(saved)} messages would have come late.`
+    : increaseText(["messages"], ["arrived late"], { before, after });
 }
 
 /** "But more pay requests would have gone unanswered: 5,100 instead of 4,000." No sentence if no kind fares worse. */

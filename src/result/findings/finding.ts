@@ -196,8 +196,8 @@ export type Finding = {
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence; readonly isMain?: boolean };
       /** Another cause in the list, if nearly no harm is left without either of them. */
       readonly partner?: Sentence | undefined;
-      /** Whether the partner comes earlier in the list, and has named this cause. */
-      readonly isPartnerFirst?: boolean;
+      /** Whether the partner comes earlier in the list, or has more to say. Otherwise, the sentences of this cause name it. */
+      readonly hasPartnerOwnLine?: boolean;
       /** Whether no harm at all is left without the partner. */
       readonly isPartnerWhole?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */

@@ -104,18 +104,12 @@ export function firstFindings(
       .filter((finding) => !isMinor(finding))
       .sort((a, b) => isLost(b) - isLost(a) || isPart(a) - isPart(b));
     const all = [first, ...next];
-    // A cause is left out that one before it names as its partner, unless it decides another goal.
+    // A cause is left out that one before it names as its partner.
     const isNamed = (one: Finding | undefined, at: number) =>
       one?.kind === "cause" &&
       all
         .slice(0, at)
-        .some(
-          (other) =>
-            other?.kind === "cause" &&
-            other.partner === one.what &&
-            one.overMs === undefined &&
-            one.goals.every((goal) => other.goals.includes(goal)),
-        );
+        .some((other) => other?.kind === "cause" && other.partner === one.what && !other.hasPartnerOwnLine);
     const shown = all.filter((one, at) => !isNamed(one, at)).slice(0, FIRST_MAX[question]);
     return some.filter(
       (finding) =>

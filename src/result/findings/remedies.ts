@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { aboutFile, changedCommand } from "../command-text.ts";
-import type { Cure } from "../cures.ts";
+import { type Cure, NO_SLOWER } from "../cures.ts";
 import { NO_ANSWER_COUNTS } from "../figure-text.ts";
 import { budgetOf } from "../first/goal-words.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
@@ -100,7 +100,7 @@ function found(result: Result): Finding[] {
       {
         ...{ question: "help", kind: "remedy", weight, changed },
         // The condition may say as much.
-        isForThisOnly: fitsOnlyThis && !condition?.includes("gets no worse"),
+        isForThisOnly: fitsOnlyThis && !condition?.includes(NO_SLOWER),
         what: what === undefined ? sizesText(more) : [{ name: what }],
         smaller: smallerText(cure),
         goals: met,

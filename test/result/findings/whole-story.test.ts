@@ -198,7 +198,7 @@ budgets: [{id: up, figure: availability, min: 99%}]
   expect(all).toContainEqual(matching(/^Second cause: fraud failed\. Without both faults, all requests/));
 });
 
-test("A time-out that a slow partner just exceeds is raised, provided that the fault gets no worse.", async () => {
+test("A time-out that a slow partner just exceeds is raised, provided that the partner gets no slower.", async () => {
   const all = await sentencesOf(`
 client: {retries: 0}
 traffic: {buy: ${steady(5)}}
@@ -210,7 +210,7 @@ budgets: [{id: up, figure: availability, min: 99%}]
 `);
   expect(all).toContainEqual(
     matching(
-      /^What would help: a time-out of 3\.9 s instead of 2 s for calls from shop to tax, provided that/,
+      /^What would help: a time-out of 3\.9 s instead of 2 s for calls from shop to tax\. This works only if tax gets no slower /,
     ),
   );
 });

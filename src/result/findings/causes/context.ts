@@ -24,6 +24,14 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
       : faults.includes(last)
         ? endOfFault(result, last)
         : undefined;
+  const overMsOf = (cause: FindingOf<"cause">) => {
+    const { measure, set } = cause.without;
+    // A limit that is part of the cause does its harm with or without a recovery.
+    const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
+    const end =
+      measure === "unanswered" && isTemporary && complete.includes(cause) ? endOf(cause) : undefined;
+    return end !== undefined && isOutlasted(result, sinceMs, end.value) ? end : undefined;
+  };
   return causes.map((cause) => {
     const whole = causes.find(
       (other) =>
@@ -55,19 +63,18 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
         (without.only ?? []).join() === only.join() &&
         !set.some((change) => without.set.includes(change)),
     );
-    const isPartnerFirst = partner !== undefined && decisive.indexOf(partner) < decisive.indexOf(cause);
-    // A limit that is part of the cause does its harm with or without a recovery.
-    const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
-    const end =
-      measure === "unanswered" && isTemporary && complete.includes(cause) ? endOf(cause) : undefined;
-    const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
+    const hasOwnLine = (other: FindingOf<"cause">) =>
+      decisive.indexOf(other) < decisive.indexOf(cause) ||
+      overMsOf(other) !== undefined ||
+      other.goals.some((goal) => !cause.goals.includes(goal));
+    const overMs = overMsOf(cause);
     const afterMs = measure === "unanswered" && endBeforeOutage(result, cause.faults);
     return {
       ...cause,
       ...(afterMs && { afterMs }),
       ...(partner && {
         partner: partner.what,
-        isPartnerFirst,
+        hasPartnerOwnLine: hasOwnLine(partner),
         isPartnerWhole: partner.without.after.value === 0,
       }),
       ...(overMs && { overMs }),

@@ -71,8 +71,12 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const since = lostBetween(result, main.value, at.value);
   if (isNearlyAll && at.value - main.value > WINDOW_MS && since.value > 0) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];
-    const tail = msg`${count(since)} more had gone unanswered since ${withTimeText(result, main)}`;
-    return [moment(result, at, "end", msg`Nearly all requests are answered again; ${tail}`)];
+    const tail = answeredIn(result, { span: [windowAt(result, main.value), end] });
+    const which = tail.value >= LOSS_SHARES.nearlyAll ? "Nearly all" : "Most";
+    const more = msg`${count(since)} more ${since.value === 1 ? "goes" : "go"} unanswered until ${withTimeText(result, at)}`;
+    return tail.value > LOSS_SHARES.most
+      ? [moment(result, main, "end", msg`${which} requests are answered again; ${more}`)]
+      : [moment(result, at, "end", ["Nearly all requests are answered again"])];
   }
   const wasDown = troubled.some((window) => answeredIn(result, window).value < 1 - LOSS_SHARES.most);
   if (!wasDown) {

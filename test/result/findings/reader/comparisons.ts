@@ -361,6 +361,14 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    `(?:But|And) those ${COUNT} messages would have come late`,
+    ({ own, changed }, count) => {
+      const saved = ofBooks(own, "missing") - ofBooks(changed, "missing");
+      const isAsLate = Math.abs(lateOf(changed) - lateOf(own)) <= 0.1 * saved;
+      return (isNear(count, saved) && isAsLate) || `${saved} are saved, ${lateOf(changed)} are late`;
+    },
+  ],
+  [
     `(?:But|And|Then|With it,) (more|most) (.+) would have ${VERBS}: ${COUNT} instead of ${COUNT}`,
     ({ own, changed }, many, who, verb, now, was) => {
       const count = countOf(own, who, verb);

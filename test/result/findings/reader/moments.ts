@@ -106,10 +106,12 @@ export const MOMENTS: readonly Form<Moment>[] = [
       isNear(count, between(own, atMs, msAt(own, until)).lost) || "another count",
   ],
   [
-    `Nearly all requests are answered again; ${COUNT} more had gone unanswered since ${TIME}`,
-    (moment, count, since) => {
-      const { lost, waiting } = between(moment.own, msAt(moment.own, since), moment.atMs);
-      return isNear(count, lost - waiting) ? isOver(moment) : `${lost} since then`;
+    `(Nearly all|Most) requests are answered again; ${COUNT} more go(?:es)? unanswered until ${TIME}`,
+    ({ own, atMs }, which, count, until) => {
+      const { lost, waiting, answered } = between(own, atMs, msAt(own, until));
+      if (lost - waiting > (which === "Most" ? 0.5 : 0.05) * (lost + answered))
+        return `${lost} fail until then`;
+      return isNear(count, lost - waiting) ? isOver({ own, atMs: msAt(own, until) }) : `${lost} until then`;
     },
   ],
   [
