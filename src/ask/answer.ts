@@ -1,6 +1,6 @@
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
-import { type AnswerFinding, answerRecords } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, answerRecords, mainHarmOf } from "../result/findings/answer-text.ts";
 import { doMostRunsMiss } from "../result/findings/chance-text.ts";
 import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
@@ -37,7 +37,10 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
     ...doubts.filter(comesFirst),
     ...found.filter(({ kind }) => !(isMissed && ["noneMissed", "undecided"].includes(kind))),
     ...doubts.filter((doubt) => !comesFirst(doubt)),
-    ...beyondGoals.flatMap(answerRecords),
+    // No goal has told of this harm.
+    ...(beyondGoals.length > 0 ? [...mainHarmOf(await trials.result()), ...beyondGoals] : []).flatMap(
+      answerRecords,
+    ),
   ];
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   for (const { id, min = 0 } of assumed)

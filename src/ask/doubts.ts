@@ -1,4 +1,4 @@
-import { groups, mean, median, sum } from "d3-array";
+import { groups, mean, median, range, sum } from "d3-array";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Cure } from "../result/cures.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
@@ -99,7 +99,8 @@ export async function withUnluckySeed(
   const missedShare = (goal: string) =>
     mean(runs, (_, run) => Number(outcome.goalsMissedIn(run).includes(goal))) ?? 0;
   const mostly = wanted.filter((goal) => missedShare(goal) > 1 / 2);
-  const often = [...narrow.filter((goal) => missedShare(goal) >= OFTEN), ...undecided];
+  const claimed = [...narrow, ...cure.goals.filter((goal) => !added.includes(goal))];
+  const often = [...claimed.filter((goal) => missedShare(goal) >= OFTEN), ...undecided];
   const rest = [...new Set([...wanted, ...stillKept])].filter((goal) => !mostly.includes(goal));
   const missedByChance = missedByChanceIn(outcome, rest, often);
   const goals = [...mostly, ...(missedByChance?.goals ?? [])];
@@ -107,7 +108,11 @@ export async function withUnluckySeed(
   const neverMissed = undecided.filter(
     (goal) => missedShare(goal) === 0 && outcome.stateOf(goal) !== "unseen",
   );
-  const likely = neverMissed.length > 0 && { closeGoals: [...new Set([...closeGoals, ...neverMissed])] };
+  const rarelyMissed = claimed.filter(
+    (goal) => missedShare(goal) > 0 && ![...goals, ...closeGoals].includes(goal),
+  );
+  const probable = [...neverMissed, ...rarelyMissed];
+  const likely = probable.length > 0 && { closeGoals: [...new Set([...closeGoals, ...probable])] };
   if (goals.length === 0) return likely ? { outcome, cure: { ...cure, ...likely } } : undefined;
   // Each goal needs a seed with which a reader can see it missed.
   const unlucky = [
@@ -162,12 +167,15 @@ export function missedByChanceIn(
     .filter(({ missed }) => missed.length > 0);
   const missedGoals = goals.filter((id) => unlucky.some(({ missed }) => missed.includes(id)));
   // A run that is too close to call must not count as one that meets the goal.
-  const missesAny = (run: number) =>
-    [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => missedGoals.includes(id));
+  const missing = range(all.replications.length).filter((run) =>
+    [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => missedGoals.includes(id)),
+  );
+  const open = missing.filter((run) => !missedGoals.some((id) => all.isBeyondIn(run, id))).length;
   return (
     unlucky[0] && {
       goals: missedGoals,
-      runs: all.replications.filter((_, run) => missesAny(run)).length,
+      runs: missing.length,
+      ...(open > 0 && { open }),
       of: all.replications.length,
       seed: unlucky[0].seed,
     }

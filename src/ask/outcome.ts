@@ -9,7 +9,7 @@ import { LONG_MS, REPORTED_MIN } from "../result/loss-windows.ts";
 import type { CountByName, OtherSeed, People } from "../result/people.ts";
 import { losesMessages, peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
-import { isMissed, isTooClose } from "../run/goals.ts";
+import { isBeyondLimit, isMissed, isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Budget, Scenario } from "../scenario/scenario.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
@@ -115,6 +115,11 @@ export class TrialOutcome {
     return [...this.readings.keys()].filter((id) => this.holdsInRun(id, isMissed, run));
   }
 
+  /** Whether the figure of a goal is beyond its limit in the run at this index. A run without a verdict counts as a miss elsewhere. */
+  isBeyondIn(run: number, id: string): boolean {
+    return this.holdsInRun(id, isBeyondLimit, run);
+  }
+
   /** Why a longer run with the first seed would fare worse, if waits still grow at its end. */
   get unsettled(): string | undefined {
     return this.replications[0]?.budgets.flatMap((figure) => unsettledIn([figure])?.why ?? [])[0];
@@ -171,9 +176,13 @@ export class TrialOutcome {
     );
   }
 
-  /** Whether retries or a warning suggest that a few other seeds fare far worse than these. */
+  /** Whether retries, a warning, or a busy service near a goal's limit suggest that a few other seeds fare far worse than these. */
   get mayBeLucky(): boolean {
-    return seedsToConfirm(this, [this]) === SEEDS_MAX || (this.caveat !== undefined && this.isQuick);
+    const isNear = (goal: string) => this.readings.get(goal)?.some(({ log }) => log > -FAR);
+    const isTight = this.replications.some(({ isBusy }) => isBusy) && this.goalsThatAre("kept").some(isNear);
+    return (
+      seedsToConfirm(this, [this]) === SEEDS_MAX || ((this.caveat !== undefined || isTight) && this.isQuick)
+    );
   }
 
   /** Distance of a goal from its limit with the first seed, as a logarithm; below 0 it is met. */

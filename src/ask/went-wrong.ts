@@ -1,24 +1,27 @@
+import { lastPartWindow } from "../result/last-window.ts";
 import { lateQueues } from "../result/late-messages.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { sumAt } from "../result/message.ts";
-import { stuckQueues } from "../result/parts/headroom.ts";
+import { FULL } from "../result/parts/part-loads.ts";
 import { repeatedMessages } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
 import { coreStepsOf, hasPackets } from "../result/steps.ts";
 import { unansweredRequests } from "../result/unanswered.ts";
 
-/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing, repeated, or ever later. */
+/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing, repeated, or late behind consumers that are busy to the end. */
 export function wentWrong(own: Result): boolean {
   const { goals = [], totals, scale } = own;
   if (goals.some(({ isKept }) => isKept === false)) return true;
   const isMany = (count: number, of: number) =>
     count >= Math.max(LOSS_SHARES.some * of, REPORTED_MIN * scale.k);
   const isUnsettled = goals.some(({ unsettled }) => unsettled !== undefined);
+  const isBusyAtEnd = (queue: string) =>
+    (own.series.parts.queues?.[queue]?.utilisation?.[lastPartWindow(own)] ?? 0) > FULL;
   return (
     isMany(unansweredRequests(own).value, isUnsettled ? 0 : sumAt(own, "totals", "*", "offered").value) ||
     coreStepsOf(own).some((step) => isMany(unansweredRequests(own, step).value, totals[step].offered)) ||
-    lateQueues(own).some(({ queue }) => stuckQueues(own).includes(queue)) ||
+    lateQueues(own).some(({ queue }) => isBusyAtEnd(queue)) ||
     Object.entries(own.books ?? {}).some(
       ([queue, { missing, owed }]) =>
         isMany(missing, owed) || (!hasPackets(own) && isMany(repeatedMessages(own, queue).value, owed)),

@@ -5,6 +5,7 @@ import { encodeResult } from "../result/encode.ts";
 import type { Caveat, Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
 import { caveatsOf, hasRetries, mayRetryUnderStress } from "../result/findings/caveat.ts";
+import { BUSY, hasServiceAbove } from "../result/parts/part-loads.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
 import type { Result } from "../result/result.ts";
@@ -45,6 +46,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       needs,
       isRetrying,
       mayRetry,
+      isBusy,
       caveats = [],
       encode,
     } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
@@ -63,6 +65,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       ...(needs === undefined ? {} : { needs }),
       ...(isRetrying === true && { isRetrying }),
       ...(mayRetry === true && { mayRetry }),
+      ...(isBusy === true && { isBusy }),
       ...(caveats.length > 0 && { caveats }),
     };
     return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
@@ -82,6 +85,7 @@ interface RunData {
   needs?: Result["needs"];
   isRetrying?: boolean;
   mayRetry?: boolean;
+  isBusy?: boolean;
   caveats?: Caveat[];
   /** The text of result.json. */
   encode: () => string;
@@ -101,6 +105,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     needs: result.needs,
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
+    isBusy: hasServiceAbove(result, BUSY),
     caveats: caveatsOf(result),
     encode: () => encodeResult(result),
   };

@@ -99,7 +99,7 @@ const incidentSchema = z.strictObject({
   avoidedAfterMs: figure,
   /**
    * Time until the end of the last second in which 2 % more requests went unanswered inside the blast radius than outside; 0 if there was
-   * no such second, null if the last one is at the end of the run.
+   * no such second, null if the last one is at the end of the run. Without a blast radius, the unanswered requests of `harm` count.
    */
   recoveredAfterMs: figure,
   /** Time until the last region used the set or line again; null if no region did. */

@@ -12,7 +12,7 @@ import {
 import type { Latencies } from "../model/measure/latencies.ts";
 import { missedBefore } from "../model/site/access-layer.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
-import type { Result } from "../result/result.ts";
+import type { FaultHarm, Result } from "../result/result.ts";
 import { isRemembered, isWithin } from "../scenario/names.ts";
 import { wordsOf } from "../scenario/parts/faults.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
@@ -57,6 +57,17 @@ export function collectIncidents(
       const warmMs = scenario.services?.[incident.service ?? ""]?.start.for ?? 0;
       const endMs =
         untilMs ?? (update.updatedAfterMs == null ? undefined : atMs + update.updatedAfterMs + warmMs);
+      const harm = harmOfFault(
+        world,
+        { ...incident, ...(endMs !== undefined && { untilMs: endMs }) },
+        series,
+        {
+          rows: windows,
+          missed,
+          late,
+          latencies,
+        },
+      );
       return {
         kind,
         part,
@@ -66,7 +77,10 @@ export function collectIncidents(
         untilMs: untilMs ?? null,
         ...update,
         ...moments,
-        recoveredAfterMs: recovery(windows, Math.max(0, startMs - atMs)),
+        recoveredAfterMs:
+          incident.counts.length === 0
+            ? endOfHarm(harm, atMs, world.params)
+            : recovery(windows, Math.max(0, startMs - atMs)),
         touched: {
           requests: k * sum(INSIDE + FIRST_CALL_FAILED),
           membersUnseen: k * sum(UNSEEN),
@@ -76,12 +90,7 @@ export function collectIncidents(
             ? { creditsLate: k * sumOf(late.find(({ queue }) => queue === part)?.counts) }
             : {}),
         },
-        harm: harmOfFault(world, { ...incident, ...(endMs !== undefined && { untilMs: endMs }) }, series, {
-          rows: windows,
-          missed,
-          late,
-          latencies,
-        }),
+        harm,
         blast: incident.counts.length === 0 ? null : blastOf(world, incident, windows),
         survivors: collectSurvivors(
           world,
@@ -147,6 +156,13 @@ function recovery(windows: readonly (readonly number[])[], quietMs: number): num
   );
   const lastSeen = windows.findLastIndex((window) => endedRequests(window, INSIDE) > 0);
   return last >= 0 && last === lastSeen ? null : Math.max(0, (last + 1) * BLAST_WINDOW_MS - quietMs);
+}
+
+/** For a fault without a blast radius: the time until its last unanswered request; null if that came with the end of the traffic. */
+function endOfHarm(harm: FaultHarm, atMs: number, { startMs, toMs }: WorldSnapshot["params"]): number | null {
+  if (harm.kind !== "unanswered" || harm.count === 0) return 0;
+  const endMs = harm.fromMs + harm.counts.length * harm.windowMs;
+  return endMs >= toMs ? null : endMs - Math.max(atMs, startMs);
 }
 
 /** Requests that ended while the fault lasted, inside and outside its blast radius. */

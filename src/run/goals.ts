@@ -144,9 +144,12 @@ const isNearLimit = (between: readonly [number, number] | undefined, { max, min 
 export const isTooClose = (figure: Figure, limits: Limits): boolean =>
   isNearLimit(otherSeeds(figure), limits);
 
+export const isBeyondLimit = (figure: Figure, { max = null, min = null }: Limits): boolean =>
+  decisiveSide(figure, max, min).isWithin === false;
+
 /** Whether a run calls a goal missed. */
-export const isMissed = (figure: Figure, { max = null, min = null }: Limits): boolean =>
-  decisiveSide(figure, max, min).isWithin === false && !isTooClose(figure, { max, min });
+export const isMissed = (figure: Figure, limits: Limits): boolean =>
+  isBeyondLimit(figure, limits) && !isTooClose(figure, limits);
 
 /** Whether a range is too wide to be shown as a single figure. */
 const isWide = ([low, high]: readonly [number, number]): boolean => high > 1.25 * low && low > 1;

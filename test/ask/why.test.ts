@@ -21,7 +21,7 @@ test("A fault is the cause if the goal is met without it; the other faults are c
   );
   expect(text.told).toEqual([
     expect.stringMatching(
-      /^Hardly a cause: without .*p0.* and .*p2.* and .*p3.*, .* would have gone unanswered/,
+      /^Hardly a cause: .*p0.* and .*p2.* and .*p3.*\. Without them, .* would have gone unanswered/,
     ),
   ]);
 });

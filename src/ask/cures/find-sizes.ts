@@ -90,7 +90,9 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       const levers = all.map(fitted);
       const goals = list.open.filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) break;
-      if (all === last && list.left.length === 0) break;
+      // A higher rate limit of a partner is worth knowing beside a waiting room.
+      if (all === last && list.left.length === 0 && !list.found.every(({ isFeltByUsers }) => isFeltByUsers))
+        break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers)
         if (size.isPossible(lever, factor)) {

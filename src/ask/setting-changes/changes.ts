@@ -7,7 +7,7 @@ import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 import { sharedCaches } from "./cold-caches.ts";
 import { connectionChanges } from "./connections.ts";
-import { fewerConsumers, withoutRepeats } from "./consumers.ts";
+import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { campusFailovers, fasterFailovers } from "./failover.ts";
 import { changesText } from "./fixes.ts";
@@ -56,6 +56,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...partnerTimeouts(scenario, result),
     ...missingBreakers(scenario),
     ...fewerConsumers(scenario, result),
+    ...sharedPartitions(result),
     ...shorterStops(scenario),
     ...longerHolds(scenario, result),
     ...lossyChanges(scenario, result),

@@ -1,5 +1,6 @@
-import { hasRedeliveries } from "../../result/late-messages.ts";
+import { hasRedeliveries, lateQueues } from "../../result/late-messages.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
+import { consumerSkew } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
@@ -79,3 +80,16 @@ export const withoutRepeats = (scenario: Scenario, result: Result): SettingChang
       sets: [`queues.${queue}.unrecognised=0%`],
     })),
 ];
+
+/** A consumer is a bottleneck if it has this many times the mean load, while others are idle. */
+const SKEWED = 1.25;
+
+/** More consumers cannot help the owner of a hot partition. Idle ones can, if they may take its messages. */
+export const sharedPartitions = (result: Result): SettingChange[] =>
+  lateQueues(result)
+    .filter(({ queue }) => (consumerSkew(result, queue) ?? 1) >= SKEWED)
+    .map(({ queue }) => ({
+      what: `letting any free consumer of ${queue} take messages from any partition`,
+      sets: [`queues.${queue}.readBy=any`],
+      condition: "the messages of one customer may be handled in any order",
+    }));

@@ -147,6 +147,8 @@ export const replicationSchema = z.strictObject({
   isRetrying: z.literal(true).optional(),
   /** Whether the run has a fault or a saturated service, and calls that are sent again after a time-out. A lucky run has no such time-out. */
   mayRetry: z.literal(true).optional(),
+  /** Whether a service was so busy at some time that waits differ much from seed to seed. */
+  isBusy: z.literal(true).optional(),
   caveats: z.array(caveatSchema).optional(),
   /** Loads of parts without a limit in the scenario. */
   needs: z.array(needSchema).optional(),

@@ -172,6 +172,12 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
   findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
 
+/** The largest harm that a run has counted, as the first sentence of `hongbao run` tells it. */
+export const mainHarmOf = (result: Result): AnswerFinding[] =>
+  findingsOn("what", result)
+    .filter((one) => one.kind === "ofRun" && ["unanswered", "late", "twice"].includes(one.finding.kind))
+    .slice(0, 1);
+
 /** The reason why a question counts goals as missed that the run leaves undecided. */
 export function growingIn({ goals = [] }: Result, missed: readonly string[]): AnswerFinding {
   const open = goals.filter(

@@ -186,7 +186,9 @@ export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
 export function sameText(result: Result, { without, missed }: FindingOf<"harmless">): Sentence {
   if (missed.length > 0) return msg`${{ name: goalsText(missed) }} would have been missed`;
   return without.after.value === without.before.value
-    ? [`as many requests would have ${without.measure === "answered" ? "been answered" : "gone unanswered"}`]
+    ? [
+        `just as many requests would have ${without.measure === "answered" ? "been answered" : "gone unanswered"}`,
+      ]
     : msg`${outcome(result, without)}, a difference that may be chance`;
 }
 

@@ -20,6 +20,10 @@ export const missedInRunsText = (result: Result): Sentence =>
       : msg` With different random numbers, ${runs("runs")} of ${runs("of")} runs missed ${{ name: goalsText([id]) }}.`;
   });
 
+/** A run whose figure is within the limit has not missed the goal, even if it has no verdict. */
+const missedText = ({ runs, open = 0 }: NonNullable<Result["missedByChance"]>): string =>
+  open === 0 ? "missed" : open === runs ? "gave no verdict on" : "missed, or gave no verdict on,";
+
 export const doMostRunsMiss = (missed: Result["missedByChance"]): boolean =>
   missed !== undefined && 2 * missed.runs > missed.of;
 
@@ -54,7 +58,7 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
     mostlyMissed &&
       msg`With this change, most of ${runs} runs still did not meet ${{ name: goalsText(mostly) }}.`,
     missedByChance &&
-      msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${unluckyRunsText(result, "cures", at)} missed ${{ name: goalsText(sometimes, undefined, "or") }}.`,
+      msg`${missedByChance.open === missedByChance.runs ? "With" : `Chance decides${isSecond ? " another goal, too" : ""}: with`} this change, ${unluckyRunsText(result, "cures", at)} ${missedText(missedByChance)} ${{ name: goalsText(sometimes, undefined, "or") }}.`,
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.
     alsoUnchanged && msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`,
   ];

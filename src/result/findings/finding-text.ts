@@ -111,8 +111,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "during":
       return during(result, finding);
     case "harmless":
-      if (finding.otherSeed !== undefined) return possibleCause(result, finding);
-      return msg`${harmlessLabel(result, finding)} without ${joined(finding.what, " and ")}, ${sameText(result, finding)}.`;
+      return finding.otherSeed === undefined ? harmless(result, finding) : possibleCause(result, finding);
     case "remedy":
       return remedy(result, finding);
     case "harmful": {
@@ -121,13 +120,15 @@ export function findingText(result: Result, finding: Finding): Sentence {
     }
     case "notFound": {
       if (finding.runs === undefined) return ["No fix was found."];
-      const runs = withText(finding.runs, (all) => (all === 1 ? "1 run" : `${all} runs`));
+      const runs = withText(finding.runs, (all) =>
+        all === 1 ? ", but only one change was tried" : ` in ${all} runs with changes`,
+      );
       // A change that was tried may well have helped late messages, or a goal that only other seeds miss.
       const isOfRequests =
         finding.question === "help" &&
         (lateQueues(result).length > 0 || result.missedByChance !== undefined) &&
         unansweredRequests(result).value >= REPORTED_MIN * result.scale.k;
-      return msg`No ${finding.question === "why" ? "cause" : "fix"}${isOfRequests ? " for the unanswered requests" : ""} was found in ${runs} with changes.`;
+      return msg`No ${finding.question === "why" ? "cause" : "fix"}${isOfRequests ? " for the unanswered requests" : ""} was found${runs}.`;
     }
     case "lossesUnexplained":
       return [
@@ -169,11 +170,14 @@ function during(result: Result, finding: FindingOf<"during">): Sentence {
   return msg`${when}, ${many} ${harmClause(result, harm)}${isAll ? ", and none at other times" : othersText(finding)}.`;
 }
 
-/** A fault that costs no request may well have made messages late. */
-function harmlessLabel(result: Result, { missed, without }: FindingOf<"harmless">): string {
-  if (missed.length > 0) return "Even";
+/** "Not a cause: the slow partner sms. Without that, just as many requests would have gone unanswered." */
+function harmless(result: Result, finding: FindingOf<"harmless">): Sentence {
+  const { what, missed, without } = finding;
+  if (missed.length > 0) return msg`Even without ${joined(what, " and ")}, ${sameText(result, finding)}.`;
+  // A fault that costs no request may well have made messages late.
   const ofRequests = lateQueues(result).length > 0 ? " of the unanswered requests" : "";
-  return `${savedBy(without) > 0 ? "Hardly" : "Not"} a cause${ofRequests}:`;
+  const name = plainText(joined(what, " and ")).replaceAll(" and without ", ", and ");
+  return msg`${savedBy(without) > 0 ? "Hardly" : "Not"} a cause${ofRequests}: ${{ name }}. Without ${without.set.length > 1 && name.includes(" and ") ? "them" : "that"}, ${sameText(result, finding)}.`;
 }
 
 function confirmedText(finding: FindingOf<"certainty">): string {

@@ -26,6 +26,9 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
   const recent = busy?.full.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
   const isNearly = (mean(recent) ?? 0) < FULL && recent.every((share) => (share ?? 0) > CROWDED);
   const found = isNearly && queue ? undefined : busy;
+  // A service at its rate limit may have idle threads and cores.
+  if (found?.kind.metric === "limitUtilisation" && !queue)
+    return msg`${{ name: found.name }} was ${isNearly ? "close to" : "at"} its admission limit`;
   const what =
     (found && queue
       ? msg`${{ name: found.name }} and the consumers of ${{ name: queue }} were`

@@ -99,7 +99,7 @@ const BUSY_ROWS = { blamed: "the busiest rows of *", shared: "items.*.stock" };
 
 const CROWDED_OUT = {
   metric: "crowdedOutShare",
-  how: "overloaded, and calls to it fail",
+  how: "overloaded",
   verb: "not served",
   count: "crowdedOutCount",
 };

@@ -26,7 +26,7 @@ test("Of three faults, only the two that are each enough are the cause, and need
     "Cause: the failing partner bank and the failing partner card. Each of them does this harm by itself. Without them, all requests would have been answered.",
   );
   expect(all).toContain("No sufficient fix was found. Consider a standby for bank and card (not simulated).");
-  expect(all).toContainEqual(matching(/^Not a cause: without the slow partner sms, /));
+  expect(all).toContainEqual(matching(/^Not a cause: the slow partner sms\. Without that, just as many /));
 });
 
 test("Two faults that each miss a latency goal are found, although no request is lost.", async () => {

@@ -51,9 +51,12 @@ faults: [{kind: grayPartner, partner: carrier, failures: 3%, at: 1min, for: 1min
 }, 120_000);
 
 test("A backlog that keeps growing gets a cause and a fix, even without a goal.", async () => {
-  const all = await sentencesOf(`traffic: {upload: ${steady(8, 1)}}
+  const all = await sentencesOf(
+    `traffic: {upload: ${steady(8, 1)}}
 requests: {upload: {does: [logic: 5ms, publish: scans]}}
-queues: {scans: {consumers: 4, serviceTime: 700ms}}`);
+queues: {scans: {consumers: 4, serviceTime: 700ms}}`,
+    "to: 60s",
+  );
   expect(all).toContainEqual(matching(/^Cause: too few consumers of scans\./));
   expect(all).toContainEqual(matching(/^What would help: \d+ consumers of scans instead of 4\./));
 }, 120_000);
@@ -71,3 +74,15 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(all).toContainEqual(matching(/ calls a second at spare instead of 25.+ meets the goal “up”/));
 }, 180_000);
+
+test("Consumers share a hot partition, if its messages need no order.", async () => {
+  const all = await sentencesOf(`traffic: {event: ${steady(80, 1)}}
+requests: {event: {does: [logic: 1ms, publish: events]}}
+queues: {events: {consumers: {all: 6}, partitions: 6, readBy: owner, largest: 40%, serviceTime: 45ms}}
+budgets: [{id: lag, figure: queueAge, queue: events, max: 10s}]`);
+  expect(all).toContainEqual(
+    matching(
+      /^What would help: letting any free consumer of events .+ in any order\. .+ meets the goal “lag”/,
+    ),
+  );
+}, 120_000);

@@ -210,7 +210,7 @@ budgets: [{id: up, figure: availability, min: 99%}]
 `);
   expect(all).toContainEqual(
     matching(
-      /^What would help: a time-out of 3\.9 s instead of 2 s for calls from shop to tax\. This works only if tax gets no slower /,
+      /^What would help: a time-out of 3\.9 s instead of 2 s for calls from shop to tax, provided that tax gets no slower /,
     ),
   );
 });

@@ -265,7 +265,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
         ? msg`requests wait in line for its busiest rows`
         : metric === load.metric
           ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} in use` : `${what} ${used}`}`}${growth(result, load, window)}`
-          : msg`${withText(mostRejected, atMost)} of ${shards === undefined ? "them" : "the calls there"}${growth(result, load, window)}`;
+          : msg`${withText(mostRejected, atMost)} of ${metric === "crowdedOutShare" ? "the calls to it fail" : shards === undefined ? "them" : "the calls there"}${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"

@@ -149,11 +149,11 @@ const OUTCOMES: readonly Form<Compared>[] = [
       ),
   ],
   [
-    "as many requests would have been answered",
+    "just as many requests would have been answered",
     ({ own, changed }) => answeredOf(own) === answeredOf(changed) || `${answeredOf(changed)} are answered`,
   ],
   [
-    "as many requests would have gone unanswered",
+    "just as many requests would have gone unanswered",
     ({ own, changed }) => lostOf(own) === lostOf(changed) || `${lostOf(changed)} are lost`,
   ],
   [
@@ -299,7 +299,7 @@ export async function isConfirmed(compared: Compared): Promise<Verdict> {
 /** Sentences of a cause or a remedy. */
 export const COMPARISONS: readonly Form<Compared>[] = [
   ["Each of them does this harm by itself", isEachEnough],
-  ["(?:Possible c|C)ause: (.+)", namesFaults],
+  ["(?:Possible c|C|(?:Hardly|Not) a c)ause(?: of the unanswered requests)?: (.+)", namesFaults],
   [
     "(?:Second cause|Another cause|Other causes): (.+)",
     (compared, what) => {
@@ -313,15 +313,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "Chance decides(?: another goal, too)?: with this change, (\\d+) of (\\d+) runs missed the goals? (.+)",
-    async ({ own, set, simulate }, runs, of, list) => {
+    "(?:Chance decides(?: another goal, too)?: w|W)ith this change, (\\d+) of (\\d+) runs (missed|gave no verdict on|missed, or gave no verdict on,) the goals? (.+)",
+    async ({ own, set, simulate }, runs, of, how, list) => {
       const missed: boolean[] = [];
       for (let n = 1; n <= Number(of); n++) {
         const { goals = [] } = await simulate(
           set,
           n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k },
         );
-        const isMissed = (goal: Goal) => goal.isKept === false || (goal.value !== null && !isWithin(goal));
+        const isMissed = (goal: Goal) =>
+          goal.isKept === false || (goal.value !== null && !isWithin(goal))
+            ? how.includes("missed")
+            : goal.unsettled !== undefined && how.includes("no verdict");
         missed.push(goals.some((goal) => isMissed(goal) && list.includes(`“${goal.id}”`)));
       }
       const { length } = missed.filter(Boolean);
@@ -476,7 +479,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
-    String.raw`(?:With|Without|(?:(?:Hardly|Not) a cause(?: of the unanswered requests)?:|Even) without) .+?, ((?:all|no|as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
+    String.raw`(?:With|Without|Even without) .+?, ((?:all|no|just as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
     (compared, outcome) => checked(OUTCOMES, compared, outcome),
   ],
   [

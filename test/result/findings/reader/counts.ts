@@ -446,7 +446,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`At the end, (\S+) was (?:nearly )?saturated, so a longer run may (?:miss goals|fare worse)`,
+    String.raw`At the end, (\S+) was (?:(?:nearly )?saturated|(?:close to|at) its admission limit), so a longer run may (?:miss goals|fare worse)`,
     (own, part) => {
       const shares = ["services", "items"].flatMap((family) => lastValues(own, family, part, /tilisation$/));
       return shares.some((share) => share > 0.95) || `${shares}`;
@@ -551,7 +551,7 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
   [
-    String.raw`No (?:cause|fix)(?: for the unanswered requests)? was found(?: in \d+ runs? with changes| for the (?:(?:other )?unanswered requests|slow answers|late(?: or missing)? messages))?`,
+    String.raw`No (?:cause|fix)(?: for the unanswered requests)? was found(?: in \d+ runs with changes|, but only one change was tried| for the (?:(?:other )?unanswered requests|slow answers|late(?: or missing)? messages))?`,
     () => true,
   ],
   [

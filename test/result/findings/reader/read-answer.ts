@@ -75,7 +75,7 @@ function verdictOnFinding(
   if (kind === "recovery") return isRecovery(asked, text, set);
   if (kind === "messages") return losesMessages(asked, text, set ?? []);
   if (kind === "inTime") return isInTime(asked, text, before);
-  if (set === undefined && kind !== "standby" && kind !== "otherSeeds")
+  if (set === undefined && !["standby", "otherSeeds", "unanswered", "late", "twice"].includes(kind))
     return checked(FORMS, asked, text.replace(/\.$/, ""));
   return isClaimOfRun(asked, text, set ?? []);
 }
@@ -343,7 +343,7 @@ const FORMS: readonly Form<Asked>[] = [
   ],
   // These sentences say what was tried or left out, and promise nothing.
   [
-    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+ met only narrowly|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|(?:Without the cause, c|C)hance may decide .+|Even with(?:out)? .+, other runs may miss .+|There is no verdict on .+: in some runs, .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No change that was tried lets the system recover|In the file, .+|With .+, there is no need for .+|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+",
+    "Tried: .+|The runs disagree on .+|However short the fault is, .+|Keep .+: other values may do harm|.+ met only narrowly|Each setting was varied alone.+|The run has too few requests .+|Only the first fault was varied.+|A warning from .+|Near this limit, some runs fare far worse .+|Left out.+|(?:Without the cause, c|C)hance may decide .+|Even with(?:out)? .+, other runs may miss .+|There is no verdict on .+: in some runs, .+|Not varied: .+|A scaling rule may undo .+|Recovery was tried .+|Only a few requests decide .+|There are too few requests .+|The scenario has no .+|Faults were tried one at a time.+|No change that was tried lets the system recover|In the file, .+|With .+, there is no need for .+|No (?:cause|fix) was found.*|“.+” judges the whole run .+|Halved or doubled, .+|.+ would meet the same goals|Do not combine .+|At the time of .+|When .+",
     () => true,
   ],
 ];

@@ -1,0 +1,82 @@
+import { expect, test } from "vitest";
+import { matching, resultOf } from "../result/findings/claims-of.ts";
+import { answerTo, steady } from "./some-minutes.ts";
+
+test("A fix of a busy service is not said to meet a goal that several seeds miss narrowly.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {retries: 0}
+traffic: {contact: ${steady(70, 4)}}
+requests: {contact: {does: [call: crm]}}
+services:
+  crm: {servers: 4, threads: 20, cores: 1, does: [logic: {exponential: 40ms}], start: {takes: 20s, slower: 3, for: 30s}}
+faults: [{kind: restartServers, service: crm, maxSurge: 0, maxUnavailable: 2, at: 1min}]
+budgets: [{id: snappy, figure: latency, step: contact, quantile: p95, max: 800ms}]`,
+    4,
+  );
+  const update = all.find((text) => text.startsWith("What would help: a rolling update"));
+  expect(update).toMatch(/ with this change, \d+ of 20 runs missed the goal “snappy”| probably meets /);
+}, 240_000);
+
+test("Runs of a fix that are within the limit, but have no verdict, are not said to miss the goal.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic: {order: ${steady(6, 4)}}
+requests: {order: {does: [call: api]}}
+services: {api: {threads: 30, does: [logic: 20ms, call: psp], calls: {psp: {timeout: 3s}}}}
+partners: {psp: {serviceTime: 400ms}}
+faults: [{kind: grayPartner, partner: psp, failures: 30%, at: 2min, for: 40s}]
+budgets: [{id: orders, figure: availability, min: 99.5%}]`,
+    4,
+  );
+  expect(all).toContainEqual(
+    matching(/ With this change, \d+ of 20 runs gave no verdict on the goal “orders”/),
+  );
+}, 240_000);
+
+test("Beside a waiting room, a higher rate limit of the partner is advised.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic:
+  submit:
+    background: [{from: 0s, to: 4min, rate: 3/s}]
+    rounds: [{name: rush, at: 1min, frames: [{after: 0s, rate: 20/s}, {after: 70s, rate: 20/s}]}]
+requests: {submit: {does: [call: portal]}}
+services: {portal: {threads: 80, does: [logic: 4ms, call: eid]}}
+partners: {eid: {serviceTime: 250ms, limit: 15/s, whenFull: refuse}}
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    4,
+  );
+  expect(all).toContainEqual(matching(/^What would help: a waiting room /));
+  expect(all).toContainEqual(
+    matching(/^What would help: .*the rate limit of eid, provided that eid agrees\./),
+  );
+}, 240_000);
+
+test("An answer states a harm that no goal covers before its cause.", async () => {
+  const all = await answerTo(
+    "why",
+    `traffic: {upload: ${steady(8, 1)}}
+requests: {upload: {does: [logic: 5ms, publish: scans]}}
+queues: {scans: {consumers: 4, serviceTime: 700ms}}`,
+    1,
+  );
+  const cause = all.findIndex((text) => text.startsWith("Cause: too few consumers"));
+  expect(all[cause - 1]).toMatch(/^\d+ of \d+ messages in the queue scans were not handled within 5 s\./);
+}, 120_000);
+
+test.each([
+  ["for: 20s", 20_000],
+  ["", null],
+])(
+  "The incident of a failing partner (%s) has the time until its last unanswered request.",
+  async (lasts, afterMs) => {
+    const { incidents } = await resultOf(`client: {retries: 0}
+traffic: {pay: ${steady(20, 1)}}
+requests: {pay: {does: [call: bank]}}
+partners: {bank: {serviceTime: 10ms}}
+faults: [{kind: grayPartner, partner: bank, failures: 100%, at: 10s, ${lasts}}]`);
+    expect(incidents[0].recoveredAfterMs).toEqual(afterMs && expect.closeTo(afterMs, -3.5));
+  },
+  120_000,
+);
