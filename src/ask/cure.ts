@@ -130,7 +130,8 @@ export function remedyOf(
 ): AnswerFinding[] {
   const found = findingsOn("help", { ...result, cures: [cure] });
   const all = (cure.goals.length === 0 ? [] : others).map(
-    (way) => `about ${moreText(way)}${minimumText(result, way)}`,
+    (way) =>
+      `about ${moreText(way)}${minimumText(result, way)}${way.condition === undefined ? "" : ` (if ${way.condition})`}`,
   );
   return found.length === 0 ? [] : [...found, { kind: "alike", all }];
 }

@@ -170,12 +170,16 @@ export function missedByChanceIn(
   const missing = range(all.replications.length).filter((run) =>
     [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => missedGoals.includes(id)),
   );
-  const open = missing.filter((run) => !missedGoals.some((id) => all.isBeyondIn(run, id))).length;
+  const open = missing.filter((run) => !missedGoals.some((id) => all.isBeyondIn(run, id)));
+  const { budgets = [] } = all.replications[open[0] ?? -1] ?? {};
+  const why = budgets.flatMap(
+    (figure) => (missedGoals.includes(figure.id) && unsettledIn([figure])?.why) || [],
+  )[0];
   return (
     unlucky[0] && {
       goals: missedGoals,
       runs: missing.length,
-      ...(open > 0 && { open }),
+      ...(why !== undefined && { open: { runs: open.length, why } }),
       of: all.replications.length,
       seed: unlucky[0].seed,
     }

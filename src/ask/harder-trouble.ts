@@ -1,3 +1,4 @@
+import { durationText } from "../result/number-text.ts";
 import { isActiveFault } from "../scenario/names.ts";
 import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
@@ -50,7 +51,7 @@ export function slowdowns(scenario: Scenario, changed: AnyScenario): { when: str
     const part =
       scenario.partners?.[to] === undefined ? `grayService, service: ${to}` : `grayPartner, partner: ${to}`;
     return {
-      when: `${to} gets four times as slow`,
+      when: `${to} gets four times as slow${first.for === undefined ? "" : ` for ${durationText(first.for)}`}`,
       sets: [
         ...withoutFaults(scenario, [first]),
         `faults.${place}={kind: ${part}, name: ${name}, slower: 4, ${time}}`,

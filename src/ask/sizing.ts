@@ -83,6 +83,8 @@ export interface ResizeFix {
   readonly levers: readonly Lever[];
   readonly goals: readonly string[];
   readonly factor: number;
+  /** For an equivalent of another size: what must be true for it. */
+  readonly condition?: string | undefined;
 }
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */

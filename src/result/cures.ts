@@ -18,8 +18,8 @@ const more = z.strictObject({
 export const missedByChanceSchema = z.strictObject({
   goals: z.array(z.string()),
   runs: z.number(),
-  /** How many of these runs are within the limits, but have no verdict. */
-  open: z.number().optional(),
+  /** How many of these runs are within the limits, but have no verdict, and the reason of the first one. */
+  open: z.strictObject({ runs: z.number(), why: z.string() }).optional(),
   of: z.number(),
   seed: z.string(),
 });

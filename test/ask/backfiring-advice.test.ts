@@ -19,7 +19,7 @@ test("A time-out is as generous as the goals allow, and says that it backfires i
   const [first, second] = await answerTo("cure", slowShard);
   expect(first).toMatch(/^What would help: a load balancer .+ and probably meets “fast”\.$/);
   expect(second).toMatch(
-    /^What would help: a time-out of 360 ms .+ This change can backfire: if index gets four times as slow, [\d,]+ requests go unanswered with it, and none without it\.$/,
+    /^What would help: a time-out of 360 ms .+ This change can backfire: if index gets four times as slow for [^,]+, [\d,]+ requests go unanswered with it, and none without it\.$/,
   );
 }, 120_000);
 

@@ -59,9 +59,7 @@ faults: [{kind: grayPartner, partner: cards, delay: 3s, at: 10s, for: 20s}]
 budgets: [{id: fast, figure: latency, step: pay, max: 2s}]`),
       question,
     );
-    expect(lines).toContainEqual(
-      matching(/^The run has too few requests to show that any change meets the goal “fast”/),
-    );
+    expect(lines).toContainEqual(matching(/^A single run has too few requests to judge the goal “fast”/));
     expect(lines.join(" ")).not.toMatch(/No (cause|fix) was found|Even without/);
   },
 );

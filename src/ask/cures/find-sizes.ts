@@ -250,7 +250,7 @@ async function equivalentSizes(
     // The sentence about such a size has no room for a warning.
     if (confirmed === undefined || (confirmed.caveat ?? best.caveat) !== best.caveat) continue;
     if (advised.goals.every((goal) => list.isKept(confirmed, goal) && !confirmed.isClose(goal)))
-      found.push(way);
+      found.push({ ...way, condition: size.recordOf(way).condition });
   }
   return found;
 }

@@ -68,7 +68,7 @@ interface Listed {
 const LISTED = {
   /** Goals on which seeds disagree. */
   undecided: (all) =>
-    `Chance may decide ${goals(all)}: three runs are too few to tell. The command “check” tries more seeds.`,
+    `In the unchanged system, chance may decide ${goals(all)}: three runs are too few to tell. The command “check” tries more seeds.`,
   /** Goals on which seeds disagree, because waits keep growing in some runs. */
   growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
@@ -149,7 +149,7 @@ const LISTED = {
   firstOnly: ([off]) => `Only the first fault was varied. To ask about the next one, add --set ${off}.`,
   /** Goals that a run has enough requests to miss, but too few to meet. */
   unprovable: (all) =>
-    `The run has too few requests to show that any change meets ${goals(all)}. Make it longer.`,
+    `A single run has too few requests to judge ${goals(all)} after a change. Make the run longer, or judge a change with the command “check”.`,
   /** Settings with a range each. */
   eachAlone: () => "Each setting was varied alone. Two changes together may do harm.",
   /** What a question does not vary. */
@@ -170,7 +170,11 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 
 /** The findings of a run on a question. */
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
-  findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
+  findingsOf(result, [question]).map((finding) => ({
+    ...{ kind: "ofRun", result },
+    // An answer has a line for every cause.
+    finding: finding.kind === "cause" ? { ...finding, hasPartnerOwnLine: true } : finding,
+  }));
 
 /** The largest harm that a run has counted, as the first sentence of `hongbao run` tells it. */
 export const mainHarmOf = (result: Result): AnswerFinding[] =>

@@ -91,7 +91,7 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
     ...(partner === undefined || hasPartnerOwnLine
       ? []
       : [
-          msg`Leaving out ${partner} instead would also have prevented ${isPartnerWhole ? "" : "nearly all of "}the ${counted}.`,
+          msg`${isPartnerWhole ? "The" : "Nearly all of the"} ${counted} also needed a second cause: ${partner}.`,
         ]),
     ...(still.length === 0
       ? []
@@ -133,8 +133,9 @@ export function outcomeAndGoals(
   // Without any loss, nobody needs to hear that the only goals are met.
   // A count of answers does not decide a goal on latency or on messages, and of several changes, some may be needed only for that goal. Other causes may meet only some of the goals.
   const hasOtherGoal =
-    missed.some(({ unit }) => unit !== "share") &&
-    (measure === "unanswered" || comparison.set.length > 1 || missed.length > 1);
+    missed.some(({ figure }) => figure === "utilisation") ||
+    (missed.some(({ unit }) => unit !== "share") &&
+      (measure === "unanswered" || comparison.set.length > 1 || missed.length > 1));
   // Beside another cause that is said to meet the goals, silence would read as a miss.
   const hasRival = result.reruns?.some(
     (other) =>

@@ -135,11 +135,11 @@ function repeatsText(result: Result): Sentence | undefined {
 }
 
 /** Many unanswered requests of a core kind that no goal on availability covers. */
-function unjudgedLossesText(result: Result): Sentence | undefined {
+export function unjudgedLosses(result: Result) {
   const judged = scenarioList(result, "budgets")
     .filter(({ figure, severity }) => figure === "availability" && severity !== "off")
     .flatMap((budget) => stepsOfBudget(result, budget));
-  const found = (hasPackets(result) ? [] : coreStepsOf(result))
+  return (hasPackets(result) ? [] : coreStepsOf(result))
     .map((step) => ({
       step,
       count: unansweredRequests(result, step),
@@ -150,6 +150,10 @@ function unjudgedLossesText(result: Result): Sentence | undefined {
         count.value > Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.many * of.value) &&
         !judged.includes(step),
     );
+}
+
+function unjudgedLossesText(result: Result): Sentence | undefined {
+  const found = unjudgedLosses(result);
   return (
     found &&
     msg`${partOf(result, found)} ${requestNoun(result, found.step)} went unanswered, and no goal on availability covers them`

@@ -20,10 +20,6 @@ export const missedInRunsText = (result: Result): Sentence =>
       : msg` With different random numbers, ${runs("runs")} of ${runs("of")} runs missed ${{ name: goalsText([id]) }}.`;
   });
 
-/** A run whose figure is within the limit has not missed the goal, even if it has no verdict. */
-const missedText = ({ runs, open = 0 }: NonNullable<Result["missedByChance"]>): string =>
-  open === 0 ? "missed" : open === runs ? "gave no verdict on" : "missed, or gave no verdict on,";
-
 export const doMostRunsMiss = (missed: Result["missedByChance"]): boolean =>
   missed !== undefined && 2 * missed.runs > missed.of;
 
@@ -57,8 +53,7 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
     // Some of these runs may have no verdict, so they did not all miss the goal.
     mostlyMissed &&
       msg`With this change, most of ${runs} runs still did not meet ${{ name: goalsText(mostly) }}.`,
-    missedByChance &&
-      msg`${missedByChance.open === missedByChance.runs ? "With" : `Chance decides${isSecond ? " another goal, too" : ""}: with`} this change, ${unluckyRunsText(result, "cures", at)} ${missedText(missedByChance)} ${{ name: goalsText(sometimes, undefined, "or") }}.`,
+    missedByChance && unluckyCureText(unluckyRunsText(result, "cures", at), missedByChance, isSecond),
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.
     alsoUnchanged && msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`,
   ];
@@ -70,4 +65,16 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
       " ",
     ),
   };
+}
+
+/** A run whose figure is within the limit has not missed the goal, even if it has no verdict. */
+function unluckyCureText(
+  some: Sentence,
+  { goals, runs, open }: NonNullable<Result["missedByChance"]>,
+  isSecond: boolean,
+): Sentence {
+  const which = { name: goalsText(goals, undefined, "or") };
+  if (open?.runs === runs)
+    return msg`With this change, ${some} gave no verdict on ${which}. In the first of them, ${{ name: open.why }}.`;
+  return msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${some} missed ${which}${open === undefined ? "" : ", or gave no verdict"}.`;
 }

@@ -317,8 +317,12 @@ function goals(result: Result, finding: FindingOf<"goals">): Sentence {
   const { missed, undecided, areClaims, of, busiest, peak, partly, stall, whyOpen } = finding;
   const noun = areClaims ? "expectation" : "goal";
   const some = missed.length > 0 ? missed : undecided;
+  const warning = (word: string) => (partly === undefined ? [] : msg` ${word} ${partly}.`);
+  const { metBesideOutage: met } = finding;
+  if (met !== undefined)
+    return msg`${{ name: capitalised(goalsText(met.goals)) }} ${met.goals.length === 1 ? "was" : "were"} met, but no goal on availability covers the unanswered ${requestNoun(result, met.step)}.${warning("Also,")}`;
   if (some.length === 0)
-    return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, with ${perSecond(peak)} ${kinds(result, busiest)} a second in the busiest ${withText(constant(WINDOW_MS), durationText)}.${partly === undefined ? [] : msg` But ${partly}.`}`;
+    return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, with ${perSecond(peak)} ${kinds(result, busiest)} a second in the busiest ${withText(constant(WINDOW_MS), durationText)}.${warning("But")}`;
   // After a goal's bare id, a reader would take the reason for a part of that id.
   const open = msg`${{ name: capitalised(goalsText(undecided)) }} ${undecided.length === 1 ? "is" : "are"} undecided${whyOpen === undefined ? [] : msg`: ${{ name: whyOpen }}`}.`;
   if (missed.length === 0 && whyOpen !== undefined && !areClaims) return open;

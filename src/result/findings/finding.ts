@@ -113,6 +113,8 @@ export type Finding = {
       readonly of: SourcedNumber;
       /** A kind of requests that would miss a met goal alone. */
       readonly partly?: Sentence;
+      /** Ids of all goals, if these are met, and none covers the outage of this step. */
+      readonly metBesideOutage?: { readonly goals: readonly string[]; readonly step: Step };
       /** The time without answers that missed a goal on recovery, although hardly any request failed. */
       readonly stall?: Sentence;
       /** The reason why goals are undecided, unless another finding gives the reason. */

@@ -31,7 +31,7 @@ import { hasPackets, stepsOf, stepsOfBudget } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
-import { caveatText } from "./caveat.ts";
+import { caveatText, unjudgedLosses } from "./caveat.ts";
 import { areManyRequests, NAMED_MAX, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { unanswered } from "./outage.ts";
@@ -201,6 +201,7 @@ function goals(result: Result): Finding[] {
     alone &&
       msg`${aloneText(result, alone)}. Judged alone, these requests would miss ${{ name: goalsText([alone.id]) }}`,
   );
+  const outage = named.length === 0 && !isGood && !hasClaims && unjudgedLosses(result);
   const isUnrecovered = goals.some(({ figure, isKept }) => figure === "recovery" && isKept === false);
   const stall =
     isUnrecovered && !areManyRequests(result, unansweredRequests(result)) && standstillText(result);
@@ -217,6 +218,7 @@ function goals(result: Result): Finding[] {
       byLosses,
       byLostMessages: goals.flatMap((goal) => (isMissedByLostMessages(result, goal) ? goal.id : [])),
       ...(partly && { partly }),
+      ...(outage && { metBesideOutage: { goals: idsOf(true), step: outage.step } }),
       ...(stall && { stall }),
     },
   ];

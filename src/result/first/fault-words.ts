@@ -84,7 +84,7 @@ export const faultId = (result: Result, incident: Incident): string =>
   ownFaultName(result, incident) || incident.kind;
 
 /** The scenario's entries for an incident: several if they hit the part at the same time. */
-const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRecord[] =>
+export const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRecord[] =>
   scenarioList(result, "faults").filter(
     (fault) => textMember(fault, "kind") === kind && fault.at === atMs && Object.values(fault).includes(part),
   );

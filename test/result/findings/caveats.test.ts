@@ -16,7 +16,7 @@ budgets: [{id: errors, figure: failed, max: 1%}]`),
     "cure",
   );
   expect(lines).toContainEqual(
-    matching(/no goal on availability covers them\. Also, at the end, web was saturated/),
+    matching(/no goal on availability covers them\. Also, at the end, web was at its admission limit/),
   );
 });
 

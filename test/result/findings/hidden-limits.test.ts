@@ -90,7 +90,7 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`,
     "to: 5min",
   );
   expect(all).toContainEqual(
-    matching(/^Cause: the CPU limit of pod\. .+ Leaving out the burst .+ instead would also have prevented /),
+    matching(/^Cause: the CPU limit of pod\. .+ also needed a second cause: the burst /),
   );
 }, 120_000);
 

@@ -41,7 +41,7 @@ faults:
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
   expect(all).toContainEqual(
     matching(
-      /^Cause: first failed\. .* Leaving out the failing partner second instead would also have prevented the losses\.$/,
+      /^Cause: first failed\. .* The losses also needed a second cause: the failing partner second\.$/,
     ),
   );
   expect(all).toContain("Cause: second failed. Without that, all pay requests would have been answered.");

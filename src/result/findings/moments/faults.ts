@@ -1,5 +1,5 @@
 import { groups } from "d3-array";
-import { inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
+import { faultsOf, inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
 import { approximateCountText, roundedCountText } from "../../first/people-text.ts";
 import { listText } from "../../listed.ts";
 import { REPORTED_MIN } from "../../loss-windows.ts";
@@ -155,6 +155,16 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
   ];
 }
 
+/** By default, the update of an only server starts a second one before it stops the first one. Not every platform does. */
+function hasSpareServer(result: Result, place: number): boolean {
+  const incident = result.incidents?.[place];
+  return (
+    incident?.text.startsWith("rolling update") === true &&
+    scenarioValue(result, "services", incident.part, "servers") === 1 &&
+    faultsOf(result, incident).every(({ maxUnavailable }) => maxUnavailable === undefined)
+  );
+}
+
 /** How the system reacted to a single incident. */
 function reactionTo(result: Result, place: number): Sentence[] {
   const {
@@ -181,6 +191,7 @@ function reactionTo(result: Result, place: number): Sentence[] {
   const after = (name: string) => sumAt(result, "incidents", place, name);
   return [
     ...fatesOf(result, part),
+    ...(hasSpareServer(result, place) ? [["a second server starts first"]] : []),
     ...(avoidedAfterMs !== null
       ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
       : foundAfterMs !== null && kind !== "restartServers"

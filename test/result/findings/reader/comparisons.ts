@@ -313,8 +313,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "(?:Chance decides(?: another goal, too)?: w|W)ith this change, (\\d+) of (\\d+) runs (missed|gave no verdict on|missed, or gave no verdict on,) the goals? (.+)",
-    async ({ own, set, simulate }, runs, of, how, list) => {
+    "(?:Chance decides(?: another goal, too)?: w|W)ith this change, (\\d+) of (\\d+) runs ((?:missed|gave no verdict on) the goals? .+)",
+    async ({ own, set, simulate }, runs, of, how) => {
       const missed: boolean[] = [];
       for (let n = 1; n <= Number(of); n++) {
         const { goals = [] } = await simulate(
@@ -325,11 +325,16 @@ export const COMPARISONS: readonly Form<Compared>[] = [
           goal.isKept === false || (goal.value !== null && !isWithin(goal))
             ? how.includes("missed")
             : goal.unsettled !== undefined && how.includes("no verdict");
-        missed.push(goals.some((goal) => isMissed(goal) && list.includes(`“${goal.id}”`)));
+        missed.push(goals.some((goal) => isMissed(goal) && how.includes(`“${goal.id}”`)));
       }
       const { length } = missed.filter(Boolean);
       return length === Number(runs) || `${length} runs miss it`;
     },
+  ],
+  // The sentence before it has counted these runs.
+  [
+    "In the first of them, .+|The file does not set `client\\.retries`, so retries were assumed",
+    ({ text }) => text.includes("gave no verdict on") || "no runs were named",
   ],
   [
     "With this change, most of (\\d+) runs still did not meet the goals? (.+)",
@@ -384,7 +389,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `(?:But|And) those ${COUNT} are all (.+), of which the unchanged system lost only ${COUNT}`,
+    `(?:But|And) those ${COUNT} are all (.+), while the unchanged system lost only ${COUNT} of that kind`,
     (compared, now, who, was) => {
       const count = countOf(compared.own, who, "");
       return count(compared.changed) > count(compared.own)
@@ -582,7 +587,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["The goal “(.+)” counts only the wait for a consumer", ({ changed }, id) => isMetByWaits(changed, id)],
   [
-    "Leaving out (.+) instead would also have prevented (?:nearly all of )?the (?:losses|(?:\\w+ )?(?:messages|answers))",
+    "(?:Nearly all of t|T)he (?:losses|(?:\\w+ )?(?:messages|answers|requests)) also needed a second cause: (.+)",
     async (compared, what) => {
       const { own, changed, simulate } = compared;
       const { set } =
@@ -671,9 +676,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
 export async function needsStandby(own: Json, list: string, simulate: Simulate): Promise<Verdict> {
   const { faults = [] } = own.scenario.resolved;
   for (const part of list === "every database" ? [] : idsIn(list).ids) {
-    const alone = await simulate(
-      faults.flatMap((fault, i) => (partsOf(own, fault).includes(part) ? [] : [`faults.${i}.off=true`])),
-    );
+    const hits = (fault: (typeof faults)[number]) =>
+      part === "the database" ? "set" in fault : partsOf(own, fault).includes(part);
+    const alone = await simulate(faults.flatMap((fault, i) => (hits(fault) ? [] : [`faults.${i}.off=true`])));
     if (lostOf(alone) === 0 && alone.goals?.every(isWithin)) return `the faults of ${part} do no harm`;
   }
   return true;

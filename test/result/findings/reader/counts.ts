@@ -381,6 +381,13 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, list) => areGoals(own, list, null),
   ],
   [
+    "The goals? (“.+”.*?) (?:was|were) met, but no goal on availability covers the unanswered (.+)",
+    (own, list, who) =>
+      lostOf(own, kindsIn(own, who)) > 0
+        ? areGoals(own, list.replace(/[“”]/g, ""), true)
+        : "all are answered",
+  ],
+  [
     "The goals? (“.+”.*?) (?:is|are) undecided(?:: .+)?",
     (own, list) => areGoals(own, list.replace(/[“”]/g, ""), null),
   ],

@@ -1,5 +1,5 @@
 import type { Compared } from "./comparisons.ts";
-import { isNear, type Json, lostOf, ofBooks, offeredOf, type Verdict } from "./figures.ts";
+import { isNear, type Json, lostOf, msIn, ofBooks, offeredOf, type Verdict } from "./figures.ts";
 
 /** More than chance explains, with a margin. */
 const isMore = (after: number, before: number, k: number): boolean =>
@@ -56,14 +56,14 @@ function troubleOf({ own, set }: Compared, when: string): string[] | undefined {
   const active = [...faults.entries()].filter(([, { off }]) => off !== true);
   const [[place, first] = []] = active;
   if (first === undefined || set.some((change) => change.startsWith("actions"))) return undefined;
-  const [, part] = /^(\S+) gets four times as slow$/.exec(when) ?? [];
+  const [, part, lasts] = /^(\S+) gets four times as slow(?: for (.+))?$/.exec(when) ?? [];
   if (part === undefined)
     return active.flatMap(([at, fault]) => [
       ...(typeof fault.for === "number" ? [`faults.${at}.for=${1.5 * fault.for}ms`] : []),
       ...(typeof fault.delay === "number" ? [`faults.${at}.delay=${2 * fault.delay}ms`] : []),
     ]);
   const target = part in partners ? `grayPartner, partner: ${part}` : `grayService, service: ${part}`;
-  const time = `at: ${first.at}ms${first.for ? `, for: ${first.for}ms` : ""}`;
+  const time = `at: ${first.at}ms${lasts ? `, for: ${msIn(lasts)}ms` : ""}`;
   return [
     ...active.slice(1).map(([at]) => `faults.${at}.off=true`),
     `faults.${place}={kind: ${target}, name: "${first.name ?? first.kind}", slower: 4, ${time}}`,

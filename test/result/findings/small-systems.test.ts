@@ -86,3 +86,46 @@ budgets: [{id: lag, figure: queueAge, queue: events, max: 10s}]`);
     ),
   );
 }, 120_000);
+
+test("A met goal beside an outage is named, and said not to cover the losses.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {track: ${steady(30, 1)}}
+requests: {track: {does: [read: 1]}}
+faults: [{kind: setDatabaseDown, name: outage, set: set-00, at: 10s, for: 20s}]
+budgets: [{id: back, figure: recovery, fault: outage, max: 30s}]`);
+  expect(all).toContain(
+    "The goal “back” was met, but no goal on availability covers the unanswered track requests.",
+  );
+}, 120_000);
+
+test.each([
+  ["", true],
+  [", maxSurge: 0, maxUnavailable: 1", false],
+])(
+  "The update of an only server%s says if a second server starts first.",
+  async (keys, hasSecond) => {
+    const all = await sentencesOf(`traffic: {search: ${steady(12, 1)}}
+requests: {search: {does: [call: app]}}
+services: {app: {servers: 1, threads: 16, start: {takes: 15s}, does: [logic: 3ms]}}
+faults: [{kind: restartServers, service: app, at: 10s${keys}}]`);
+    expect(all.find((text) => text.includes("app: rolling update"))?.includes("a second server")).toBe(
+      hasSecond,
+    );
+  },
+  120_000,
+);
+
+test("A cause that is told by slow answers names the missed goal on utilisation.", async () => {
+  const all = await answerTo(
+    "why",
+    `traffic: {view: ${steady(30)}}
+requests: {view: {does: [call: app]}}
+services: {app: {servers: 2, threads: 20, cores: 1, does: [logic: {exponential: 52ms}, read: 1]}}
+budgets:
+  - {id: cpu, figure: utilisation, of: services, max: 80%}
+  - {id: p95, figure: latency, step: view, quantile: p95, max: 800ms}`,
+  );
+  expect(all[0]).toMatch(
+    /^Cause: too few servers of app\. .+ would have taken over 800 ms\. .+ the goal “cpu”/,
+  );
+}, 120_000);
