@@ -248,7 +248,16 @@ export async function cure(
   const cures = await ranked(search);
   const { left } = list;
   // Without a complete search, something may still help.
-  if (hasNoFix && untried.length === 0) cures.push(...(await standbysFor(left)));
+  const isOutageLeft =
+    !isQuick &&
+    left.some((goal) => own.isOf("availability", goal)) &&
+    cures.every(({ cure }) => 2 * cure.unanswered > own.people("unanswered"));
+  if ((hasNoFix || isOutageLeft) && untried.length === 0)
+    cures.push(
+      ...(await standbysFor(left)).map((one) =>
+        hasNoFix ? one : { ...one, cure: { ...one.cure, missed: left } },
+      ),
+    );
   const isOpen = ({ goals }: ResizeFix) => untried.length > 0 && goals.some((goal) => left.includes(goal));
   return {
     own,

@@ -2,7 +2,11 @@ import { flatGroup } from "d3-array";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
+import { findingText } from "../result/findings/finding-text.ts";
+import { momentsOf } from "../result/findings/findings.ts";
+import { brokeFirst } from "../result/findings/moments/broke-first.ts";
 import { listText } from "../result/listed.ts";
+import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { isClearlyMore } from "../result/significance.ts";
 import { stepsOf } from "../result/steps.ts";
@@ -78,6 +82,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tone: "bad",
     findings: [
       ...ofRun,
+      { kind: "brokeFirst", all: isOnlyTraffic(ofRun) ? firstOverload(result) : [] },
       growingIn(result, own.goalsThatAre("missed")),
       {
         kind: "anyway",
@@ -106,6 +111,23 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
 
 const isProven = (one: AnswerFinding): boolean =>
   one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind);
+
+/** A burst as a cause does not say which part was too small for it. */
+function isOnlyTraffic(findings: readonly AnswerFinding[]): boolean {
+  const sets = findings.flatMap(
+    (one) => (one.kind === "ofRun" && isProven(one) && comparisonOf(one.finding)?.set) || [],
+  );
+  return sets.length > 0 && sets.every((set) => set.startsWith("traffic."));
+}
+
+/** The words of the moment at which the first part was overloaded; none if only symptoms are known. */
+function firstOverload(result: Result): string[] {
+  const first = brokeFirst(
+    result,
+    momentsOf(result).filter(({ role, part }) => role === "broke" && part !== undefined),
+  );
+  return first === undefined ? [] : [plainText(findingText(result, first))];
+}
 
 /** Whether a change ends most losses of some kind of requests, which may be too rare to count among all losses. */
 const sparesOneKind = (result: Result, before: TrialOutcome, after: TrialOutcome): boolean =>

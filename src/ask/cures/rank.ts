@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
 import { isWithin } from "../../result/findings/causes/tried.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
@@ -70,7 +70,13 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     }
   const fitsOnlyThis = ({ cure }: Found) =>
     Number(cure.fitsOnlyThis === true || cure.backfires !== undefined);
-  return cures.sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
+  // A safety margin may turn one size into another one of the list.
+  const distinct = groups(cures, ({ cure }) => cure.set.toSorted().join()).flatMap(([, same]) =>
+    same.slice(0, 1),
+  );
+  return distinct.sort(
+    (a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b),
+  );
 }
 
 /** Whether a cure changes the same keys as another one, and meets no further goal. */

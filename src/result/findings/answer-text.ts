@@ -110,6 +110,8 @@ const LISTED = {
   mayMissAnyway: (all, change) => `Even ${change}, other runs may miss ${goals(all)}.`,
   /** Goals that have no proven cause, but are met with some seeds without a suspect. */
   metInSome: (all, change = "") => `${capitalised(change)}, some runs would have met ${goals(all)}.`,
+  /** The moment at which a burst overloaded the first part. */
+  brokeFirst: ([moment]) => `From the timeline of the run: ${moment}.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */

@@ -91,7 +91,7 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
     ...(partner === undefined || hasPartnerOwnLine
       ? []
       : [
-          msg`${isPartnerWhole ? "The" : "Nearly all of the"} ${counted} also needed a second cause: ${partner}.`,
+          msg`${isPartnerWhole ? "The" : "Nearly all of the"} ${counted} also needed a second cause: ${partner}.${finding.isPartnerOfLosses ? " But leaving out only that would not have met every goal." : ""}`,
         ]),
     ...(still.length === 0
       ? []

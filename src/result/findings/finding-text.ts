@@ -150,7 +150,11 @@ export function findingText(result: Result, finding: Finding): Sentence {
       return joined([msg`${finding.at} ${finding.text}`, finding.detail].filter(({ length }) => length > 0));
     case "standby": {
       const part = { name: partLabel(result, finding.part) };
-      return msg`No sufficient fix was found. Consider a standby for ${part} (not simulated).`;
+      const none =
+        finding.missed.length === 0
+          ? "No sufficient fix was found"
+          : `No fix was found for ${goalsText(finding.missed)}`;
+      return msg`${{ name: none }}. Consider a standby for ${part} (not simulated).`;
     }
   }
 }

@@ -200,6 +200,8 @@ export type Finding = {
       readonly partner?: Sentence | undefined;
       /** Whether the partner comes earlier in the list, or has more to say. Otherwise, the sentences of this cause name it. */
       readonly hasPartnerOwnLine?: boolean;
+      /** Whether a goal that depends on this cause is missed without the partner, too. */
+      readonly isPartnerOfLosses?: boolean;
       /** Whether no harm at all is left without the partner. */
       readonly isPartnerWhole?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
@@ -342,6 +344,8 @@ export type Finding = {
       /** Parts that failed as a whole, which no setting replaces. */
       readonly kind: "standby";
       readonly part: string;
+      /** The goals without a fix, if other goals have one. */
+      readonly missed: readonly string[];
     }
   | {
       /** An event in the course of the run, or a window in which a part was saturated. It names no cause. */

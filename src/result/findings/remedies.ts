@@ -66,7 +66,8 @@ function found(result: Result): Finding[] {
     const { what, more, condition, standby, cost, fitsOnlyThis = false, set } = cure;
     const goals = [...new Set([cure.goals, cure.closeGoals ?? [], cure.unconfirmedGoals ?? []].flat())];
     const weight = (result.cures?.length ?? 0) - at;
-    if (standby !== undefined) return [{ question: "help", kind: "standby", part: standby, weight }];
+    if (standby !== undefined)
+      return [{ question: "help", kind: "standby", part: standby, missed: cure.missed ?? [], weight }];
     const changed = compareCure(result, at);
     // Several seeds may miss a goal that this run meets. The default goal has no name that readers know.
     const stateOf = (id: string) => result.goals?.find((goal) => goal.id === id)?.isKept;

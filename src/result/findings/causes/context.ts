@@ -75,12 +75,16 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
       ...(partner && {
         partner: partner.what,
         hasPartnerOwnLine: hasOwnLine(partner),
+        isPartnerOfLosses: cause.goals.some((goal) => missedWithout(result, partner).includes(goal)),
         isPartnerWhole: partner.without.after.value === 0,
       }),
       ...(overMs && { overMs }),
     };
   });
 }
+
+const missedWithout = ({ reruns = [] }: Result, { without }: FindingOf<"cause">): readonly string[] =>
+  reruns.find(({ set }) => set.join() === without.set.join())?.missed ?? [];
 
 /** The goals that a cause clearly meets and its two parts do not, if each part saves as much. A reader would take it for a third cause. */
 function goalsAddedBy(both: FindingOf<"cause">, causes: readonly FindingOf<"cause">[]): string[] {

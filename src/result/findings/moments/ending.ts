@@ -189,6 +189,9 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
   const came = msg`${withText(late, approximateCountText)} came late`;
-  const when = right.value > result.clock.toMs ? "With the traffic over, no" : "No";
-  return moment(result, right, "end", msg`${when} message in the queue ${name} is late any more`, came);
+  const text =
+    right.value > result.clock.toMs
+      ? msg`The queue ${name} catches up only after the traffic has ended`
+      : msg`No message in the queue ${name} is late any more`;
+  return moment(result, right, "end", text, came);
 }

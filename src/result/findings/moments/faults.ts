@@ -68,7 +68,7 @@ export function faults(result: Result): Moment[] {
               ? msg`, until the run ends`
               : msg` for ${withText(minus(sumAt(result, "incidents", first.place, "untilMs"), at), durationText)}`;
     const name = mergedText(sameParts.map(({ first: { text } }) => text));
-    const what = msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name }}${lasts}`;
+    const what = msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name }}${lasts}${hasSpareServer(result, first) ? "; a second server starts first" : ""}`;
     return [moment(result, at, "fault", what, harm, parts.join(", "))];
   });
   // Older results have no incidents.
@@ -156,10 +156,9 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
 }
 
 /** By default, the update of an only server starts a second one before it stops the first one. Not every platform does. */
-function hasSpareServer(result: Result, place: number): boolean {
-  const incident = result.incidents?.[place];
+function hasSpareServer(result: Result, incident: Incident): boolean {
   return (
-    incident?.text.startsWith("rolling update") === true &&
+    incident.text.startsWith("rolling update") &&
     scenarioValue(result, "services", incident.part, "servers") === 1 &&
     faultsOf(result, incident).every(({ maxUnavailable }) => maxUnavailable === undefined)
   );
@@ -177,7 +176,7 @@ function reactionTo(result: Result, place: number): Sentence[] {
   } = result.incidents?.[place] ?? {};
   // Other requests may still fail then, so nothing says that harm was avoided.
   const isService = scenarioValue(result, "services", part) !== undefined;
-  const reaction = kind.endsWith("Line") ? "rerouted" : `${isService ? "servers " : ""}taken out of use`;
+  const reaction = kind.endsWith("Line") ? "rerouted" : "taken out of use";
   // A server that fails only some calls passes some health checks.
   const isTakenBack =
     kind === "grayService" &&
@@ -191,7 +190,6 @@ function reactionTo(result: Result, place: number): Sentence[] {
   const after = (name: string) => sumAt(result, "incidents", place, name);
   return [
     ...fatesOf(result, part),
-    ...(hasSpareServer(result, place) ? [["a second server starts first"]] : []),
     ...(avoidedAfterMs !== null
       ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
       : foundAfterMs !== null && kind !== "restartServers"

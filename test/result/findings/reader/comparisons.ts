@@ -587,6 +587,19 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   ["The goal “(.+)” counts only the wait for a consumer", ({ changed }, id) => isMetByWaits(changed, id)],
   [
+    "But leaving out only that would not have met every goal",
+    async ({ own, set, text, simulate }) => {
+      const partner = own.findings?.find(
+        (other) =>
+          other.text.startsWith("Cause: ") &&
+          other.text !== text &&
+          !other.set?.some((one) => set.includes(one)),
+      );
+      const { goals = [] } = await simulate(partner?.set ?? []);
+      return (partner !== undefined && !goals.every(isWithin)) || "it meets all goals";
+    },
+  ],
+  [
     "(?:Nearly all of t|T)he (?:losses|(?:\\w+ )?(?:messages|answers|requests)) also needed a second cause: (.+)",
     async (compared, what) => {
       const { own, changed, simulate } = compared;

@@ -73,11 +73,17 @@ function verdictOnFinding(
 ): Promise<Verdict> {
   if (kind === "limit") return isLimit(asked, text);
   if (kind === "recovery") return isRecovery(asked, text, set);
+  if (kind === "brokeFirst") return isMoment(asked, text.replace(/^From the timeline of the run: |\.$/g, ""));
   if (kind === "messages") return losesMessages(asked, text, set ?? []);
   if (kind === "inTime") return isInTime(asked, text, before);
   if (set === undefined && !["standby", "otherSeeds", "unanswered", "late", "twice"].includes(kind))
     return checked(FORMS, asked, text.replace(/\.$/, ""));
   return isClaimOfRun(asked, text, set ?? []);
+}
+
+async function isMoment({ own, simulate }: Asked, text: string): Promise<Verdict> {
+  const [wrong] = await falseClaims(own, simulate, [{ question: "when", text }]);
+  return wrong ?? true;
 }
 
 /** Causes and remedies have the words of `hongbao run`. */

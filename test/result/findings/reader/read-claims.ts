@@ -39,7 +39,9 @@ async function verdictsOn(
   if (/^(?:Chance decides|More runs give a verdict|This run was lucky)/.test(text))
     return [await isMissedByChance(own, text, simulate)];
   const [, standby] =
-    /^No sufficient fix was found\. Consider a standby for (.+) \(not simulated\)\.$/.exec(text) ?? [];
+    /^No (?:sufficient fix was found|fix was found for the goals? .+)\. Consider a standby for (.+) \(not simulated\)\.$/.exec(
+      text,
+    ) ?? [];
   if (standby !== undefined) return [await needsStandby(own, standby, simulate)];
   if (
     !/^(?:(?:Cause|Second cause|Another cause|Other causes|Minor cause|Possible cause|(?:Hardly|Not) a cause(?: of the unanswered requests)?|What would help|A trade-off):|Even without|Leaving out (?:only|both)|Do not use) /.test(

@@ -80,3 +80,33 @@ faults: [{kind: grayPartner, partner: bank, failures: 100%, at: 10s, ${lasts}}]`
   },
   120_000,
 );
+
+test("A goal without a fix gets the advice of a standby, although another goal has a fix.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {retries: 0}
+traffic: {pick: ${steady(20)}}
+requests: {pick: {does: [write: 1, publish: sync]}}
+queues: {sync: {consumers: 1, serviceTime: 70ms}}
+faults: [{kind: setDatabaseDown, set: set-00, at: 1min, for: 20s}]
+budgets: [{id: up, figure: availability, min: 99%}, {id: soon, figure: queueAge, queue: sync, max: 20s}]`,
+  );
+  expect(all).toContainEqual(matching(/^What would help: .+ meets the goal “soon”/));
+  expect(all).toContain(
+    "No fix was found for the goal “up”. Consider a standby for the database (not simulated).",
+  );
+}, 240_000);
+
+test("A burst as the only cause comes with the part that it overloaded.", async () => {
+  const [cause, moment] = await answerTo(
+    "why",
+    `traffic:
+  login:
+    background: [{from: 0s, to: 3min, rate: 6/s}]
+    rounds: [{name: rush, at: 1min, frames: [{after: 0s, rate: 24/s}, {after: 60s, rate: 24/s}]}]
+requests: {login: {does: [call: idp]}}
+services: {idp: {servers: 2, threads: 50, cores: 2, does: [logic: 180ms]}}`,
+  );
+  expect(cause).toMatch(/^Cause: the burst /);
+  expect(moment).toMatch(/^From the timeline of the run: 10:01:\d\d idp is saturated/);
+}, 120_000);
