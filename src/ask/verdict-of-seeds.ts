@@ -45,7 +45,7 @@ const MOST = 0.75;
 function decidedBy(others: TrialOutcome, goal: Goal): Goal {
   const { between, ...rest } = goal;
   const of = 1 + others.replications.length;
-  const runs = 1 + others.replications.filter((_, run) => others.goalsMissedIn(run).includes(goal.id)).length;
+  const runs = 1 + others.replications.filter((_, run) => others.isBeyondIn(run, goal.id)).length;
   if (between === undefined || !isBeyond(goal) || runs < MOST * of) return goal;
   const text = goal.text.replace(TOO_CLOSE, `missed in ${runs} of ${of} runs`);
   return { ...rest, text, isKept: false, missedIn: { runs, of } };

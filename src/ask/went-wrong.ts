@@ -9,7 +9,10 @@ import type { Result } from "../result/result.ts";
 import { coreStepsOf, hasPackets } from "../result/steps.ts";
 import { unansweredRequests } from "../result/unanswered.ts";
 
-/** Whether a goal is missed, many requests of some kind went unanswered, some did and a longer run may fare worse, or messages are missing, repeated, or late behind consumers that are busy to the end. */
+/**
+ * Whether a goal is missed, many requests of some kind went unanswered, or some did and a longer run may fare worse. Messages count if they are
+ * missing or repeated, or late behind consumers that are busy to the end.
+ */
 export function wentWrong(own: Result): boolean {
   const { goals = [], totals, scale } = own;
   if (goals.some(({ isKept }) => isKept === false)) return true;

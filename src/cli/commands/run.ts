@@ -158,7 +158,10 @@ async function runArchitecture(
     };
     if ((await import("../../result/summary.ts")).isOpeningFinal(simulated)) await onVerdict(simulated);
     const [explained, unexplained] = await withWhy(scenario, stoppable, simulated, {
-      ...{ args, context, progress, onVerdict },
+      args,
+      context,
+      progress,
+      onVerdict,
     });
     await onVerdict(explained);
     progress?.note("writing the result and its report");
