@@ -319,7 +319,9 @@ async function triedBeside(
     const unsure = goals.filter((goal) => list.left.includes(goal));
     if (unsure.length > 0)
       return `${what} (met ${goalsText(unsure)} in a first run, but that was not confirmed)`;
-    return `${what} (${goals.length > 0 ? `helps only with ${goalsText(goals)}` : "reduces the harm"})`;
+    if (goals.length === 0) return `${what} (reduces the harm)`;
+    const isWeaker = cures.some(({ cure }) => cure.goals.length > goals.length);
+    return `${what} (${isWeaker ? "helps only" : "also helps"} with ${goalsText(goals)})`;
   });
 }
 

@@ -1,6 +1,7 @@
 import { flatGroup } from "d3-array";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { hasRetries } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { findingText } from "../result/findings/finding-text.ts";
 import { momentsOf } from "../result/findings/findings.ts";
@@ -12,9 +13,9 @@ import { isClearlyMore } from "../result/significance.ts";
 import { stepsOf } from "../result/steps.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
-import { SEEDS } from "./base-run.ts";
+import { SEEDS, SEEDS_AT_LIMIT } from "./base-run.ts";
 import { sameGroup } from "./causes.ts";
-import { undecidedIn } from "./doubts.ts";
+import { isQuickCollapse, undecidedIn } from "./doubts.ts";
 import { type Why, type Without, why } from "./find-causes.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Suspect } from "./suspects.ts";
@@ -26,10 +27,10 @@ import { wentWrong } from "./went-wrong.ts";
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const found = await why(trials, scenario);
   const { own, result, suspects, causes } = found;
-  const tries = [
+  const tries = await withSeedsOfCollapse(trials, found, [
     ...triesOf(found),
     ...(causes.length > 0 || wentWrong(result) ? await otherTriesOfRun(trials, scenario, found) : []),
-  ];
+  ]);
   const edge = undecidedIn(own);
   const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
@@ -145,6 +146,22 @@ export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetail
     outcome: run.outcome,
   })),
 ];
+
+/** A fault may only have set off a collapse that retries also bring about by themselves, with one seed in a few. */
+async function withSeedsOfCollapse(
+  trials: Trials,
+  { own, result }: Why,
+  tries: AnswerDetails["tries"],
+): Promise<AnswerDetails["tries"]> {
+  if (!trials.hasRunsToSpare || !hasRetries(result) || !(await isQuickCollapse(trials, own))) return tries;
+  const all = [];
+  for (const attempt of tries) {
+    const { sets, k } = attempt.outcome.trial;
+    const outcome = await trials.runIfAffordable({ sets, k, seeds: SEEDS_AT_LIMIT });
+    all.push(outcome === undefined ? attempt : { ...attempt, outcome });
+  }
+  return all;
+}
 
 /** The causes that only `hongbao run` finds with its one seed, now with several seeds. A longer search must not know less. */
 async function otherTriesOfRun(

@@ -110,3 +110,17 @@ services: {idp: {servers: 2, threads: 50, cores: 2, does: [logic: 180ms]}}`,
   expect(cause).toMatch(/^Cause: the burst /);
   expect(moment).toMatch(/^From the timeline of the run: 10:01:\d\d idp is saturated/);
 }, 120_000);
+
+test("The cause of a collapse says that retries bring the system down without it, too.", async () => {
+  const [first] = await answerTo(
+    "why",
+    `traffic: {quote: ${steady(15)}}
+requests: {quote: {does: [call: gateway]}}
+services:
+  gateway: {servers: 2, threads: 100, cores: 2, does: [logic: 3ms, call: pricing], calls: {pricing: {timeout: 2s, retries: 2}}}
+  pricing: {servers: 2, threads: 50, cores: 2, does: [logic: 20ms, call: rules], calls: {rules: {timeout: 600ms, retries: 2}}}
+  rules: {servers: 2, threads: 4, cores: 1, does: [logic: {exponential: 70ms}]}
+faults: [{kind: grayService, service: rules, slower: 3, at: 1min, for: 15s}]`,
+  );
+  expect(first).toMatch(/^Cause: rules was slow\. .+ But the system can also fail without it: /);
+}, 120_000);

@@ -18,6 +18,6 @@ export const shorterStops = (scenario: Scenario): SettingChange[] =>
     return {
       what: `starting the consumers of ${fault.queue} again after ${durationText(stopMs)} instead of ${durationText(fault.for)}`,
       sets: [`faults.${segmentOf(scenario, place)}.for=${duration.print(stopMs)}`],
-      condition: "their stop is noticed that soon",
+      condition: `somebody notices within ${durationText(stopMs)} that the consumers have stopped`,
     };
   });

@@ -217,7 +217,7 @@ function isAlikeWithout(result: Result, { places }: FaultGroup, { harm, count }:
 
 /** Follows "because of it", unless runs have shown that the fault alone is the cause. */
 function otherCausesText(cause: FindingOf<"cause">, findings: readonly Finding[] = []): string {
-  const { isEachEnough, isAmbiguous, faults, partner, without } = cause;
+  const { isEachEnough, isAmbiguous, faults, hasPartner, without } = cause;
   if (isEachEnough || isAmbiguous) return " or another fault";
   if (faults.length > 1) return " and another fault";
   // Counts that add up to more than the whole harm are of the same requests.
@@ -229,7 +229,7 @@ function otherCausesText(cause: FindingOf<"cause">, findings: readonly Finding[]
       savedWithout(other).value > savedWithout(cause).value &&
       (1 - SMALL) * savedWithout(cause).value > other.without.after.value,
   );
-  return partner === undefined && !isShared ? "" : " and another cause";
+  return hasPartner !== true && !isShared ? "" : " and another cause";
 }
 
 /** A share of a count that chance may explain. */

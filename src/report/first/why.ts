@@ -183,21 +183,16 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
         ? faults.filter(({ places }) => places.some((at) => finding.faults.includes(at)))
         : [];
     switch (finding.kind) {
-      case "cause": {
-        const hasRow = findings.some((other) => other.kind === "cause" && other.what === finding.partner);
+      case "cause":
         return {
           name: named(
             withoutText(finding),
             finding.without,
-            [
-              ...contextText(result, hasRow ? { ...finding, partner: undefined } : finding),
-              ...mootText(finding),
-            ],
+            [...contextText(result, finding), ...mootText(finding)],
             hit,
           ),
           ...{ comparison: finding.without, goals: finding.goals },
         };
-      }
       case "harmless":
         return {
           name: named(

@@ -172,11 +172,7 @@ const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 
 /** The findings of a run on a question. */
 export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
-  findingsOf(result, [question]).map((finding) => ({
-    ...{ kind: "ofRun", result },
-    // An answer has a line for every cause.
-    finding: finding.kind === "cause" ? { ...finding, hasPartnerOwnLine: true } : finding,
-  }));
+  findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
 
 /** The largest harm that a run has counted, as the first sentence of `hongbao run` tells it. */
 export const mainHarmOf = (result: Result): AnswerFinding[] =>

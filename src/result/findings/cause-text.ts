@@ -6,7 +6,6 @@ import { unansweredRequests } from "../unanswered.ts";
 import {
   alsoText,
   byLossesText,
-  COUNTED,
   doubtText,
   isOnlyTrigger,
   lateButMetText,
@@ -78,21 +77,15 @@ function partText(
 /** What else the runs show about a cause. */
 export function contextText(result: Result, finding: FindingOf<"cause">): Sentence[] {
   const { goals = [] } = result;
-  const { partner, hasPartnerOwnLine, isPartnerWhole, recoveredMs, missed, without } = finding;
+  const { recoveredMs, missed, without } = finding;
   const still = missed.filter((id) => goals.some((goal) => goal.id === id && goal.isKept === false));
   const newly = missed.filter((id) => !still.includes(id));
-  const counted = without.measure === "unanswered" ? "losses" : COUNTED[without.measure];
   const others = newly.length === 0 ? "" : `, and ${goalsText(newly)} too`;
   return [
     ...(recoveredMs === undefined
       ? []
       : [msg`The outage would then have ended by ${withTimeText(result, recoveredMs)}.`]),
     ...(without.doubt === undefined ? otherSeedText(finding) : []),
-    ...(partner === undefined || hasPartnerOwnLine
-      ? []
-      : [
-          msg`${isPartnerWhole ? "The" : "Nearly all of the"} ${counted} also needed a second cause: ${partner}.${finding.isPartnerOfLosses ? " But leaving out only that would not have met every goal." : ""}`,
-        ]),
     ...(still.length === 0
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),

@@ -196,14 +196,8 @@ export type Finding = {
       };
       /** Sizes that its run enlarges, too, as in `tooSmall`. `isMain`: they are a cause of their own, with most of the harm. */
       readonly shortage?: { readonly what: Sentence; readonly more: Sentence; readonly isMain?: boolean };
-      /** Another cause in the list, if nearly no harm is left without either of them. */
-      readonly partner?: Sentence | undefined;
-      /** Whether the partner comes earlier in the list, or has more to say. Otherwise, the sentences of this cause name it. */
-      readonly hasPartnerOwnLine?: boolean;
-      /** Whether a goal that depends on this cause is missed without the partner, too. */
-      readonly isPartnerOfLosses?: boolean;
-      /** Whether no harm at all is left without the partner. */
-      readonly isPartnerWhole?: boolean;
+      /** Whether the list has another cause without which nearly no harm is left either. */
+      readonly hasPartner?: boolean;
       /** The end of its faults, if the outage went on to the end of the run, long after them. */
       readonly overMs?: SourcedNumber;
       /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other harm is left. */

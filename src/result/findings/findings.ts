@@ -103,14 +103,7 @@ export function firstFindings(
     const next = others
       .filter((finding) => !isMinor(finding))
       .sort((a, b) => isLost(b) - isLost(a) || isPart(a) - isPart(b));
-    const all = [first, ...next];
-    // A cause is left out that one before it names as its partner.
-    const isNamed = (one: Finding | undefined, at: number) =>
-      one?.kind === "cause" &&
-      all
-        .slice(0, at)
-        .some((other) => other?.kind === "cause" && other.partner === one.what && !other.hasPartnerOwnLine);
-    const shown = all.filter((one, at) => !isNamed(one, at)).slice(0, FIRST_MAX[question]);
+    const shown = [first, ...next].slice(0, FIRST_MAX[question]);
     return some.filter(
       (finding) =>
         finding.kind === "goals" ||

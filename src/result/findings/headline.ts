@@ -322,8 +322,8 @@ function causesOf(result: Result, findings: readonly Finding[], happened: Findin
       (place) => result.incidents?.[place]?.atMs,
     ) ?? 0;
   const hasRush = main.some(
-    ({ what, partner, without }) =>
-      partner !== undefined &&
+    ({ what, hasPartner, without }) =>
+      hasPartner &&
       plainText(what).startsWith("the burst ") &&
       beganMs < (endOfRushes(result, without.set)?.value ?? Number.POSITIVE_INFINITY),
   );

@@ -162,7 +162,7 @@ export function conditionsText(
     ...(unsettled === undefined || onlyDelaysHarm(finding)
       ? []
       : [
-          msg`${undecided.some((id) => unsettled.startsWith(`“${id}”`)) ? "The reason:" : missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
+          msg`${missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
         ]),
     ...(caveat === undefined ? [] : [warningOfChange(result, caveat)]),
     ...(cost === undefined

@@ -116,7 +116,9 @@ function serversHit(
   result: Result,
   incident: Incident,
 ): { hit: number; of?: number; unit: "server" | "shard" } | undefined {
-  const faults = incident.kind === "grayService" ? faultsOf(result, incident) : [];
+  // The text of a loss has its number of servers, but not of shards.
+  const isOfShards = incident.text.startsWith("servers lost");
+  const faults = incident.kind === "grayService" || isOfShards ? faultsOf(result, incident) : [];
   const hasNumber = (key: string) =>
     faults.length > 0 && faults.every((fault) => typeof fault[key] === "number");
   if (!hasNumber("servers")) {

@@ -89,9 +89,8 @@ services: {pod: {servers: 3, threads: 8, cores: 500m, does: [logic: 30ms]}}
 budgets: [{id: up, figure: availability, min: 99.5%}]`,
     "to: 5min",
   );
-  expect(all).toContainEqual(
-    matching(/^Cause: the CPU limit of pod\. .+ also needed a second cause: the burst /),
-  );
+  expect(all).toContainEqual(matching(/^Cause: the CPU limit of pod\./));
+  expect(all).toContainEqual(matching(/^Cause: the burst /));
 }, 120_000);
 
 test("A fix that only just prevents a collapse is tried with many seeds.", async () => {

@@ -129,3 +129,11 @@ budgets:
     /^Cause: too few servers of app\. .+ would have taken over 800 ms\. .+ the goal “cpu”/,
   );
 }, 120_000);
+
+test("The timeline does not call a crashed primary a replica.", async () => {
+  const all = await sentencesOf(`traffic: {put: ${steady(10, 1)}}
+requests: {put: {does: [write: 1]}}
+sets: {count: 1, storage: {failover: {detection: 15s}}}
+faults: [{kind: crashReplica, set: set-00, replica: 0, at: 10s, for: 30s}]`);
+  expect(all).toContainEqual(matching(/^12:00:10 .+: the primary crashed for 30 s/));
+}, 120_000);

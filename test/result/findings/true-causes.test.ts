@@ -410,7 +410,7 @@ budgets:
   - {id: up, figure: availability, min: 99.5%}`,
     "to: 3min",
   );
-  expect(all).toContainEqual(matching(/ needed a second cause: the empty cache of each new server of web\./));
+  expect(all).toContainEqual(matching(/^Cause: the empty cache of each new server of web\./));
   expect(all).toContainEqual(matching(/^What would help: one shared cache .+ This meets the goal “up”/));
   expect(all).not.toContainEqual(matching(/^What would help: 2 cores/));
 });

@@ -39,11 +39,7 @@ faults:
   - {kind: grayPartner, partner: second, failures: 100%, at: 15s, for: 20s}
   - {kind: grayPartner, partner: pages, failures: 100%, at: 5s, for: 45s}
 budgets: [{id: paying, figure: availability, steps: [pay], min: 99%}]`);
-  expect(all).toContainEqual(
-    matching(
-      /^Cause: first failed\. .* The losses also needed a second cause: the failing partner second\.$/,
-    ),
-  );
+  expect(all).toContain("Cause: first failed. Without that, all pay requests would have been answered.");
   expect(all).toContain("Cause: second failed. Without that, all pay requests would have been answered.");
 });
 

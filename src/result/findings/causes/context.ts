@@ -24,14 +24,6 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
       : faults.includes(last)
         ? endOfFault(result, last)
         : undefined;
-  const overMsOf = (cause: FindingOf<"cause">) => {
-    const { measure, set } = cause.without;
-    // A limit that is part of the cause does its harm with or without a recovery.
-    const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
-    const end =
-      measure === "unanswered" && isTemporary && complete.includes(cause) ? endOf(cause) : undefined;
-    return end !== undefined && isOutlasted(result, sinceMs, end.value) ? end : undefined;
-  };
   return causes.map((cause) => {
     const whole = causes.find(
       (other) =>
@@ -56,35 +48,27 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
     if (!decisive.includes(cause)) return cause;
     const { measure, set, only = [] } = cause.without;
     // Of several changes, a reader could not tell which one needs the partner.
-    const partner = (cause.isList ? [] : decisive).find(
+    const hasPartner = (cause.isList ? [] : decisive).some(
       ({ without, isList }) =>
         !isList &&
         without.measure === measure &&
         (without.only ?? []).join() === only.join() &&
         !set.some((change) => without.set.includes(change)),
     );
-    const hasOwnLine = (other: FindingOf<"cause">) =>
-      decisive.indexOf(other) < decisive.indexOf(cause) ||
-      overMsOf(other) !== undefined ||
-      other.goals.some((goal) => !cause.goals.includes(goal));
-    const overMs = overMsOf(cause);
+    // A limit that is part of the cause does its harm with or without a recovery.
+    const isTemporary = set.every((change) => /^(faults|traffic)\./.test(change));
+    const end =
+      measure === "unanswered" && isTemporary && complete.includes(cause) ? endOf(cause) : undefined;
+    const overMs = end !== undefined && isOutlasted(result, sinceMs, end.value) && end;
     const afterMs = measure === "unanswered" && endBeforeOutage(result, cause.faults);
     return {
       ...cause,
       ...(afterMs && { afterMs }),
-      ...(partner && {
-        partner: partner.what,
-        hasPartnerOwnLine: hasOwnLine(partner),
-        isPartnerOfLosses: cause.goals.some((goal) => missedWithout(result, partner).includes(goal)),
-        isPartnerWhole: partner.without.after.value === 0,
-      }),
+      ...(hasPartner && { hasPartner }),
       ...(overMs && { overMs }),
     };
   });
 }
-
-const missedWithout = ({ reruns = [] }: Result, { without }: FindingOf<"cause">): readonly string[] =>
-  reruns.find(({ set }) => set.join() === without.set.join())?.missed ?? [];
 
 /** The goals that a cause clearly meets and its two parts do not, if each part saves as much. A reader would take it for a third cause. */
 function goalsAddedBy(both: FindingOf<"cause">, causes: readonly FindingOf<"cause">[]): string[] {

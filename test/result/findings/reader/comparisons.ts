@@ -567,7 +567,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
   [
-    "(?:However,|In the run with this change,|The reason:) (.+)",
+    "(?:However,|In the run with this change,) (.+)",
     async ({ changed, set, simulate }, why) => {
       const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
       // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.
@@ -586,38 +586,6 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   ["The goal “(.+)” counts only the wait for a consumer", ({ changed }, id) => isMetByWaits(changed, id)],
-  [
-    "But leaving out only that would not have met every goal",
-    async ({ own, set, text, simulate }) => {
-      const partner = own.findings?.find(
-        (other) =>
-          other.text.startsWith("Cause: ") &&
-          other.text !== text &&
-          !other.set?.some((one) => set.includes(one)),
-      );
-      const { goals = [] } = await simulate(partner?.set ?? []);
-      return (partner !== undefined && !goals.every(isWithin)) || "it meets all goals";
-    },
-  ],
-  [
-    "(?:Nearly all of t|T)he (?:losses|(?:\\w+ )?(?:messages|answers|requests)) also needed a second cause: (.+)",
-    async (compared, what) => {
-      const { own, changed, simulate } = compared;
-      const { set } =
-        own.findings?.find(
-          ({ text, set = [] }) =>
-            text.startsWith("Cause: ") &&
-            set.join() !== compared.set.join() &&
-            (set.some((change) => change.startsWith("faults."))
-              ? namesFaults({ ...compared, set }, what) === true
-              : text.includes(what)),
-        ) ?? {};
-      if (set === undefined) return "no run has left that out";
-      const count = measureIn(compared);
-      const left = [count(changed), count(await simulate(set))];
-      return left.every((harm) => harm <= 0.1 * count(own)) || `${left} are left`;
-    },
-  ],
   [
     "The time-out frees the threads of (\\S+) that wait for lost calls",
     ({ set }, from) =>
