@@ -15,9 +15,10 @@ test.each([
 ] as const)(
   "Lost messages that no goal limits get an answer to %s, after the warning about them.",
   async (question, words) => {
-    expect((await answerTo(question, losesMessages)).slice(0, 3)).toEqual([
+    expect((await answerTo(question, losesMessages)).slice(0, 4)).toEqual([
       "These runs miss no goal.",
       matching(/^A warning from the scenario’s own run: .+ lost or given up\.$/),
+      matching(/^[\d,]+ of [\d,]+ messages in the queue jobs were not handled within 5 s\./),
       matching(words),
     ]);
   },
