@@ -229,7 +229,7 @@ function otherCausesText(cause: FindingOf<"cause">, findings: readonly Finding[]
       savedWithout(other).value > savedWithout(cause).value &&
       (1 - SMALL) * savedWithout(cause).value > other.without.after.value,
   );
-  return hasPartner !== true && !isShared ? "" : " and another cause";
+  return hasPartner || isShared ? " and another cause" : "";
 }
 
 /** A share of a count that chance may explain. */

@@ -129,7 +129,7 @@ function stillMissingText(after: SourcedNumber, late: SourcedNumber): Sentence {
 /** "This meets the goal “up”." No sentence without a verdict. */
 export const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`This ${{ name: text }}.`]);
 
-export const COUNTED = {
+const COUNTED = {
   unanswered: "unanswered requests",
   answered: "answers",
   late: "late messages",
