@@ -51,6 +51,9 @@ const COARSER = 8;
 /** Harm that is left without all suspects points to another trouble from this share on. */
 const OTHER_TROUBLE = { unanswered: 1 / 3, late: 1 / 2 };
 
+/** Less traffic loses fewer requests to any fault. So a burst is a cause beside a fault only if at most this share of the harm is left without it. */
+const LEFT_WITHOUT_BURST = 0.05;
+
 /** Findings about a run with missed goals. */
 export interface Why {
   /** The unchanged run at the scale of the others, and its result. */
@@ -217,7 +220,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     return missed.some(isMissed) || (isLate && isMuchLeft("late"));
   }
 
-  /** Runs without a burst that leave no losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
+  /** Runs without a burst that leave hardly any losses, or without an operator's change or an amplifier that leave under half, although the faults stay. A fault alone would then be half of the cause. */
   async function withoutAmplifiers(scale: number): Promise<Without[]> {
     const harm = lossOf(own);
     if (!own.isShort || !harm || own.people(harm) < REPORTED_MIN * scale) return [];
@@ -232,7 +235,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       if (!isNew(suspect)) continue;
       const outcome = await trials.runIfAffordable({ sets: suspect.sets, k: scale, seeds: 1 });
       if (outcome === undefined) continue;
-      const left = isBurst(suspect) ? LOSS_SHARES.some : LOSS_SHARES.most;
+      const left = isBurst(suspect) ? LEFT_WITHOUT_BURST : LOSS_SHARES.most;
       const savesMessages = harm === "late" && outcome.totalOf("missing") < left * own.totalOf("missing");
       if (outcome.people(harm) > left * own.people(harm) && !savesMessages) continue;
       found.push({ suspects: [suspects.length], outcome });

@@ -29,7 +29,7 @@ function tunedText(range: Range): string {
   if (range.isSwitchedOff)
     return `${betterValueText(range)} (it then never opens in this run, as if there were none)`;
   const isRange = from !== undefined && to !== undefined && from.text !== to.text;
-  return `${betterValueText(range)}${isRange ? ` (the values that were tried from ${amountText(range)} meet the same goals)` : ""}`;
+  return `${betterValueText(range)}${isRange ? ` (${amountText(range)} also worked)` : ""}`;
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [

@@ -79,12 +79,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ? ({ kind: "metInSome", goal, tried } as const)
       : ({ kind: "unexplained", goal, tried: "" } as const);
   });
+  const growing = growingIn(result, own.goalsThatAre("missed"));
+  const isOnlyUndecided = result.goals?.every(({ isKept }) => isKept !== false);
   return {
     tone: "bad",
     findings: [
+      // "Would have been met" puzzles a reader who does not know yet that the goal counts as missed.
+      ...(isOnlyUndecided ? [growing] : []),
       ...ofRun,
-      { kind: "brokeFirst", all: isOnlyTraffic(ofRun) ? firstOverload(result) : [] },
-      growingIn(result, own.goalsThatAre("missed")),
+      ...(isOnlyTraffic(ofRun) ? firstOverload(result) : []),
+      ...(isOnlyUndecided ? [] : [growing]),
       {
         kind: "anyway",
         all: provable.filter((goal) => hasPartialCause(goal) && !close.includes(goal) && !isTold(goal)),
@@ -121,13 +125,15 @@ function isOnlyTraffic(findings: readonly AnswerFinding[]): boolean {
   return sets.length > 0 && sets.every((set) => set.startsWith("traffic."));
 }
 
-/** The words of the moment at which the first part was overloaded; none if only symptoms are known. */
-function firstOverload(result: Result): string[] {
+/** The moment at which the first part was overloaded; none if only symptoms are known. */
+function firstOverload(result: Result): AnswerFinding[] {
   const first = brokeFirst(
     result,
     momentsOf(result).filter(({ role, part }) => role === "broke" && part !== undefined),
   );
-  return first === undefined ? [] : [plainText(findingText(result, first))];
+  if (first === undefined) return [];
+  const words = plainText(findingText(result, first)).slice(first.at.text.length + 1);
+  return [{ kind: "brokeFirst", all: [words], tried: first.at.text }];
 }
 
 /** Whether a change ends most losses of some kind of requests, which may be too rare to count among all losses. */

@@ -123,7 +123,11 @@ const textProblem = (problem: Problem): TextProblem => ({
 function findingsIn(result: Result): Findings {
   const written = (finding: Finding): FindingText => ({
     ...{ question: finding.question, kind: finding.kind },
-    text: plainText(findingText(result, finding)),
+    // The page has no command line.
+    text: plainText(findingText(result, finding)).replace(
+      /--seed=(\S+)\.$/,
+      "“seed: $1” under “run” in the text.",
+    ),
     // A standby may be for several parts, or for all databases.
     ...(finding.kind === "standby" && result.incidents?.some(({ part }) => part === finding.part)
       ? { part: finding.part }

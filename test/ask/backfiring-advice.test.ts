@@ -19,7 +19,7 @@ test("A time-out is as generous as the goals allow, and says that it backfires i
   const [first, second] = await answerTo("cure", slowShard);
   expect(first).toMatch(/^What would help: a load balancer .+ and probably meets “fast”\.$/);
   expect(second).toMatch(
-    /^What would help: a time-out of 360 ms .+ This change can backfire: if index gets four times as slow for [^,]+, [\d,]+ requests go unanswered with it, and none without it\.$/,
+    /^What would help: .*a time-out of 360 ms .+ This change can backfire: if index gets four times as slow for [^,]+, [\d,]+ requests go unanswered with it, and none without it\.$/,
   );
 }, 120_000);
 
@@ -88,9 +88,7 @@ faults: [{kind: restartServers, service: app, maxSurge: 0, maxUnavailable: 2, at
 budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency, step: page, max: 1s}]`,
   );
   expect(all).toContainEqual(
-    matching(
-      /^What would help: a rolling update .+ with this change, \d of 20 runs missed the goal “fast”\.$/,
-    ),
+    matching(/^What would help: .*a rolling update .+ “fast”: with this change, \d of 20 runs missed it\.$/),
   );
   // More servers that meet no goal come after all fixes that meet one.
   expect(all.findLast((text) => text.startsWith("What would help"))).toMatch(/ still misses the goals /);
@@ -132,7 +130,7 @@ budgets:
     4,
   );
   expect(first).toMatch(
-    /^What would help: passive health checks .+, and \d+ servers of app .+ meets the goal “up”/,
+    /^What would help: two changes together\. First, passive health checks .+ Second, \d+ servers of app .+ meets the goal “up”/,
   );
   expect(second).toMatch(/ Only answered requests count for the goal “fast”\.$/);
 }, 120_000);

@@ -40,11 +40,11 @@ test("An answer without a slow service is advised with its condition, unless the
   const unknown = await advise(PAGE());
   expect(unknown.cures[0]).toMatchObject({
     goals: ["pages"],
-    condition: "web may answer without ads, or with an older answer",
+    condition: "web may answer without ads (or with older data)",
     set: ["services.web.calls.ads.timeout=1s", "services.web.calls.ads.whenFailed=goOn"],
   });
   expect(unknown.texts[0]).toMatch(
-    /^What would help: answering without ads when .*, provided that web may answer without ads, or with an older answer\. /,
+    /^What would help: answering without ads when .*, provided that web may answer without ads \(or with older data\)\. /,
   );
   const optional = await advise(PAGE(", calls: {ads: {optional: true}}"));
   expect(optional.cures[0]?.set).toEqual(unknown.cures[0]?.set);

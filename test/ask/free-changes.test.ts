@@ -227,7 +227,7 @@ test("A cure that makes more requests of one kind fail names this kind.", () => 
   const unansweredBy = { shake: 0, send: 5000 };
   const cure = { goals: ["fast"], set: ["a=1"], unanswered: 5000, unansweredBy, what: "less", more: [] };
   expect(textsOn("help", { ...result, cures: [cure] })).toEqual([
-    "What would help: less. Then 5,000 requests would have gone unanswered instead of 31,000. This meets the goal “fast”. But those 5,000 are all packets to send, while the unchanged system lost only 1,000 of that kind.",
+    "What would help: less. Then 5,000 requests would have gone unanswered instead of 31,000. This meets the goal “fast”. But the remaining losses are all packets to send, which fare worse: 5,000 unanswered instead of 1,000.",
   ]);
 });
 

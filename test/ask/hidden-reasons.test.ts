@@ -52,5 +52,5 @@ faults: [{kind: loseServers, service: web, servers: 2, at: 10s, for: 45s}]
 budgets: [{id: reads, figure: availability, min: 92%}]`),
     "cure",
   );
-  expect(headline).toMatch(/health checks .+, and 5 servers of web instead of 4\./);
+  expect(headline).toMatch(/health checks .+ Second, 5 servers of web instead of 4\./);
 });

@@ -70,7 +70,9 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`;
 test("Retries are a cause if the system collapses without its fault, and an unreliable fix says how often it fails.", async () => {
   const lines = await sentencesOf(storm(2), "to: 3min");
   expect(lines).toContainEqual(matching(/^Cause: the retries by gw and clients\. Without them, /));
-  expect(lines).toContainEqual(matching(/Chance decides: with this change, \d+ of \d+ runs missed/));
+  expect(lines).toContainEqual(
+    matching(/Chance decides the goal .+: with this change, \d+ of \d+ runs missed/),
+  );
 });
 
 test("A short outage is not averaged away among steady losses.", async () => {

@@ -36,7 +36,7 @@ queues: {logs: {consumers: {all: 4}, partitions: 4, readBy: owner, largest: 40%,
 budgets: [{id: soon, figure: lateRecords, of: logs, max: 1%}]`,
     "why",
   );
-  expect(lines[0]).toMatch(/^Cause: the hot partition of logs/);
+  expect(lines[1]).toMatch(/^Cause: the hot partition of logs/);
 });
 
 test("The only server of a region is not saturated while it restarts, and a rolling update is the fix.", async () => {

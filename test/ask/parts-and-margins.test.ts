@@ -213,7 +213,9 @@ test("A fix that many runs miss narrowly does not probably meet its goal, and a 
     "figure: availability, min: 97%",
   );
   expect(await sentencesOf(text, "to: 3min")).toContainEqual(
-    matching(/again after 5 s .+ Chance decides: with this change, \d+ of 20 runs missed the goal “carts”/),
+    matching(
+      /again after 5 s .+ Chance decides the goal “carts”: with this change, \d+ of 20 runs missed it/,
+    ),
   );
   expect((await answerTo("cure", text))[0]).toMatch(/again after 1 s .+ This meets the goal “carts”/);
 });
@@ -228,7 +230,9 @@ faults: [{kind: restartServers, service: app, maxSurge: 0, maxUnavailable: 2, dr
 budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency, step: api, max: 1s}]`,
   );
   expect(all).toContainEqual(
-    matching(/^What would help: a rolling update .+, and a load balancer .+ This meets the goals /),
+    matching(
+      /^What would help: two changes together\. First, a rolling update .+ Second, a load balancer .+ This meets the goals /,
+    ),
   );
 });
 
@@ -250,6 +254,8 @@ budgets:
   - {id: browse-ok, figure: availability, steps: [browse], min: 99.9%}
   - {id: pay-ok, figure: availability, steps: [pay], min: 99%}`,
   );
-  expect(all).not.toContainEqual(matching(/^What would help: admitting only /));
+  expect(all).not.toContainEqual(
+    matching(/^What would help: (?:\w+ changes together\. First, )?admitting only /),
+  );
   expect(all).toContainEqual(matching(/admitting only [^;]+ but sells less\)/));
 });

@@ -19,8 +19,8 @@ test("An overloaded queue that spills messages to disks gets no verdict.", async
 });
 
 test("Too few consumers are a cause, even if there are no partitions for more of them.", async () => {
-  const [first] = await answerAbout(overloaded("partitions: 4"), "why");
-  expect(first).toMatch(/^Cause: too few consumers of events.* consumers and partitions/);
+  const [, cause] = await answerAbout(overloaded("partitions: 4"), "why");
+  expect(cause).toMatch(/^Cause: too few consumers of events.* consumers and partitions/);
 });
 
 const LOSING = system(`

@@ -62,7 +62,9 @@ partners: {carrier: {serviceTime: 200ms, limit: 20/s, whenFull: refuse}}
 budgets: [{id: ok, figure: availability, min: 99%}, {id: fast, figure: latency, step: quote, quantile: 95%, max: 1s}]`,
     "settings",
   );
-  expect(lines).not.toContainEqual(matching(/^What would help: a pause of \d+ms/));
+  expect(lines).not.toContainEqual(
+    matching(/^What would help: (?:\w+ changes together\. First, )?a pause of \d+ms/),
+  );
 });
 
 test("The quota of a partner is a cause beside the burst that ran into it.", async () => {

@@ -14,7 +14,7 @@ test("A service that loses its only server gets a second one.", async () => {
   const all = await sentencesOf(withFault("kind: loseServers, service: web, servers: 1"), "to: 3min");
   expect(all).toContainEqual(
     matching(
-      /^What would help: 2 servers of web instead of 1, and passive .+ in a row\. Then .+ meets the goal “up”/,
+      /^What would help: two changes together\. First, 2 servers of web instead of 1\. Second, passive .+ in a row\. Then .+ meets the goal “up”/,
     ),
   );
 }, 120_000);
@@ -23,7 +23,7 @@ test("A second server of a service that may hold data has a condition.", async (
   const all = await answerTo("cure", withFault("kind: loseServers, service: sessions, servers: 1"));
   expect(all).toContainEqual(
     matching(
-      /^What would help: 2 servers of sessions .+ only if both servers of sessions can answer any call\./,
+      /^What would help: .*2 servers of sessions .+ only if both servers of sessions can answer any call\./,
     ),
   );
 }, 120_000);
@@ -31,5 +31,5 @@ test("A second server of a service that may hold data has a condition.", async (
 test("No second server is advised against a fault that would hit it, too.", async () => {
   const all = await answerTo("cure", withFault("kind: grayService, service: web, failures: 100%"));
   expect(all).toContainEqual(matching(/Consider a standby for web/));
-  expect(all).not.toContainEqual(matching(/^What would help: 2 servers/));
+  expect(all).not.toContainEqual(matching(/^What would help: .*2 servers/));
 }, 120_000);

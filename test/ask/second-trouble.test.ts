@@ -53,7 +53,7 @@ budgets: [${UP}, {id: p99, figure: latency, step: feed, clock: service, max: 900
   );
   expect(lines.filter((line) => line.startsWith("What would help")).slice(0, 2)).toEqual([
     matching(/: no hedged calls from app to rank\. Then all requests/),
-    matching(/: no hedged calls from app to rank; a time-out .+; and /),
+    matching(/ First, no hedged calls from app to rank\. Second, a time-out .+ Third, /),
   ]);
 });
 

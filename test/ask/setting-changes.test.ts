@@ -123,11 +123,11 @@ faults: [{kind: grayService, service: ads, delay: 10s, at: 10s, for: 20s}]`;
     settingChanges(read(text(...service)), own).flatMap(({ sets, condition = "none" }) =>
       sets.includes("services.web.calls.ads.whenFailed=goOn") ? [condition] : [],
     );
-  expect(conditions("read: 1, call: ads]")).toEqual(["web may answer without ads, or with an older answer"]);
+  expect(conditions("read: 1, call: ads]")).toEqual(["web may answer without ads (or with older data)"]);
   expect(conditions("read: 1, call: ads], calls: {ads: {optional: false}}")).toEqual([]);
   // Only a kept answer can replace the only call of a request, and nothing can if the request does nothing else.
   expect(conditions("logic: 5ms, call: ads]")).toEqual([
-    "calls to ads only read, and web can always keep such an answer",
+    "calls to ads only read, and web always has an earlier answer to reuse",
   ]);
   expect(conditions("logic: 5ms, call: ads], calls: {ads: {cache: {hit: 50%, entries: 100}}}")).toEqual([]);
   expect(conditions("logic: 1ms, call: ads]")).toEqual([]);

@@ -27,7 +27,7 @@ test("If only some time-outs meet a goal, the answer has their range, and names 
   });
   const { headline, told, settings } = await asked("settings", { trials, scenario });
   const [, from, to] =
-    /a time-out of [\d.]+s for calls to acquirer instead of 5s \(the values that were tried from ([\d.]+)s to ([\d.]+)s meet the same goals\)\. .*This meets the goal “core”, but still misses “never”\. The effect of this change depends on chance: another run had .+, and as many with it\.$/.exec(
+    /a time-out of [\d.]+s for calls to acquirer instead of 5s \(([\d.]+)s to ([\d.]+)s also worked\)\. .*This meets the goal “core”, but still misses “never”\. The effect of this change depends on chance: another run had .+, and as many with it\.$/.exec(
       headline,
     ) ?? [];
   expect(Number(from)).toBeGreaterThanOrEqual(1.9);

@@ -14,8 +14,8 @@ faults: [{kind: restartServers, service: crm, maxSurge: 0, maxUnavailable: 2, at
 budgets: [{id: snappy, figure: latency, step: contact, quantile: p95, max: 800ms}]`,
     4,
   );
-  const update = all.find((text) => text.startsWith("What would help: a rolling update"));
-  expect(update).toMatch(/ with this change, \d+ of 20 runs missed the goal “snappy”| probably meets /);
+  const update = all.find((text) => /^What would help: .*a rolling update/.test(text));
+  expect(update).toMatch(/“snappy”: with this change, \d+ of 20 runs missed it| probably meets /);
 }, 240_000);
 
 test("Runs of a fix that are within the limit, but have no verdict, are not said to miss the goal.", async () => {
@@ -108,7 +108,7 @@ requests: {login: {does: [call: idp]}}
 services: {idp: {servers: 2, threads: 50, cores: 2, does: [logic: 180ms]}}`,
   );
   expect(cause).toMatch(/^Cause: the burst /);
-  expect(moment).toMatch(/^From the timeline of the run: 10:01:\d\d idp is saturated/);
+  expect(moment).toMatch(/^The timeline shows the overload at 10:01:\d\d: idp is saturated/);
 }, 120_000);
 
 test("The cause of a collapse says that retries bring the system down without it, too.", async () => {
@@ -124,3 +124,35 @@ faults: [{kind: grayService, service: rules, slower: 3, at: 1min, for: 15s}]`,
   );
   expect(first).toMatch(/^Cause: rules was slow\. .+ But the system can also fail without it: /);
 }, 120_000);
+
+test("An autoscaler that starts too late and stops too early gets a higher minimum and maximum.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic:
+  pdf:
+    background: [{from: 0s, to: 4min, rate: 3/s}]
+    rounds: [{name: month end, at: 1min, frames: [{after: 0s, rate: 6/s}, {after: 90s, rate: 6/s}]}]
+requests: {pdf: {does: [call: app]}}
+services:
+  app: {threads: 60, does: [logic: 10ms, call: renderer], calls: {renderer: {timeout: 8s}}}
+  renderer: {threads: 4, cores: 1, scaling: {min: 2, max: 3, target: 70%}, start: {takes: 20s}, does: [logic: {exponential: 400ms}]}`,
+    4,
+  );
+  expect(all).toContainEqual(
+    matching(/^What would help: a minimum and a maximum of \d servers of renderer instead of 2 and 3\./),
+  );
+}, 240_000);
+
+test("A longer time-out that meets the goal is advised, although a few of the saved requests take over 10 s.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {timeout: {wifi: 30s, cellular: 30s}, retries: 0}
+traffic: {ask: ${steady(5, 4)}}
+requests: {ask: {does: [call: bot]}}
+services: {bot: {servers: 2, threads: 50, does: [logic: 20ms, call: llm], calls: {llm: {timeout: 3s, retries: 2}}}}
+partners: {llm: {serviceTime: {lognormal: {median: 2.5s, p99: 12s}}, connections: 30}}
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    4,
+  );
+  expect(all[0]).toMatch(/^What would help: a time-out of \d+ s instead of 3 s .+ meets the goal “up”/);
+}, 240_000);

@@ -35,6 +35,7 @@ partners: {tax: {serviceTime: 10ms}}
 faults: [{kind: grayPartner, partner: tax, silent: 10%, at: 10s, for: 10s}]
 budgets: [{id: up, figure: availability, min: 90%}]`);
   expect(last?.goals).toEqual([{ id: "up", isKept: true, isByChance: true }]);
+  expect(last?.first.at(-1)?.text).toMatch(/ “seed: \S+” under “run” in the text\.$/);
 }, 120_000);
 
 test("The headline does not give good news alone beside an undecided goal.", async () => {

@@ -20,6 +20,7 @@ import {
   wayOf,
 } from "../setting-changes/fixes.ts";
 import { withGenerousTimeouts } from "../setting-changes/generous-timeouts.ts";
+import { rejectionOf } from "../setting-changes/regression.ts";
 import { MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch } from "./cure-list.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./quiet-day.ts";
@@ -84,6 +85,10 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
       const isFeltByUsers = changes.some((change) => change.isFeltByUsers === true);
       const found = { place, isFeltByUsers, setsIfLonger: setsIfLonger(variant) };
       if (list.add(outcome, how, found, refuses)) break;
+      // Without a note, a change that helps with the first seed would be listed as useless.
+      const harm = rejectionOf(list.own, outcome, refuses);
+      if (harm !== undefined && way.changes.length === 1)
+        list.noteOnTried(changesText(way.changes), harm, how.what);
     }
   }
   // The search has ended at a change that met the goals with the first seed. Other seeds may have rejected that change.

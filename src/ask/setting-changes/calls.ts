@@ -60,7 +60,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
         ? []
         : [
             {
-              what: `a breaker that stops ${callsText({ from, to })} only when ${percentText(BREAKS.failures)} of at least ${BREAKS.minCalls} fail`,
+              what: `opening the breaker from ${from} to ${to} only when ${percentText(BREAKS.failures)} of the calls fail instead of ${percentText(breaker.failures)}${breaker.minCalls === BREAKS.minCalls ? "" : ` (after at least ${BREAKS.minCalls} calls)`}`,
               sets: [`${key}.failures=${share.print(BREAKS.failures)}`, `${key}.minCalls=${BREAKS.minCalls}`],
             },
           ];

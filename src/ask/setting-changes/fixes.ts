@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { changesIn } from "../../result/listed.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { fewest } from "../causes.ts";
 import type { TrialOutcome } from "../outcome.ts";
@@ -149,7 +150,7 @@ export const conditionsOf = ({ changes }: Pick<SettingFix, "changes">): string[]
 
 /** Changes in words: "A, and B", or "A; B; and C". Each may be such a list itself, and nested lists are hard to read. */
 export function changesText(changes: readonly Pick<SettingChange, "what">[]): string {
-  const each = changes.flatMap(({ what }) => what.split(/, and |; (?:and )?/));
+  const each = changes.flatMap(({ what }) => changesIn(what));
   return each.length < 3 ? each.join(", and ") : `${each.slice(0, -1).join("; ")}; and ${each.at(-1)}`;
 }
 

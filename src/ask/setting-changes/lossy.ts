@@ -61,8 +61,12 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       ({ from }) => serviceOf(scenario.services?.[from]?.health.needs ?? "") === to,
     );
     const isRetried = some.some(({ terms }) => (terms?.retries ?? 0) > 0);
+    const how =
+      isOlder && failing === to
+        ? `reusing the last answer of ${to}${isChecked ? " for requests and health checks" : ""}`
+        : `answering${isChecked ? " requests and health checks" : ""} without ${failing === to ? to : `the data of ${failing}`}`;
     return {
-      what: `answering${isChecked ? " requests and health checks" : ""} ${isOlder && failing === to ? "with the last known answer of" : "without"} ${failing === to ? to : `the data of ${failing}`} when ${failing === to ? "it" : "that shard"} fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
+      what: `${how} when ${failing === to ? "it" : "that shard"} fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         `services.${from}.calls.${to}.whenFailed=goOn`,
@@ -70,10 +74,10 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       ...(callers !== "" && {
         condition:
           failing !== to
-            ? `${callers} may answer without that data, or with an older answer`
+            ? `${callers} may answer without that data (or with older data)`
             : isOlder
-              ? `calls to ${to} only read, and ${callers} can always keep such an answer`
-              : `${callers} may answer without ${to}, or with an older answer`,
+              ? `calls to ${to} only read, and ${callers} always has an earlier answer to reuse`
+              : `${callers} may answer without ${to} (or with older data)`,
       }),
     };
   });

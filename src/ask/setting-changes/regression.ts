@@ -37,7 +37,8 @@ function regressionOf(
     return "makes more messages late";
   // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
   const waiting = after.people("waited") - before.people("waited");
-  return waiting > Math.max(REPORTED_MIN * k, WAITING * spared) && !after.allowsLongWaits
+  const share = endsOutage ? WAITING_FOR_GOAL : WAITING;
+  return waiting > Math.max(REPORTED_MIN * k, share * spared) && !after.allowsLongWaits
     ? "makes more users wait for over 10 s"
     : undefined;
 }
@@ -104,5 +105,5 @@ const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
 const SOLD = 0.02;
 /** Each spared request may publish a late message, and delay another one. */
 const LATE = 2;
-/** Of the requests that a change spares, at most this share may wait for more than 10 s. */
-const WAITING = 0.2;
+/** Of the requests that a change spares, at most this share may wait for more than 10 s; the larger one if it meets a goal on availability. */
+const [WAITING, WAITING_FOR_GOAL] = [0.2, 0.5];

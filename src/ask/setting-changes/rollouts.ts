@@ -100,7 +100,7 @@ const newServersFirst = (
             "maxSurge=1",
             "maxUnavailable=0",
           ].map((set) => `${key}.${set}`),
-          condition: `${service} can run with one more server meanwhile`,
+          condition: `${service} has room for one more server during the update`,
         },
       ];
 

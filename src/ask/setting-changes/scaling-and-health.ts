@@ -156,9 +156,13 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     const { min, max, by } = service.scaling;
     const [key, other] = [`services.${name}.scaling`, by === "cores" ? "threads" : "cores"];
     const withMin = (count: number): SettingChange => ({
-      what: `a minimum of ${count} servers of ${name} instead of ${min}`,
+      what:
+        count > max
+          ? `a minimum and a maximum of ${count} servers of ${name} instead of ${min} and ${max}`
+          : `a minimum of ${count} servers of ${name} instead of ${min}`,
       sets: [
         `${key}.min=${count}`,
+        ...(count > max ? [`${key}.max=${count}`] : []),
         // A service begins with `servers`, even if the minimum is larger. A run that ends before the scale-down would not test a smaller one.
         ...(typeof service.servers === "number" && (service.servers < count || stopping.includes(name))
           ? [`services.${name}.servers=${count}`]
@@ -167,7 +171,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     });
     const most = Math.max(
       stopped.includes(name) ? Math.min(max, serverCount(service, scenario)) : 0,
-      started.includes(name) ? Math.min(max, serversAtPeak(scenario, name, service)) : 0,
+      started.includes(name) ? serversAtPeak(scenario, name, service) : 0,
       losing.includes(name)
         ? Math.min(max, Math.max(min, serversAtPeak(scenario, name, service)) + lostServers(scenario, name))
         : 0,

@@ -5,13 +5,14 @@ import { durationText, percentText } from "../number-text.ts";
 import type { Result } from "../result.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
+import { openRunsText } from "./chance-text.ts";
 import { comparisonOf, type Finding, type Question } from "./finding.ts";
 import { findingText, triedText } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
 import { type LimitFinding, limitText } from "./limit-text.ts";
 import { type RecoveryFinding, recoveryText } from "./recovery-text.ts";
 import { type SwitchFinding, switchTexts } from "./switch-text.ts";
-import { goalsText } from "./verdict-text.ts";
+import { goalsText, reasonText } from "./verdict-text.ts";
 
 /**
  * What the experiments of a question have shown: findings of its run, and those of searches, which try many values. Only `answerText` makes
@@ -70,10 +71,10 @@ const LISTED = {
   undecided: (all) =>
     `In the unchanged system, chance may decide ${goals(all)}: three runs are too few to tell. The command “check” tries more seeds.`,
   /** Goals on which seeds disagree, because waits keep growing in some runs. */
-  growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
+  growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${reasonText(all, why)}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
   growing: (all, why = "") =>
-    `The unchanged run has no verdict on ${goals(all)}: ${why}. Here ${all.length === 1 ? "that goal counts" : "these goals count"} as missed.`,
+    `${capitalised(goals(all))} ${all.length === 1 ? "is at risk, so this answer counts it" : "are at risk, so this answer counts them"} as missed: ${reasonText(all, why)}.`,
   /** Goals that the unchanged scenario misses, in an answer about other values. */
   missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
   /** Goals so close to their limits that any change may decide them. */
@@ -111,7 +112,7 @@ const LISTED = {
   /** Goals that have no proven cause, but are met with some seeds without a suspect. */
   metInSome: (all, change = "") => `${capitalised(change)}, some runs would have met ${goals(all)}.`,
   /** The moment at which a burst overloaded the first part. */
-  brokeFirst: ([moment]) => `From the timeline of the run: ${moment}.`,
+  brokeFirst: ([moment], at) => `The timeline shows the overload at ${at}: ${moment}.`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */
@@ -247,7 +248,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "noneMissed":
       return finding.isClear ? "These runs miss no goal." : "No goal is clearly missed.";
     case "unlucky":
-      return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs. This answer is about one of these runs, with the random numbers of --seed=${finding.seed}.`;
+      return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.${openRunsText(finding)} This answer is about one of these runs, with the random numbers of --seed=${finding.seed}.`;
     case "nearLimit":
       return finding.runs === 0
         ? `All ${finding.of} runs meet ${goals(finding.goals)}, some of them only narrowly.`

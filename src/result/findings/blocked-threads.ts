@@ -1,5 +1,6 @@
 import { max, min } from "d3-array";
-import { lossShareText } from "../losses.ts";
+import { lastPartWindow } from "../last-window.ts";
+import { LOSS_SHARES, lossShareText } from "../losses.ts";
 import { msg, type Sentence, sumAt, withText } from "../message.ts";
 import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -49,4 +50,35 @@ export function blockedThreadsText(result: Result): Sentence | undefined {
     return msg`${withText(share, lossShareText)} of the threads of ${{ name: from }} were still blocked on ${{ name: to }}`;
   }
   return undefined;
+}
+
+/** Why an outage outlasts these faults, if they lose calls that block most threads of a caller until the traffic ends. */
+export function endlessCallsText(result: Result, faults: readonly number[]): Sentence[] {
+  const parts = faults.map((place) => result.incidents?.[place]?.part);
+  const [call] =
+    Object.entries(result.series.parts.calls ?? {}).find(([id, { threadsShare = [] }]) => {
+      const [from = "", to = ""] = endsOf(id);
+      const isEndless = losesCalls(result, to) && !Number.isFinite(timeoutMs(result, from, to));
+      const isBlocked = Number(threadsShare[lastPartWindow(result)]) > LOSS_SHARES.most;
+      return (parts.includes(id) || parts.includes(to)) && isEndless && isBlocked;
+    }) ?? [];
+  if (call === undefined) return [];
+  const [from = "", to = ""] = endsOf(call);
+  return [
+    msg`Calls from ${{ name: from }} to ${{ name: to }} have no time-out, so each lost call blocks a thread for good.`,
+  ];
+}
+
+/** Why a part in trouble can run out of connections although the pools of its callers are small, if these overrides raise its limit. */
+export function keptConnectionsText(result: Result, set: readonly string[]): Sentence[] {
+  const [, to = ""] = /^services\.([^.]+)\.maxConnections=[^,]+$/.exec(set.join()) ?? [];
+  const from = Object.keys(result.services ?? {}).find((name) => {
+    const term = (key: string) => scenarioValue(result, "services", name, "calls", to, key);
+    return term("pool") !== undefined && term("timeout") !== undefined && term("cancel") !== true;
+  });
+  return from === undefined || !result.incidents?.some(({ part }) => part === to)
+    ? []
+    : [
+        msg`A call from ${{ name: from }} that times out keeps its connection, and the pool opens another one.`,
+      ];
 }

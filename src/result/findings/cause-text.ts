@@ -3,6 +3,7 @@ import { REPORTED_MIN } from "../loss-windows.ts";
 import { capitalised, joined, msg, plainText, type Sentence, withTimeText } from "../message.ts";
 import type { Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { endlessCallsText, keptConnectionsText } from "./blocked-threads.ts";
 import {
   alsoText,
   byLossesText,
@@ -90,6 +91,7 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
       ? []
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
     ...byLossesText(result, without, still),
+    ...keptConnectionsText(result, without.set),
   ];
 }
 
@@ -98,6 +100,7 @@ export function lastingText(result: Result, { overMs, afterMs, faults }: Finding
   if (overMs !== undefined)
     return [
       msg`The ${faults.length > 1 ? "last fault" : faults.length > 0 ? "fault" : "rush"} ended at ${withTimeText(result, overMs)}, but the system had not recovered when the run ended.`,
+      ...endlessCallsText(result, faults),
     ];
   if (afterMs === undefined) return [];
   const isOfQueue = faults.some((place) => result.incidents?.[place]?.kind === "stopConsumers");
@@ -170,7 +173,8 @@ export function moreText({ what, more }: FindingOf<"tooSmall">): Sentence {
   if (/^the (\w+ )?limit [^,]+$/.test(plainText(what)) && !/,| and /.test(plainText(more)))
     return ["ten times that limit"];
   const [, service] = /^cores for (.+)$/.exec(size ?? "") ?? [];
-  if (plainText(more) === `ten times the servers of ${service}`) return ["ten times as many servers"];
+  if (plainText(more) === `ten times the servers of ${service}`)
+    return ["ten times as many servers, and thus cores"];
   return plainText(more) === `ten times the ${size}`
     ? [`ten times as ${few === "few" ? "many" : "much"}`]
     : more;

@@ -20,6 +20,12 @@ export const missedInRunsText = (result: Result): Sentence =>
       : msg` With different random numbers, ${runs("runs")} of ${runs("of")} runs missed ${{ name: goalsText([id]) }}.`;
   });
 
+/** A sentence on the counted runs whose figures are within their limits, after a space. */
+export const openRunsText = ({ open }: Partial<NonNullable<Result["missedByChance"]>> = {}): string =>
+  open === undefined
+    ? ""
+    : ` That count includes ${open.runs === 1 ? "one run" : `${open.runs} runs`} without a verdict.`;
+
 export const doMostRunsMiss = (missed: Result["missedByChance"]): boolean =>
   missed !== undefined && 2 * missed.runs > missed.of;
 
@@ -31,29 +37,30 @@ export const isLuckyRun = ({ goals = [], missedByChance }: Result): boolean =>
 export function chanceText(result: Result): Sentence {
   const { goals = [], seed = "", runs = 0, of = 0 } = result.missedByChance ?? {};
   const which = { name: goalsText(goals, undefined, "or") };
-  const isLucky = doMostRunsMiss(result.missedByChance) && !result.goals?.some(isBeyond);
+  const often = msg`the scenario misses ${which} in ${unluckyRunsText(result)}.${{ name: openRunsText(result.missedByChance) }}`;
+  const isLucky =
+    doMostRunsMiss(result.missedByChance) &&
+    !result.goals?.some((goal) => goals.includes(goal.id) && isBeyond(goal));
   if (isLucky || runs >= (1 - TENTH) * of)
-    return msg`${isLucky ? "This run was lucky" : "More runs give a verdict"}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
+    return msg`${isLucky ? "This run was lucky" : "More runs give a verdict"}: ${often} To see the causes, use another seed: ${{ name: `--seed=${seed}` }}.`;
   // The line of the goals has named those that this run leaves undecided.
   const isNamed = result.goals?.some(({ id, isKept }) => isKept === null && goals.includes(id));
   const isSecond = !isNamed && result.goals?.some(({ isKept }) => isKept === false);
-  return msg`Chance decides${isSecond ? " another goal" : ""}: the scenario misses ${which} in ${unluckyRunsText(result)}. To see ${isNamed ? "a clear miss" : "such a run"} and its causes, use ${{ name: `--seed=${seed}` }}.`;
+  return msg`Chance decides${isSecond ? " another goal" : ""}: ${often} To see ${isNamed ? "a clear miss" : "such a run"} and its causes, use ${{ name: `--seed=${seed}` }}.`;
 }
 
 /** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */
 export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["chance"] {
-  const { mostlyMissed, missedByChance, unconfirmedGoals = [], alsoUnchanged } = result.cures?.[at] ?? {};
+  const { mostlyMissed, missedByChance, alsoUnchanged } = result.cures?.[at] ?? {};
   const [mostly, sometimes] = [mostlyMissed?.goals ?? [], missedByChance?.goals ?? []];
   const goals = [...mostly, ...sometimes];
   if (goals.length === 0) return undefined;
   const runs = withText(sumAt(result, "cures", at, "mostlyMissed", "of"), String);
-  // The sentence before it would seem to be about the same goal.
-  const isSecond = unconfirmedGoals.some((goal) => !sometimes.includes(goal));
   const sentences = [
     // Some of these runs may have no verdict, so they did not all miss the goal.
     mostlyMissed &&
       msg`With this change, most of ${runs} runs still did not meet ${{ name: goalsText(mostly) }}.`,
-    missedByChance && unluckyCureText(unluckyRunsText(result, "cures", at), missedByChance, isSecond),
+    missedByChance && unluckyCureText(unluckyRunsText(result, "cures", at), missedByChance),
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.
     alsoUnchanged && msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`,
   ];
@@ -71,10 +78,9 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
 function unluckyCureText(
   some: Sentence,
   { goals, runs, open }: NonNullable<Result["missedByChance"]>,
-  isSecond: boolean,
 ): Sentence {
   const which = { name: goalsText(goals, undefined, "or") };
   if (open?.runs === runs)
     return msg`With this change, ${some} gave no verdict on ${which}. In the first of them, ${{ name: open.why }}.`;
-  return msg`Chance decides${isSecond ? " another goal, too" : ""}: with this change, ${some} missed ${which}${open === undefined ? "" : ", or gave no verdict"}.`;
+  return msg`Chance decides ${which}: with this change, ${some} ${open === undefined ? "missed" : "did not meet"} ${goals.length === 1 ? "it" : "one of them"}.`;
 }

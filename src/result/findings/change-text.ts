@@ -222,7 +222,7 @@ export function worseText(
       change.after.value === after.value;
     if (areAllLeft && !change.isMost && change.before.value > 0) {
       const [is, was] = pairOf(change.after, change.before);
-      return msg`those ${is} are all ${requestNoun(result, step)}, while the unchanged system lost only ${was} of that kind.`;
+      return msg`the remaining losses are all ${requestNoun(result, step)}, which fare worse: ${is} unanswered instead of ${was}.`;
     }
     const fared = how === "unanswered" ? ["gone unanswered"] : msg`taken ${overText(change)}`;
     return increaseText(requestNoun(result, step), fared, change);

@@ -295,7 +295,7 @@ function compare(
       savedBy(one) < MINOR * one.before.value,
   );
   const isMainlyOfMissing = (one: (typeof missing)[number]) =>
-    savedBy(one) > LOST_FIRST * sum(late, savedBy) ||
+    savedBy(one) > (one.after.value === 0 ? 1 : LOST_FIRST) * sum(late, savedBy) ||
     (one.after.value < MINOR * one.before.value && sum(late, savedBy) < MINOR * (before.late?.value ?? 0));
   const fewerMissing = missing.filter(
     (one) => one.effect === "better" && requests.effect === "none" && isMainlyOfMissing(one),

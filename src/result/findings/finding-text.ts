@@ -21,6 +21,7 @@ import {
   withTimeText,
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
+import { stuckQueues } from "../parts/headroom.ts";
 import { keysSentence, needsTold, whenSlowedText } from "../parts/needs.ts";
 import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
@@ -126,7 +127,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       // A change that was tried may well have helped late messages, or a goal that only other seeds miss.
       const isOfRequests =
         finding.question === "help" &&
-        (lateQueues(result).length > 0 || result.missedByChance !== undefined) &&
+        (lateQueues(result).length + stuckQueues(result).length > 0 || result.missedByChance !== undefined) &&
         unansweredRequests(result).value >= REPORTED_MIN * result.scale.k;
       return msg`No ${finding.question === "why" ? "cause" : "fix"}${isOfRequests ? " for the unanswered requests" : ""} was found${runs}.`;
     }
@@ -137,11 +138,12 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "tried":
       return [{ name: triedText(finding.changes, NAMED_MAX) }];
     case "certainty": {
+      const isOne = finding.seeds === 1;
       const runs = withText(constant(finding.seeds), (seeds) =>
-        seeds === 1 ? "one more run" : `${numberWord(seeds)} more runs`,
+        isOne ? "A second run" : `${capitalised(numberWord(seeds))} more runs`,
       );
       return finding.isConfirmed
-        ? msg`Other random numbers confirm ${confirmedText(finding)} in ${runs}.`
+        ? msg`${runs} with other random numbers ${isOne ? "confirms" : "confirm"} ${confirmedText(finding)}.`
         : ["Other random numbers were not tried."];
     }
     case "otherSeeds":

@@ -2,6 +2,7 @@ import { group, min } from "d3-array";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { causes } from "./causes/causes.ts";
+import { leavesLittle } from "./causes/tried.ts";
 import { goalsLeft } from "./causes/unexplained.ts";
 import {
   comparisonOf,
@@ -152,7 +153,8 @@ function certainty(result: Result): Finding[] {
   const hasOpenGoal = first.some(
     (finding) =>
       finding.kind === "remedy" &&
-      finding.undecided.length + finding.missed.length + finding.changed.closeGoals.length > 0,
+      (finding.undecided.length + finding.missed.length + finding.changed.closeGoals.length > 0 ||
+        (finding.goals.length === 0 && !leavesLittle(finding.changed))),
   );
   const seeds = min(first, (finding) => comparisonOf(finding)?.otherSeeds) ?? 0;
   return states.length === 0 ||

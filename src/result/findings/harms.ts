@@ -39,7 +39,7 @@ import { timesOf } from "./outage-times.ts";
 import { growingQueueText, saturatedAtEndText } from "./saturated-at-end.ts";
 import { slowAnswers } from "./slow-answers.ts";
 import { standstillText } from "./standstill.ts";
-import { goalsText } from "./verdict-text.ts";
+import { goalsText, reasonText } from "./verdict-text.ts";
 
 /** The weight of a finding that comes after all counted harms, but before "all requests were answered". */
 const BEFORE_GOOD_NEWS = Number.MIN_VALUE;
@@ -325,14 +325,14 @@ function unansweredNote(result: Result, goal: Goal, isMet: boolean): string {
   return isMet && isOutage && goal.figure === "latency" ? " (only answered requests count)" : "";
 }
 
-/** The reason that all undecided goals share. */
+/** The reason that all undecided goals share, or else the gravest reason of one. */
 function whyUndecided(result: Result, goals: readonly Goal[]): string | undefined {
   const open = goals.filter(({ isKept }) => isKept === null);
+  const ids = open.map(({ id }) => id);
   const them = open.length === 1 ? "it" : "them";
   const reasons = open.map((goal) => {
-    const { id, unsettled, between, figure, value, min, max } = goal;
-    if (unsettled !== undefined)
-      return open.length === 1 ? unsettled.replace(`“${id}” is`, "it is") : unsettled;
+    const { unsettled, between, figure, value, min, max } = goal;
+    if (unsettled !== undefined) return reasonText(ids, unsettled);
     if (between === undefined || value === null)
       return budgetFigure(figure)?.tells ? "this run has too few requests to tell" : undefined;
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
@@ -347,8 +347,10 @@ function whyUndecided(result: Result, goals: readonly Goal[]): string | undefine
   const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);
   if (far.length > 0)
     return `one run is not enough to be sure, although this run misses ${goalsText(far)} by far`;
-  return reasons.length > 0 &&
-    open.every((goal) => goal.unsettled === undefined && goal.between !== undefined && goal.value !== null)
+  // A queue that grows may have nothing to do with the causes that follow.
+  const { id, unsettled } = open.find((goal) => goal.unsettled !== undefined) ?? {};
+  if (unsettled !== undefined) return unsettled.includes(`“${id}”`) ? unsettled : `for “${id}”, ${unsettled}`;
+  return reasons.length > 0 && open.every((goal) => goal.between !== undefined && goal.value !== null)
     ? "chance may decide them"
     : undefined;
 }

@@ -1,5 +1,7 @@
 import { amountText } from "../bill.ts";
 import { COPIES_COUNT, countsCopies } from "../first/goal-words.ts";
+import { numberWord } from "../first/people-text.ts";
+import { changesIn } from "../listed.ts";
 import { joined, msg, plainText, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
 import { caveatsOf } from "./caveat.ts";
@@ -32,7 +34,7 @@ import { goalsText, verdictText } from "./verdict-text.ts";
 export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
   joined(
     [
-      msg`What would help: ${finding.what}${ifText(finding)}.`,
+      msg`What would help: ${oneByOne(finding.what)}${ifText(finding)}.`,
       // The effect is that of the whole change.
       ...poolsText(result, finding),
       effectText(result, finding),
@@ -46,6 +48,18 @@ export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =
     " ",
   );
 
+const ORDINALS = ["First", "Second", "Third", "Fourth"];
+
+/** Several changes get a sentence each if they are too long for one. */
+function oneByOne(what: Sentence): Sentence {
+  const text = plainText(what);
+  const changes = changesIn(text);
+  const isShort = text.split(" ").length <= WORDS_MAX - "What would help:".split(" ").length;
+  if (isShort || what.length > 1 || changes.length < 2 || changes.length > ORDINALS.length) return what;
+  const each = changes.map((change, i) => `${ORDINALS[i]}, ${change}`);
+  return [{ name: [`${numberWord(changes.length)} changes together`, ...each].join(". ") }];
+}
+
 /** The condition of a remedy comes before its effect, so that nobody reads it as one of the verdict. */
 export function ifText({ what, condition }: FindingOf<"remedy">): Sentence {
   if (condition === undefined) return [];
@@ -53,7 +67,7 @@ export function ifText({ what, condition }: FindingOf<"remedy">): Sentence {
   return msg`${isLong ? ". This works only if" : ", provided that"} ${{ name: isLong ? condition.replaceAll(", and that ", ", and if ") : condition }}`;
 }
 
-/** A change and its condition get a sentence each if they have more words together. */
+/** Changes and their condition get a sentence each if they have more words together. */
 const WORDS_MAX = 25;
 
 /** "Then 1,200 requests would have gone unanswered instead of 11,000. This meets the goal “browsing”." */

@@ -67,3 +67,7 @@ export function verdictText(
     clauses.length > 2 || unconfirmed.length > 0 ? ". It " : good === 1 ? ", but " : ", and ",
   );
 }
+
+/** Why these goals have no verdict, for a sentence that has named them. The name of a single goal is not repeated. */
+export const reasonText = ([only, ...others]: readonly string[], why = ""): string =>
+  others.length === 0 ? why.replace(`“${only}” is`, "it is") : why;

@@ -15,7 +15,7 @@ import { durationText } from "../number-text.ts";
 import { BUSY, hasServiceAbove } from "../parts/part-loads.ts";
 import { type JsonRecord, scenarioList, textMember } from "../resolved.ts";
 import type { Goal, Incident, Result, Step } from "../result.ts";
-import { coreStepsOf, customStep, hasPackets, stepsOf } from "../steps.ts";
+import { coreStepsOf, customStep, hasPackets, stepsOf, stepsOfBudget } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { calledFault, faultId } from "./fault-words.ts";
 import { budgetNumber, partText, since, whenText } from "./goal-scope.ts";
@@ -182,11 +182,8 @@ function requestsOf({ result, budget, goal }: GoalContext): Sentence {
   const { steps, judge } = budget;
   const own = stepsOf(result).find((step) => goal.id.endsWith(`[${step}]`));
   if (judge === "eachStep" && own !== undefined) return requestNoun(result, own);
-  if (Array.isArray(steps)) return listed(steps.map((step) => requestNoun(result, customStep(String(step)))));
-  const all = stepsOf(result);
-  const core = coreStepsOf(result);
-  const named = steps === "core" ? core : steps === "whole" ? all : [];
-  if (named.length > 0 && named.length <= NAMED_MAX)
+  const named = stepsOfBudget(result, budget);
+  if (Array.isArray(steps) || (named.length > 0 && named.length <= NAMED_MAX))
     return listed(named.map((step) => requestNoun(result, step)));
   return [
     { core: "core requests", won: "winning shakes", packets: "packet requests" }[String(steps)] ??

@@ -134,8 +134,8 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: soon, figure: queueAg
     matching(/too much for the queue thumbs, even without /),
   ]);
   expect(await answerAbout(system, "why")).toEqual([
+    matching(/^The goal “soon” is at risk, so this answer counts it as missed: thumbs receives /),
     matching(/^Cause: too few consumers of thumbs\./),
-    matching(/^The unchanged run has no verdict on the goal “soon”: thumbs receives /),
   ]);
 });
 
@@ -228,7 +228,7 @@ budgets: [{id: up, figure: availability, min: 99.5%}]
 `),
     "settings",
   );
-  expect(all.join()).not.toMatch(/What would help: \d+ retries/);
+  expect(all.join()).not.toMatch(/What would help: (?:\w+ changes together\. First, )?\d+ retries/);
   expect(all).toContain("No advisable setting that was tried is a fix for the goal “up”.");
 });
 

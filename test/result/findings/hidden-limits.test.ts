@@ -106,7 +106,7 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`,
     "to: 5min",
   );
   expect(all).toContainEqual(
-    matching(/^What would help: 2 cores .+ with this change, \d+ of 20 runs missed the goal “up”\./),
+    matching(/^What would help: 2 cores .+ “up”: with this change, \d+ of 20 runs missed it\./),
   );
-  expect(all.join()).not.toContain("confirm the fix");
+  expect(all.join()).not.toMatch(/confirms? the fix/);
 }, 120_000);

@@ -154,7 +154,9 @@ budgets: [{id: fast, figure: latency, step: api, clock: service, max: 300ms}]`),
     "cure",
   );
   expect(all).toContainEqual(matching(/^What would help: \d+ connections from each server of app to db /));
-  expect(all).not.toContainEqual(matching(/^What would help: \d+ servers /));
+  expect(all).not.toContainEqual(
+    matching(/^What would help: (?:\w+ changes together\. First, )?\d+ servers /),
+  );
 });
 
 test("Changes that save the same missing messages say how many are still handled twice.", async () => {
@@ -194,7 +196,9 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`),
     "cure",
   );
   expect(all).toContainEqual(matching(/^What would help: a minimum of \d+ servers of api instead of 3\./));
-  expect(all).not.toContainEqual(matching(/^What would help: \d+ servers /));
+  expect(all).not.toContainEqual(
+    matching(/^What would help: (?:\w+ changes together\. First, )?\d+ servers /),
+  );
 });
 
 test("A queue that falls behind at the end has a warning, although another goal is missed.", async () => {

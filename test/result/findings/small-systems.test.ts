@@ -137,3 +137,104 @@ sets: {count: 1, storage: {failover: {detection: 15s}}}
 faults: [{kind: crashReplica, set: set-00, replica: 0, at: 10s, for: 30s}]`);
   expect(all).toContainEqual(matching(/^12:00:10 .+: the primary crashed for 30 s/));
 }, 120_000);
+
+const NO_RETRIES = "client: {retries: 0, timeout: {wifi: 8s, cellular: 8s}}";
+
+test("A burst is a cause beside a fault if only a few losses are left without it.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 2, timeout: {wifi: 4s, cellular: 4s}}
+traffic: {vote: {background: [{from: 0s, to: 4min, rate: 20/s}], rounds: ${rush("1min", 60, 30)}}}
+requests: {vote: {does: [call: api]}}
+services:
+  api: {servers: 3, cores: 1, threads: 15, queue: 300, does: [logic: {exponential: 30ms}, call: tally], calls: {tally: {timeout: 2s}}}
+  tally: {is: database, servers: 1, cores: 1, threads: 30, does: [logic: 11ms]}
+faults: [{kind: loseServers, service: api, servers: 1, at: 55s, for: 1min}]
+budgets: [{id: up, figure: availability, min: 99.5%}]`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(matching(/^Cause: a server of api was lost\./));
+  expect(all).toContainEqual(matching(/^Cause: the burst to 4 times .+ Without that, \d+ requests /));
+}, 120_000);
+
+test("An outage that outlasts lost calls is explained by their missing time-out.", async () => {
+  const all = await sentencesOf(
+    `${NO_RETRIES}
+traffic: {unlock: ${steady(30, 4)}}
+requests: {unlock: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 20, does: [logic: 8ms, call: locks]}
+  locks: {servers: 2, threads: 20, does: [wait: 60ms]}
+faults: [{kind: degradeCalls, from: api, to: locks, loss: 5%, at: 1min, for: 1min}]`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(matching(/^Cause: .+ Calls from api to locks have no time-out, so /));
+}, 120_000);
+
+test("A connection limit above all pools is explained by the calls that time out.", async () => {
+  const all = await sentencesOf(
+    `${NO_RETRIES}
+traffic: {view: ${steady(40, 4)}, enter: ${steady(8, 4)}}
+requests: {view: {does: [call: portal/view]}, enter: {does: [call: portal/enter]}}
+services:
+  portal: {servers: 2, threads: 40, does: {view: [call: pg/read], enter: [call: pg/write]}, calls: {pg: {pool: 10, whenFull: wait, timeout: 5s}}}
+  pg: {is: database, threads: none, cores: 4, maxConnections: 97, does: {read: [logic: 4ms], write: [logic: 10ms]}}
+faults: [{kind: lockTable, service: pg, work: write, at: 2min, for: 25s}]`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(
+    matching(/^Cause: the limit of 97 connections .+ A call from portal that times out keeps its connection/),
+  );
+}, 120_000);
+
+test("A run that meets a goal which most seeds miss was lucky, even if it misses another goal.", async () => {
+  const all = await sentencesOf(
+    `${NO_RETRIES}
+traffic: {query: ${steady(25, 4)}}
+requests: {query: {does: [call: broker]}}
+services:
+  broker: {servers: 2, cores: 2, threads: 40, does: [logic: 4ms, all: [{call: index, shards: all}]], calls: {index: {timeout: 2s}}}
+  index: {shards: 4, servers: 8, cores: 1, threads: 10, does: [logic: {exponential: 20ms}]}
+faults: [{kind: grayService, service: index, shards: 1, slower: 8, at: 1min, for: 1min}]
+budgets: [{id: up, figure: availability, min: 99.5%}, {id: fast, figure: latency, step: query, max: 1s}]`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(
+    matching(/^This run was lucky: the scenario misses the goal “fast” in 1\d of 20/),
+  );
+}, 120_000);
+
+test("Other seeds confirm only the gain from a change that leaves most of the harm.", async () => {
+  const all = await sentencesOf(
+    `traffic: {upload: {background: [{from: 0s, to: 4min, rate: 5/s}], rounds: ${rush("1min", 15, 60)}}}
+requests: {upload: {does: [logic: 20ms, publish: thumbs]}}
+queues: {thumbs: {consumers: 4, serviceTime: 500ms, depthMax: 300, whenFull: dropOldest}}`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(matching(/ confirms? the gain from the fix\.$/));
+}, 120_000);
+
+test("A growing queue is told as the reason for an undecided goal, even beside another undecided goal.", async () => {
+  const all = await sentencesOf(
+    `traffic: {scan: ${steady(40, 4)}, label: ${steady(0.5, 4)}}
+requests: {scan: {does: [logic: 10ms, publish: stock]}, label: {does: [call: carrier]}}
+partners: {carrier: {serviceTime: 400ms}}
+queues: {stock: {consumers: 2, serviceTime: 55ms}}
+faults: [{kind: grayPartner, partner: carrier, failures: 100%, at: 1min, for: 2min}]
+budgets: [{id: up, figure: availability, min: 99.3%}, {id: fresh, figure: queueAge, queue: stock, max: 1min}]`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(matching(/ are undecided: for “fresh”, stock receives 40\/s /));
+}, 120_000);
+
+test("A change that saves all missing messages says so, although some of them come late.", async () => {
+  const all = await sentencesOf(
+    `traffic: {event: ${steady(20, 4)}}
+requests: {event: {does: [logic: 5ms, publish: hooks]}}
+partners: {merchant: {serviceTime: 300ms, timeout: 5s}}
+queues: {hooks: {consumers: 10, calls: merchant, retries: 3, retryPause: 2s}}
+faults: [{kind: grayPartner, partner: merchant, failures: 100%, at: 1min, for: 40s}]
+budgets: [{id: fresh, figure: queueAge, queue: hooks, max: 1min}]`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(matching(/ dead letters .+ Then the \d+ missing messages would have arrived\./));
+}, 120_000);

@@ -412,7 +412,7 @@ budgets:
   );
   expect(all).toContainEqual(matching(/^Cause: the empty cache of each new server of web\./));
   expect(all).toContainEqual(matching(/^What would help: one shared cache .+ This meets the goal “up”/));
-  expect(all).not.toContainEqual(matching(/^What would help: 2 cores/));
+  expect(all).not.toContainEqual(matching(/^What would help: (?:\w+ changes together\. First, )?2 cores/));
 });
 
 test("Faults behind a few lost and repeated messages are not acquitted.", async () => {

@@ -82,7 +82,7 @@ test("A single run is not told as most of the runs.", async () => {
 test("A pair of changes for one goal is joined with the fix of another goal.", async () => {
   expect(await answerTo("cure", twoFaults)).toContainEqual(
     matching(
-      /^What would help: [^.]+; and \d retries for calls to airline\. .+ meets the goals “searching” and “booking”/,
+      /^What would help: three changes together\. First, [^.]+\. Second, [^.]+\. Third, \d retries for calls to airline\. .+ meets the goals “searching” and “booking”/,
     ),
   );
 }, 180_000);

@@ -129,7 +129,7 @@ export function callsAgain(result: Result): Moment[] {
   if (most === undefined) return [];
   const [from = "", to = ""] = endsOf(most.call);
   const tries = sumAt(result, "series", "parts", "calls", most.call, "tries", most.window);
-  const many = msg`up to ${withText(tries, (value) => factorText(value, 2))} attempts per call`;
+  const many = msg`up to ${withText(tries, (value) => factorText(value, 2))} attempts per call on average`;
   const text = msg`${{ name: from }} retries calls to ${{ name: to }}`;
   const at = sinceFault(result, startOf(result, "partWindowMs", most.first), partWindowMs);
   return [moment(result, at, "broke", text, many)];

@@ -313,8 +313,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "(?:Chance decides(?: another goal, too)?: w|W)ith this change, (\\d+) of (\\d+) runs ((?:missed|gave no verdict on) the goals? .+)",
-    async ({ own, set, simulate }, runs, of, how) => {
+    "((?:Chance decides the goals? .+: w|W)ith this change, (\\d+) of (\\d+) runs (?:missed|did not meet|gave no verdict on) .+)",
+    async ({ own, set, simulate }, how, runs, of) => {
       const missed: boolean[] = [];
       for (let n = 1; n <= Number(of); n++) {
         const { goals = [] } = await simulate(
@@ -323,8 +323,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
         );
         const isMissed = (goal: Goal) =>
           goal.isKept === false || (goal.value !== null && !isWithin(goal))
-            ? how.includes("missed")
-            : goal.unsettled !== undefined && how.includes("no verdict");
+            ? !how.includes("no verdict")
+            : goal.unsettled !== undefined && !how.includes("runs missed");
         missed.push(goals.some((goal) => isMissed(goal) && how.includes(`“${goal.id}”`)));
       }
       const { length } = missed.filter(Boolean);
@@ -389,8 +389,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `(?:But|And) those ${COUNT} are all (.+), while the unchanged system lost only ${COUNT} of that kind`,
-    (compared, now, who, was) => {
+    `(?:But|And) the remaining losses are all (.+), which fare worse: ${COUNT} unanswered instead of ${COUNT}`,
+    (compared, who, now, was) => {
       const count = countOf(compared.own, who, "");
       return count(compared.changed) > count(compared.own)
         ? areCounts(compared, count, now, was)
@@ -646,9 +646,22 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ own, changed }, who) =>
       answeredOf(changed, kindsIn(own, who)) > answeredOf(own, kindsIn(own, who)) || "it admits no more",
   ],
+  [
+    "Calls from (.+) to (.+) have no time-out, so each lost call blocks a thread for good",
+    async ({ own, simulate }, from, to) =>
+      2 * lostOf(await simulate([`services.${from}.calls.${to}.timeout=1s`])) < lostOf(own) ||
+      "a time-out does not end the outage",
+  ],
+  [
+    "A call from (.+) that times out keeps its connection, and the pool opens another one",
+    async ({ own, set, simulate }, from) => {
+      const cancelled = await simulate([`services.${from}.calls.${set[0]?.split(".")[1]}.cancel=true`]);
+      return lostOf(cancelled) < lostOf(own) || "calls that are cancelled lose as many requests";
+    },
+  ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is worse",
+    "What would help: .+|(?:First|Second|Third|Fourth), .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is worse",
     () => true,
   ],
 ];

@@ -562,7 +562,7 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
   [
-    "Other random numbers (?:confirm (?:(?:the gain from )?(?:the fix|these fixes)|the causes?) in (?:one|two|three|four|five|six) more runs?|were not tried)",
+    "(?:A second run with other random numbers confirms|(?:Two|Three|Four|Five|Six) more runs with other random numbers confirm) (?:(?:the gain from )?(?:the fix|these fixes)|the causes?)|Other random numbers were not tried",
     () => true,
   ],
 ];

@@ -73,7 +73,8 @@ function verdictOnFinding(
 ): Promise<Verdict> {
   if (kind === "limit") return isLimit(asked, text);
   if (kind === "recovery") return isRecovery(asked, text, set);
-  if (kind === "brokeFirst") return isMoment(asked, text.replace(/^From the timeline of the run: |\.$/g, ""));
+  if (kind === "brokeFirst")
+    return isMoment(asked, text.replace(/^The timeline shows the overload at (\S+): (.+)\.$/, "$1 $2"));
   if (kind === "messages") return losesMessages(asked, text, set ?? []);
   if (kind === "inTime") return isInTime(asked, text, before);
   if (set === undefined && !["standby", "otherSeeds", "unanswered", "late", "twice"].includes(kind))
@@ -215,10 +216,11 @@ const FORMS: readonly Form<Asked>[] = [
       ) || "no such part",
   ],
   [
-    "The unchanged run has no verdict on (the goals? .+?”): (.+)\\. Here (?:that goal counts|these goals count) as missed",
+    "(The goals? .+?”) (?:is|are) at risk, so this answer counts (?:it|them) as missed: (.+)",
     ({ own }, goals, why) =>
-      goalsIn(goals).every((id) => own.goals?.some((goal) => goal.id === id && goal.unsettled === why)) ||
-      "the run gives another reason",
+      goalsIn(goals).every((id) =>
+        own.goals?.some((goal) => goal.id === id && goal.unsettled === why.replace(/^it is/, `“${id}” is`)),
+      ) || "the run gives another reason",
   ],
   ["No cause was found for missing (.+)", areMissed],
   [

@@ -55,7 +55,7 @@ async function verdictsOn(
   if (set.length === 0) return ["no run proves it"];
   const compared = { own, changed: await simulate(set), set, text, simulate };
   const isSure =
-    own.findings?.some((other) => other.text.startsWith("Other random numbers confirm")) === true;
+    own.findings?.some((other) => other.text.includes("with other random numbers confirm")) === true;
   const hasCounts =
     / instead of [\d.,]+(?: \w+illion)?\.|\d instead of [^.]+ would have taken | would have been (?:answered|late)/.test(
       text.slice(text.indexOf(". ")),
