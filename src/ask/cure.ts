@@ -75,6 +75,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const told = cures.map(({ cure }) => plainText(sizesText(cure.more)));
   const isUntold = (way: ResizeFix) => !told.includes(moreText(way));
   const findings: AnswerFinding[] = [
+    // After a fix, this sentence would seem to be about the fix.
+    growingIn(result, missed),
     ...cures.flatMap((found) =>
       remedyOf(result, { ...found, others: (found.others ?? []).filter(isUntold) }),
     ),
@@ -92,7 +94,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       left,
     ),
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
-    growingIn(result, missed),
     ...undecidedIn(own),
     { kind: "unseen", all: own.goalsThatAre("unseen") },
     {

@@ -5,6 +5,7 @@ import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import { estimateLoad } from "../scenario/flow/flow.ts";
+import { usualMs } from "../scenario/patience.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit } from "../scenario/services/connections.ts";
 import { SEEDS } from "./base-run.ts";
@@ -16,6 +17,7 @@ import { findEdge } from "./limit/edge.ts";
 import { lossesOf, withMissesOfRun } from "./losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
+import { TOO_SHORT } from "./setting-changes/blocking-calls.ts";
 import type { Trials } from "./trials.ts";
 
 /** Factors on the current value. */
@@ -210,6 +212,7 @@ export async function settings(
     const isGood = (outcome: TrialOutcome) =>
       wanted.every((goal) => outcome.stateOf(goal) === "kept") &&
       outcome.people("unanswered") <= lostMax &&
+      !isTighterThanUsual(dial, outcome) &&
       // Goals may be met only because this run never fills the pools.
       !(/\.(pool|maxConnections)$/.test(dial.path) && lacksConnections(outcome) && !lacksConnections(own)) &&
       outcome.totalOf("twice") <= Math.max(WORSE * own.totalOf("twice"), REPORTED_MIN * screen.k) &&
@@ -292,6 +295,15 @@ export async function settings(
     const advised = modest !== undefined && isGood(modest.outcome) ? modest : better;
     const isSwitchedOff = advised !== undefined && (await staysClosed(dial, advised));
     return { dial, from, to, isGood: isIn, better: advised, isSwitchedOff };
+  }
+
+  /** A time-out close to the usual response time fails all calls on a slightly slower day. A fallback may hide these failures from the goals. */
+  function isTighterThanUsual({ path }: NumberParameter, { trial }: TrialOutcome): boolean {
+    const [, from = "", to] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout$/.exec(path) ?? [];
+    if (to === undefined) return false;
+    const timeoutIn = ({ services }: Scenario) => services?.[from]?.calls[to]?.timeout ?? 0;
+    const timeout = timeoutIn(trials.scenarioAt(trial.sets) as Scenario);
+    return timeout < Math.min(timeoutIn(scenario), TOO_SHORT * usualMs(scenario, to));
   }
 
   function lacksConnections({ trial }: TrialOutcome): boolean {

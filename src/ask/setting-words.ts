@@ -3,6 +3,9 @@ import type { Scenario } from "../scenario/scenario.ts";
 import type { Range } from "./setting-ranges.ts";
 import { conditionOf } from "./sizing.ts";
 
+/** Files have "2s" where sentences have "2 s". */
+const spaced = (text: string): string => text.replace(/(?<=(?:^| )[\d.]+)(?=(?:ms|s|min|h)\b)/g, " ");
+
 /** The value that was tried, in words: "a queue of 110 before each server of web instead of 20" */
 export function betterValueText({ dial: { path, text }, better }: Range): string {
   const tried = better?.text ?? text;
@@ -10,7 +13,9 @@ export function betterValueText({ dial: { path, text }, better }: Range): string
     const found = key.exec(path);
     return found === null ? [] : [words(tried, found[1] ?? "", found[2] ?? "")];
   });
-  return `${what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry")} instead of ${text}`;
+  return spaced(
+    `${what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry")} instead of ${text}`,
+  );
 }
 
 /** The better value of a setting as a cure describes it. */
@@ -29,7 +34,7 @@ function tunedText(range: Range): string {
   if (range.isSwitchedOff)
     return `${betterValueText(range)} (it then never opens in this run, as if there were none)`;
   const isRange = from !== undefined && to !== undefined && from.text !== to.text;
-  return `${betterValueText(range)}${isRange ? ` (${amountText(range)} also worked)` : ""}`;
+  return `${betterValueText(range)}${isRange ? ` (${spaced(amountText(range))} also worked)` : ""}`;
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [

@@ -72,7 +72,7 @@ budgets: [{id: up, figure: availability, min: 95%}]`,
     "settings",
   );
   expect(lines).toContainEqual(matching(/a failure rate of \d+% instead of 10% \(it then never opens/));
-  expect(lines).toContainEqual(matching(/stays open for \S+ instead of 20s(?! \(it then never)/));
+  expect(lines).toContainEqual(matching(/stays open for \S+ \w+ instead of 20 s(?! \(it then never)/));
 });
 
 /** After a pause, six consumers exceed the partner's rate limit, and use up the retries of the backlog. */

@@ -21,7 +21,7 @@ budgets:
 test("A setting and a size that meet a goal only together are found as a pair.", async () => {
   const [first] = await answerTo("cure", logins);
   expect(first).toMatch(
-    /^What would help: two changes together\. First, a circuit breaker .+ Second, (?:.+ the rate limit of spare|a limit of \d+ calls a second at spare instead of \d+)\. This works only if spare agrees\. .+ meets the goals “up” and “fast”\./,
+    /^What would help: two changes together\. First, a circuit breaker .+ Second, (?:.+ the rate limit of spare|a limit of \d+ calls a second at spare instead of \d+)\. These changes work only if spare agrees\. .+ meets the goals “up” and “fast”\./,
   );
 }, 120_000);
 

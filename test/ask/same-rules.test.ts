@@ -63,7 +63,7 @@ budgets: [{id: ok, figure: availability, min: 99%}, {id: fast, figure: latency, 
     "settings",
   );
   expect(lines).not.toContainEqual(
-    matching(/^What would help: (?:\w+ changes together\. First, )?a pause of \d+ms/),
+    matching(/^What would help: (?:\w+ changes together\. First, )?a pause of \d+ ms/),
   );
 });
 

@@ -156,3 +156,20 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(all[0]).toMatch(/^What would help: a time-out of \d+ s instead of 3 s .+ meets the goal “up”/);
 }, 240_000);
+
+test("No time-out is advised that is as short as the usual response time, although a standby hides its failures.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic: {translate: ${steady(20, 4)}}
+requests: {translate: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 50, does: [logic: 5ms, call: primary], calls: {primary: {timeout: 2s, whenFailed: {call: backup}}, backup: {timeout: 3s}}}
+partners: {primary: {serviceTime: 500ms}, backup: {serviceTime: 700ms}}
+faults: [{kind: grayPartner, partner: primary, silent: 100%, at: 1min, for: 80s}]
+budgets: [{id: fast, figure: latency, step: translate, max: 2s}]`,
+    4,
+  );
+  const [, amount, unit] =
+    / a time-out of ([\d.]+) ?(m?s) .*calls from api to primary/.exec(all.join()) ?? [];
+  expect(Number(amount) * (unit === "s" ? 1000 : 1)).toBeGreaterThanOrEqual(750);
+}, 240_000);

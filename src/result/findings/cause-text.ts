@@ -198,8 +198,10 @@ export const possibleCause = (result: Result, finding: FindingOf<"harmless">): S
   joined(
     [
       msg`Possible cause: ${joined(finding.what, " and ")}.`,
+      finding.missed.length > 0
+        ? msg`Without it in this run, ${sameText(result, finding)}.`
+        : ["In this run, it made no clear difference."],
       ...otherSeedText(finding),
-      msg`Without it in this run, ${sameText(result, finding)}.`,
     ],
     " ",
   );

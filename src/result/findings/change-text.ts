@@ -174,11 +174,12 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
     return [
       msg`But the system can also fail without it: a run with other random numbers still had ${count(after)} ${counted}.`,
     ];
+  // The changed run comes first, as in the sentence about this run.
   const [is, was] = pairOf(after, before);
   const [what, unchanged, changed] =
     of === "cause" ? ["cause", "with", "without"] : ["change", "without", "with"];
   return [
-    msg`The effect of this ${what} depends on chance: another run had ${was} ${counted} ${unchanged} it, and ${after.value === before.value ? "as many" : is} ${changed} it.`,
+    msg`The effect of this ${what} depends on chance: another run had ${after.value === 0 ? "no" : is} ${nounOf(after)} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`,
   ];
 }
 

@@ -156,8 +156,10 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
   };
   const isMet = (id: string) => cure.goals.includes(id);
   const found = confirmed(result, comparison, ["cures", at], { others, isMet }, ownAccount(result));
-  // A goal that depends on a value which the file lacks is not missed with any probability.
-  const isDecidable = (id: string) => !cure.unsettled?.startsWith(`“${id}”`);
+  // Goals that depend on assumed retries are not missed with any probability. The reason names only the first of them.
+  const isDecidable = (id: string) =>
+    !cure.unsettled?.startsWith("“") ||
+    result.goals?.some((goal) => goal.id === id && goal.figure !== "availability");
   return { ...found, probablyMissed: found.probablyMissed?.filter(isDecidable) ?? [] };
 }
 

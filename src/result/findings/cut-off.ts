@@ -72,7 +72,7 @@ function lastingFault(result: Result): Sentence | undefined {
   });
   return (
     goal &&
-    msg`a fault without an end keeps losing more requests than ${{ name: goalsText([goal.id]) }} allows`
+    msg`a fault has not ended, and requests still fail at a higher rate than ${{ name: goalsText([goal.id]) }} allows`
   );
 }
 

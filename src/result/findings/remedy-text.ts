@@ -64,7 +64,9 @@ function oneByOne(what: Sentence): Sentence {
 export function ifText({ what, condition }: FindingOf<"remedy">): Sentence {
   if (condition === undefined) return [];
   const isLong = `${plainText(what)} ${condition}`.split(" ").length > WORDS_MAX;
-  return msg`${isLong ? ". This works only if" : ", provided that"} ${{ name: isLong ? condition.replaceAll(", and that ", ", and if ") : condition }}`;
+  // "This" would refer to the last change.
+  const onlyIf = changesIn(plainText(what)).length > 1 ? "These changes work only if" : "This works only if";
+  return msg`${isLong ? `. ${onlyIf}` : ", provided that"} ${{ name: isLong ? condition.replaceAll(", and that ", ", and if ") : condition }}`;
 }
 
 /** Changes and their condition get a sentence each if they have more words together. */

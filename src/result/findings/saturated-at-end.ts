@@ -10,21 +10,31 @@ import { stepsOf } from "../steps.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
-/** A service, pool, item or queue that is saturated when the traffic ends. Goals may be met only because its queue had no time to grow. */
+/** A service, pool, item or queue that is saturated or nearly so when the traffic ends. Goals may be met only because its queue had no time to grow. */
 export function saturatedPartsText(result: Result): Sentence | undefined {
   // Clients that wait for their answers keep a service busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return undefined;
   // Blocked threads have a sentence of their own.
   if (blockedThreadsText(result)) return undefined;
   const last = lastPartWindow(result);
-  const saturated = partLoads(result).filter(({ full }) => (full[last] ?? 0) > FULL);
-  const busy = saturated.find(({ kind }) => ["services", "items"].includes(kind.family));
+  const loads = partLoads(result);
+  const recentOf = (load?: (typeof loads)[number]) =>
+    load?.full.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
+  const isCrowded = (shares: ReturnType<typeof recentOf>) => shares.every((share) => (share ?? 0) > CROWDED);
+  const saturated = loads.filter(({ full }) => (full[last] ?? 0) > FULL);
+  const busy =
+    saturated.find(({ kind }) => ["services", "items"].includes(kind.family)) ??
+    loads.find(
+      (load) =>
+        load.kind.family === "services" &&
+        isCrowded(recentOf(load)) &&
+        (mean(recentOf(load)) ?? 0) > NEARLY_FULL,
+    );
   const pool = saturated.find(({ kind }) => kind.family === "calls");
   const [queue] = stuckQueues(result);
   const hot = hotQueue(result, last);
   // A part that is nearly full all the time is full in single windows by chance.
-  const recent = busy?.full.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
-  const isNearly = (mean(recent) ?? 0) < FULL && recent.every((share) => (share ?? 0) > CROWDED);
+  const isNearly = (mean(recentOf(busy)) ?? 0) < FULL && isCrowded(recentOf(busy));
   const found = isNearly && queue ? undefined : busy;
   // A service at its rate limit may have idle threads and cores.
   if (found?.kind.metric === "limitUtilisation" && !queue)
@@ -56,7 +66,7 @@ export function growingQueueText(result: Result): Sentence | undefined {
     : msg`the consumers of ${{ name }} were saturated, so a longer run may fare worse`;
 }
 
-/** A single consumer that is busier has long backlogs now and then. */
+/** A service or a single consumer that is busier has long backlogs now and then. */
 const NEARLY_FULL = 0.9;
 
 /** A queue whose largest partition keeps its owner busy, while the other consumers may be idle, and the load of that owner. */

@@ -53,7 +53,9 @@ faults: [{kind: degradeCalls, from: web, to: stock, loss: 2%, at: 4min}]
 budgets: [{id: up, figure: availability, min: 99%}]`,
     "to: 5min",
   );
-  expect(first).toMatch(/ But a fault without an end keeps losing more requests than the goal “up” allows, /);
+  expect(first).toMatch(
+    / But a fault has not ended, and requests still fail at a higher rate than the goal “up” allows, /,
+  );
 }, 120_000);
 
 test.each([

@@ -313,7 +313,9 @@ faults: [{kind: loseServers, name: drain, service: geo, servers: 1, at: "08:01",
 budgets: [{id: up, figure: availability, min: 99%}]`),
   );
   const answer = await ask("why");
-  expect(answer.told).toContainEqual(matching(/^Possible cause: the fault “drain” .+ and 0 without it\. /));
+  expect(answer.told).toContainEqual(
+    matching(/^Possible cause: the fault “drain” .+ had no unanswered requests without it, /),
+  );
   expect(await refuted(answer)).toEqual([]);
 });
 

@@ -238,3 +238,14 @@ budgets: [{id: fresh, figure: queueAge, queue: hooks, max: 1min}]`,
   );
   expect(all).toContainEqual(matching(/ dead letters .+ Then the \d+ missing messages would have arrived\./));
 }, 120_000);
+
+test("Met goals come with a warning if a service is nearly saturated, even if it was not full in the last seconds.", async () => {
+  const all = await sentencesOf(
+    `traffic: {forecast: ${steady(74, 4)}}
+requests: {forecast: {does: [call: api]}}
+services: {api: {servers: 2, cores: 2, threads: 30, does: [logic: {exponential: 50ms}]}}
+budgets: [{id: up, figure: availability, min: 99.9%}]`,
+    "to: 4min",
+  );
+  expect(all).toContain("At the end, api was nearly saturated, so a longer run may miss goals.");
+}, 120_000);

@@ -505,14 +505,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `The effect of this (?:cause|change) depends on chance: another run had ${COUNT} .+ with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
-    async (compared, was, now) => {
+    `The effect of this (?:cause|change) depends on chance: another run had (?:no|${COUNT}) .+ with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
+    async (compared, now, was) => {
       const all = await withOtherSeeds(compared);
       return (
-        all.some(({ before, after }) => isNear(now || was, after) && isNear(was, before)) ||
+        all.some(({ before, after }) => isNear(now || "0", after) && isNear(was || now || "0", before)) ||
         JSON.stringify(all)
       );
     },
+  ],
+  [
+    "In this run, it made no clear difference",
+    ({ own, changed }) => 2 * lostOf(changed) >= lostOf(own) || `${lostOf(changed)} are lost without it`,
   ],
   ["Unanswered requests count as too slow", ({ own }) => lostOf(own) > 0 || "all requests are answered"],
   [
@@ -661,7 +665,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|(?:First|Second|Third|Fourth), .+|This works only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is worse",
+    "What would help: .+|(?:First|Second|Third|Fourth), .+|(?:This works|These changes work) only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is worse",
     () => true,
   ],
 ];

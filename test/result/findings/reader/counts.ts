@@ -513,7 +513,7 @@ export const COUNTS: readonly Form<Json>[] = [
       "no fault began then",
   ],
   [
-    "But a fault without an end keeps losing more requests than the goal “(.+)” allows, so a longer run may miss goals",
+    "But a fault has not ended, and requests still fail at a higher rate than the goal “(.+)” allows, so a longer run may miss goals",
     (own, id) => {
       const { atMs = Number.NaN } = own.incidents?.find(({ untilMs }) => untilMs === null) ?? {};
       const { budgets = [] } = own.scenario.resolved as { budgets?: { id: string; steps?: unknown }[] };
