@@ -134,7 +134,7 @@ export function remedyOf(
     (way) =>
       `about ${moreText(way)}${minimumText(result, way)}${way.condition === undefined ? "" : ` (if ${way.condition})`}`,
   );
-  return found.length === 0 ? [] : [...found, { kind: "alike", all }];
+  return found.length === 0 ? [] : [...found, { kind: "alike", all, tried: goalsText(cure.goals) }];
 }
 
 /** A scaling rule would stop the added servers again. */

@@ -150,7 +150,7 @@ services:
   db: {threads: none, maxConnections: 97, cores: 4, does: [logic: 6ms]}`;
   expect((await answerTo("cure", system, 2))[0]).toMatch(/^What would help: a pool of 7 connections /);
   expect(await answerTo("why", system, 2)).toContainEqual(
-    matching(/^Cause: the autoscaler’s scale-up of web\./),
+    matching(/^Cause: the autoscaler’s scale-up of web\..+ Some servers of web got no connection to /),
   );
 }, 120_000);
 

@@ -76,7 +76,9 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   expect(priced.text.headline).toMatch(
     / It costs 1,\d+ EUR\/month more\. The effect of this change depends on chance: another run had .+, and as many without it\.$/,
   );
-  expect(priced.text.told[0]).toMatch(/^Another way to meet the same goals: about 6\d sets instead of 48\.$/);
+  expect(priced.text.told[0]).toMatch(
+    /^Another way to meet the goals? “.+”: about 6\d sets instead of 48\.$/,
+  );
 });
 
 test("A cure that helps only at the scenario's own scale is found, too.", async () => {

@@ -66,7 +66,7 @@ budgets:
   - {id: login-up, figure: availability, steps: [login], min: 99.9%}`,
     4,
   );
-  expect(all).toContainEqual(matching(/^Cause: the warm-up .+ with it, and 0 without it\.$/));
+  expect(all).toContainEqual(matching(/^Cause: the warm-up .+ had no .+ without it, and [\d,]+ with it\.$/));
 });
 
 test.each([

@@ -117,10 +117,10 @@ const withoutBadServers = (names: readonly string[]): SettingChange => ({
 /** Callers that avoid a slow server, because it still passes its health checks. */
 function withoutSlowServers(scenario: Scenario, to: string, calls: readonly BlockingCalls[]): SettingChange {
   const limits = calls.map((call) => timeoutFor(scenario, call));
-  const { failures, restMs } = AVOIDED;
+  const checks = withoutBadServers([to]);
   return {
-    what: `a time-out of ${limits[0]?.text} for calls to ${to}, and no calls to one of its servers for ${durationText(restMs)} after ${failures} failures in a row`,
-    sets: [...limits.flatMap(({ sets }) => sets), passiveChecks(to)],
+    what: `a time-out of ${limits[0]?.text} for calls to ${to}, and ${checks.what}`,
+    sets: [...limits.flatMap(({ sets }) => sets), ...checks.sets],
   };
 }
 

@@ -68,17 +68,3 @@ export function endlessCallsText(result: Result, faults: readonly number[]): Sen
     msg`Calls from ${{ name: from }} to ${{ name: to }} have no time-out, so each lost call blocks a thread for good.`,
   ];
 }
-
-/** Why a part in trouble can run out of connections although the pools of its callers are small, if these overrides raise its limit. */
-export function keptConnectionsText(result: Result, set: readonly string[]): Sentence[] {
-  const [, to = ""] = /^services\.([^.]+)\.maxConnections=[^,]+$/.exec(set.join()) ?? [];
-  const from = Object.keys(result.services ?? {}).find((name) => {
-    const term = (key: string) => scenarioValue(result, "services", name, "calls", to, key);
-    return term("pool") !== undefined && term("timeout") !== undefined && term("cancel") !== true;
-  });
-  return from === undefined || !result.incidents?.some(({ part }) => part === to)
-    ? []
-    : [
-        msg`A call from ${{ name: from }} that times out keeps its connection, and the pool opens another one.`,
-      ];
-}

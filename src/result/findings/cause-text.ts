@@ -3,7 +3,7 @@ import { REPORTED_MIN } from "../loss-windows.ts";
 import { capitalised, joined, msg, plainText, type Sentence, withTimeText } from "../message.ts";
 import type { Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { endlessCallsText, keptConnectionsText } from "./blocked-threads.ts";
+import { endlessCallsText } from "./blocked-threads.ts";
 import {
   alsoText,
   byLossesText,
@@ -15,6 +15,7 @@ import {
   worseText,
 } from "./change-text.ts";
 import { type Comparison, recounted } from "./comparison.ts";
+import { keptConnectionsText, refusedServersText } from "./connections-text.ts";
 import { type FindingOf, isMinorCause } from "./finding.ts";
 import { byCertainty, goalsText, verdictText } from "./verdict-text.ts";
 
@@ -92,6 +93,7 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
       : [msg`${{ name: `${capitalised(goalsText(still))} would still have been missed${others}` }}.`]),
     ...byLossesText(result, without, still),
     ...keptConnectionsText(result, without.set),
+    ...refusedServersText(result, without.set),
   ];
 }
 

@@ -663,6 +663,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return lostOf(cancelled) < lostOf(own) || "calls that are cancelled lose as many requests";
     },
   ],
+  [
+    "Some servers of (\\S+) got no connection to (\\S+)",
+    ({ own }, from, to) =>
+      (own as { timeline?: Entry[] }).timeline?.some(
+        ({ part, text }) => part === from && String(text).startsWith(`no connection to ${to} `),
+      ) || "all servers had connections",
+  ],
   // These sentences have no figures of the two runs.
   [
     "What would help: .+|(?:First|Second|Third|Fourth), .+|(?:This works|These changes work) only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is worse",

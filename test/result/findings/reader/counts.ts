@@ -1,4 +1,4 @@
-import { range } from "d3-array";
+import { mean, range } from "d3-array";
 import { allOf } from "./answer-runs.ts";
 import {
   answeredOf,
@@ -144,13 +144,19 @@ export function areTimesWhole(own: Json, text: string): Verdict {
   );
 }
 
-/** Some metrics of a part, in the last window of the traffic and in the last one of the run. */
-function lastValues({ series, clock }: Json, family: string, name: string, metric: RegExp): number[] {
+/** Some metrics of a part, averaged over the last windows of the traffic, and in the last window of the run. */
+function lastValues(
+  { series, clock }: Json,
+  family: string,
+  name: string,
+  metric: RegExp,
+  windows = 1,
+): number[] {
   const last = Math.floor((clock.toMs - series.fromMs) / series.partWindowMs) - 1;
   return Object.entries(series.parts[family] ?? {})
     .filter(([part]) => part.split(/[:/]/)[0] === name)
     .flatMap(([, metrics]) => Object.entries(metrics).filter(([key]) => metric.test(key)))
-    .flatMap(([, values]) => [values[last] ?? 0, values.at(-1) ?? 0]);
+    .flatMap(([, values]) => [mean(values.slice(0, last + 1).slice(-windows)) ?? 0, values.at(-1) ?? 0]);
 }
 
 /** Sentences that follow from the figures of the run alone. */
@@ -453,8 +459,13 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`At the end, (\S+) was (?:(?:nearly )?saturated|(?:close to|at) its admission limit), so a longer run may (?:miss goals|fare worse)`,
-    (own, part) => {
+    String.raw`At the end, (\S+) was ((?:nearly )?saturated|(?:close to|at) its admission limit), so a longer run may (?:miss goals|fare worse)`,
+    (own, part, how) => {
+      const [ofMinute, isNearly] = [
+        lastValues(own, "services", part, /tilisation$/, 6),
+        /^(nearly|close)/.test(how),
+      ];
+      if (isNearly && ofMinute.some((share) => share > 0.9)) return true;
       const shares = ["services", "items"].flatMap((family) => lastValues(own, family, part, /tilisation$/));
       return shares.some((share) => share > 0.95) || `${shares}`;
     },
