@@ -31,7 +31,7 @@ import {
 import { lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
-import { NEARLY_PAID } from "./rank.ts";
+import { leavesOverload, NEARLY_PAID } from "./rank.ts";
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
 const QUICK = { around: [1.1, 1.5, 2.5], close: 1.2, seeds: SEEDS };
@@ -88,11 +88,15 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     const hopeless = k === coarse ? [] : await size.lostWithPlenty(list.open);
     for (const { levers: all, factor } of rounds) {
       const levers = all.map(fitted);
-      const goals = list.open.filter((goal) => !hopeless.includes(goal));
-      if (goals.length === 0) break;
+      // Larger pools before a saturated database only move the overload, so its cores are worth trying.
+      const complete = list.found.filter(({ cure }) => list.areAll(cure.goals));
+      const isOnlyMoved = all === last && list.found.some(leavesOverload) && complete.every(leavesOverload);
+      const open = () => [...new Set([...(isOnlyMoved ? list.missed : []), ...list.open])];
+      const goals = open().filter((goal) => !hopeless.includes(goal));
+      if (goals.length === 0) continue;
       // A higher rate limit of a partner is worth knowing beside a waiting room.
-      if (all === last && list.left.length === 0 && !list.found.every(({ isFeltByUsers }) => isFeltByUsers))
-        break;
+      const isWanted = isOnlyMoved || list.left.length > 0 || list.found.every((one) => one.isFeltByUsers);
+      if (all === last && !isWanted) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers)
         if (size.isPossible(lever, factor)) {
@@ -101,7 +105,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
           list.sizesTried.set(what, size.setsOf([lever], factor));
         }
       for (const ways of alternatives(list.maybe)) {
-        if (ways.some((way) => way.goals.some((goal) => list.open.includes(goal))))
+        if (ways.some((way) => way.goals.some((goal) => open().includes(goal))))
           await addCheapest(search, size, ways, k);
         list.maybe = list.maybe.filter((way) => !ways.includes(way));
       }

@@ -1,5 +1,6 @@
 import { groups, sum } from "d3-array";
 import { isWithin } from "../../result/findings/causes/tried.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
@@ -117,8 +118,22 @@ const isBetterAlone = ({ cure: part }: Found, { cure }: Found): boolean =>
   part.unanswered < cure.unanswered &&
   part.goals.some((goal) => cure.missed?.includes(goal));
 
+/** Whether larger sizes still lose requests, and leave a part saturated at the end of the run. */
+export const leavesOverload = ({ way, outcome }: Found): boolean =>
+  way !== undefined &&
+  outcome.people("unanswered") >= REPORTED_MIN * outcome.trial.k &&
+  outcome.caveats.some(({ kind }) => kind === "saturated");
+
+/** Whether a cure meets the goals of sizes that leave an overload, and loses fewer requests without a warning. */
+const endsOverload = ({ cure, outcome }: Found, other: Found): boolean =>
+  leavesOverload(other) &&
+  cure.condition === undefined &&
+  outcome.caveat === undefined &&
+  other.cure.goals.every((goal) => cure.goals.includes(goal)) &&
+  reducedHarms(other.outcome, outcome).includes("unanswered");
+
 /** The ways in which a cure makes another one needless. */
-const REPLACES = [replacesServers, isBetterValue, isBetterAlone];
+const REPLACES = [replacesServers, isBetterValue, isBetterAlone, endsOverload];
 
 /** Returns the place of a cure in the order in which changes are tried. Larger sizes that cost nothing come before changes that users feel. */
 function placesOf(found: readonly Found[]): (cure: Found) => number {

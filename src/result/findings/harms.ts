@@ -325,7 +325,7 @@ function unansweredNote(result: Result, goal: Goal, isMet: boolean): string {
   return isMet && isOutage && goal.figure === "latency" ? " (only answered requests count)" : "";
 }
 
-/** The reason that all undecided goals share, or else the gravest reason of one. */
+/** The reason that all undecided goals share, or else the reason of the first unsettled goal. */
 function whyUndecided(result: Result, goals: readonly Goal[]): string | undefined {
   const open = goals.filter(({ isKept }) => isKept === null);
   const ids = open.map(({ id }) => id);

@@ -249,3 +249,20 @@ budgets: [{id: up, figure: availability, min: 99.9%}]`,
   );
   expect(all).toContain("At the end, api was nearly saturated, so a longer run may miss goals.");
 }, 120_000);
+
+test("A saturated database gets more cores instead of larger pools that make its overload last.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  payslip: ${steady(25, 4)}
+  export: {background: [{from: 0s, to: 4min, rate: 0.2/s}, {from: 1min, to: 2min, rate: 2/s}]}
+requests: {payslip: {does: [call: hr/payslip]}, export: {does: [call: hr/export]}}
+services:
+  hr: {servers: 2, cores: 2, threads: 12, does: {payslip: [logic: 10ms, call: db/row], export: [logic: 50ms, call: db/scan]}, calls: {db: {pool: 5, whenFull: wait, timeout: 10s}}}
+  db: {is: database, threads: none, cores: 2, does: {row: [logic: 6ms], scan: [logic: 1500ms]}}
+budgets: [{id: fast, figure: latency, step: payslip, max: 1s}, {id: up, figure: availability, steps: [payslip], min: 99.5%}]`,
+    "to: 4min",
+  );
+  const fixes = all.filter((text) => text.startsWith("What would help"));
+  expect(fixes[0]).toMatch(/ cores in each server of db instead of 2\./);
+  expect(fixes).not.toContainEqual(matching(/ db was saturated/));
+}, 120_000);
