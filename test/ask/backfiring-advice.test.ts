@@ -19,7 +19,7 @@ test("A time-out is as generous as the goals allow, and says that it backfires i
   const [first, second] = await answerTo("cure", slowShard);
   expect(first).toMatch(/^What would help: a load balancer .+ and probably meets “fast”\.$/);
   expect(second).toMatch(
-    /^What would help: .*a time-out of 360 ms .+ This change can backfire: if index gets four times as slow for [^,]+, [\d,]+ requests go unanswered with it, and none without it\.$/,
+    /^What would help: two changes together\. First, a time-out of 360 ms .+ This change can backfire: if index gets four times as slow for [^,]+, [\d,]+ requests go unanswered with it, and none without it\.$/,
   );
 }, 120_000);
 
@@ -88,7 +88,9 @@ faults: [{kind: restartServers, service: app, maxSurge: 0, maxUnavailable: 2, at
 budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency, step: page, max: 1s}]`,
   );
   expect(all).toContainEqual(
-    matching(/^What would help: .*a rolling update .+ “fast”: with this change, \d of 20 runs missed it\.$/),
+    matching(
+      /^What would help: two changes together\. First, a rolling update .+ “fast”: with this change, \d of 20 runs missed it\.$/,
+    ),
   );
   // More servers that meet no goal come after all fixes that meet one.
   expect(all.findLast((text) => text.startsWith("What would help"))).toMatch(/ still misses the goals /);

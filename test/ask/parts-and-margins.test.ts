@@ -66,7 +66,11 @@ budgets:
   - {id: login-up, figure: availability, steps: [login], min: 99.9%}`,
     4,
   );
-  expect(all).toContainEqual(matching(/^Cause: the warm-up .+ had no .+ without it, and [\d,]+ with it\.$/));
+  expect(all).toContainEqual(
+    matching(
+      /^Cause: the warm-up .+ had no unanswered requests of that kind without it, and [\d,]+ with it\.$/,
+    ),
+  );
 });
 
 test.each([

@@ -23,7 +23,7 @@ test("A second server of a service that may hold data has a condition.", async (
   const all = await answerTo("cure", withFault("kind: loseServers, service: sessions, servers: 1"));
   expect(all).toContainEqual(
     matching(
-      /^What would help: .*2 servers of sessions .+ only if both servers of sessions can answer any call\./,
+      /^What would help: two changes together\. First, 2 servers of sessions .+ only if both servers of sessions can answer any call\./,
     ),
   );
 }, 120_000);

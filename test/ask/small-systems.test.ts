@@ -14,7 +14,9 @@ faults: [{kind: restartServers, service: crm, maxSurge: 0, maxUnavailable: 2, at
 budgets: [{id: snappy, figure: latency, step: contact, quantile: p95, max: 800ms}]`,
     4,
   );
-  const update = all.find((text) => /^What would help: .*a rolling update/.test(text));
+  const update = all.find((text) =>
+    /^What would help: two changes together\. First, a rolling update/.test(text),
+  );
   expect(update).toMatch(/“snappy”: with this change, \d+ of 20 runs missed it| probably meets /);
 }, 240_000);
 
