@@ -133,7 +133,8 @@ function findingsIn(result: Result): Findings {
       ? { part: finding.part }
       : {}),
   });
-  const first = [...firstFindings(result), ...(result.missedByChance ? findingsOf(result, ["sure"]) : [])];
+  const chance = findingsOf(result, ["sure"]).filter(({ kind }) => kind === "otherSeeds");
+  const first = [...firstFindings(result), ...chance];
   const reduced = findingsOf(result, ["what"]).filter(({ kind }) => kind === "reduced");
   return {
     headline: plainText(headline(result)),

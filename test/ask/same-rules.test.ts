@@ -24,7 +24,7 @@ test("A fix that would leave threads blocked comes with a time-out.", async () =
 
 test("A switch that meets a goal carries the warning of its own run.", async () => {
   const [first] = await answerAbout(system(RUSHED + LEAK + SWITCH), "plan");
-  expect(first).toMatch(/A warning from the runs with and without this change: .+ still blocked on geo\./);
+  expect(first).toMatch(/This warning remains: .+ still blocked on geo\./);
 });
 
 test("A switch against a rush is thrown for the time of the rush.", async () => {

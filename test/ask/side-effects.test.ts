@@ -54,7 +54,9 @@ test.each(["why", "cure", "duration", "plan"] as const)(
   async (question) => {
     const { tone, told } = await questioned(CATALOGUE).ask(question);
     expect(told).toContainEqual(
-      matching(/^A warning from .+: (?:most calls from web to db .+ Also, )?at the end, db was saturated/),
+      matching(
+        /^(?:A warning from .+|This warning remains): (?:most calls from web to db .+ Also, )?at the end, db was saturated/,
+      ),
     );
     expect(tone).toBe("warn");
   },

@@ -87,7 +87,9 @@ const isVariantOf = (cure: Found["cure"], other: Found["cure"]): boolean =>
 
 /** Whether a cure only gives the sizes of an earlier cure other values, and gains nothing. Fewer servers would save money. */
 const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>
-  way?.levers.every(({ size }) => size.price === undefined) === true &&
+  cure.more.length > 0 &&
+  (way?.levers.every(({ size }) => size.price === undefined) ??
+    cure.more.every(({ to }, i) => to >= Number(earlier.cure.more[i]?.to))) &&
   isVariantOf(cure, earlier.cure) &&
   reducedHarms(earlier.outcome, outcome).length === 0;
 

@@ -11,6 +11,7 @@ import {
   isOnlyTrigger,
   lateButMetText,
   outcome,
+  stillLostText,
   verdict,
   worseText,
 } from "./change-text.ts";
@@ -157,7 +158,7 @@ export function outcomeAndGoals(
   return joined(
     [
       msg`${outcome(result, comparison)}.`,
-      ...alsoText(result, comparison, meets),
+      ...alsoText(result, comparison, [...meets, ...stillLostText(result, comparison)]),
       ...worseText(result, comparison, beforeHarm),
       ...doubtText(comparison, isLarger ? "remedy" : "cause"),
     ],

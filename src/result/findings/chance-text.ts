@@ -81,6 +81,6 @@ function unluckyCureText(
 ): Sentence {
   const which = { name: goalsText(goals, undefined, "or") };
   if (open?.runs === runs)
-    return msg`With this change, ${some} gave no verdict on ${which}. In the first of them, ${{ name: open.why }}.`;
+    return msg`With this change, ${some} gave no verdict on ${which}. For example, ${{ name: open.why }}.`;
   return msg`Chance decides ${which}: with this change, ${some} ${open === undefined ? "missed" : "did not meet"} ${goals.length === 1 ? "it" : "one of them"}.`;
 }

@@ -19,7 +19,7 @@ import { textMember } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { type Comparison, isRefuted } from "./comparison.ts";
-import { count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
+import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { Change, Worse } from "./run-pair.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -274,5 +274,14 @@ export function byLossesText(
   const goal = goals.find(({ id }) => id === changed.limit?.id && missed.includes(id));
   return goal?.text.includes(NO_ANSWER_COUNTS) && changed.after.value < TENTH * changed.before.value
     ? [["Unanswered requests count as too slow."]]
+    : [];
+}
+
+/** A change that meets a goal or ends slow answers, but leaves an outage as it is, has to say so. */
+export function stillLostText(result: Result, { sameLost: after, worse }: Comparison): Sentence[] {
+  // A reader would add up two sentences with the same requests.
+  const isTold = worse.some((one) => one.how === "unanswered" && one.after.value === after?.value);
+  return after !== undefined && !isTold && areManyRequests(result, after)
+    ? [msg`${count(after)} requests would still have gone unanswered.`]
     : [];
 }

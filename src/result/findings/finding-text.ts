@@ -144,7 +144,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
       );
       return finding.isConfirmed
         ? msg`${runs} with other random numbers ${isOne ? "confirms" : "confirm"} ${confirmedText(finding)}.`
-        : ["Other random numbers were not tried."];
+        : [`No second run was made to confirm ${confirmedText(finding)}.`];
     }
     case "otherSeeds":
       return chanceText(result);
@@ -264,9 +264,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill && spells[0] !== undefined)
-    sentences.push(
-      msg`Nearly all other ${kinds(result, steps)} were still waiting at ${withTimeText(result, spells[0].toMs)}.`,
-    );
+    sentences.push(msg`Hardly any of the others had an answer by ${withTimeText(result, spells[0].toMs)}.`);
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
     sentences.splice(
       1,

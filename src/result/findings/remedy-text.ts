@@ -13,11 +13,11 @@ import {
   hasSeedWithoutHarm,
   lateButMetText,
   outcome,
+  stillLostText,
   verdict,
   worseText,
 } from "./change-text.ts";
-import type { Comparison } from "./comparison.ts";
-import { areManyRequests, count, kinds, pairOf, TENTH } from "./count-text.ts";
+import { count, kinds, pairOf, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import {
   admittedText,
@@ -118,15 +118,6 @@ export const luckText = ({ usuallyUnanswered: usual }: FindingOf<"remedy">): Sen
   usual === undefined
     ? []
     : [msg`That run was lucky: in a typical run with this change, ${count(usual)} requests went unanswered.`];
-
-/** A change that meets a goal or ends slow answers, but leaves an outage as it is, has to say so. */
-function stillLostText(result: Result, { sameLost: after, worse }: Comparison): Sentence[] {
-  // A reader would add up two sentences with the same requests.
-  const isTold = worse.some((one) => one.how === "unanswered" && one.after.value === after?.value);
-  return after !== undefined && !isTold && areManyRequests(result, after)
-    ? [msg`${count(after)} requests would still have gone unanswered.`]
-    : [];
-}
 
 /** Why a goal on the age of messages is still missed, although no message is late. */
 function byRepeatsText(result: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {
@@ -238,4 +229,4 @@ function degradedText(result: Result, now: SourcedNumber, word: string): Sentenc
 
 /** A remedy is not charged with a warning that the unchanged run has, too. */
 const warningOfChange = (result: Result, caveat: string): Sentence =>
-  msg`A warning from the run${caveatsOf(result).some(({ text }) => text === caveat) ? "s with and without" : " with"} this change: ${{ name: caveat }}.`;
+  msg`${caveatsOf(result).some(({ text }) => text === caveat) ? "This warning remains" : "A warning from the run with this change"}: ${{ name: caveat }}.`;

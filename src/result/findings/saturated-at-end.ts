@@ -1,4 +1,4 @@
-import { mean } from "d3-array";
+import { mean, sum } from "d3-array";
 import { partLabel } from "../first/words.ts";
 import { lastPartWindow } from "../last-window.ts";
 import { msg, type Sentence } from "../message.ts";
@@ -6,7 +6,7 @@ import { CROWDED, consumerSkew, LAST_WINDOWS, stuckQueues } from "../parts/headr
 import { FULL, partLoads } from "../parts/part-loads.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
-import { stepsOf } from "../steps.ts";
+import { hasPackets, stepsOf } from "../steps.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
@@ -20,7 +20,6 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
   const loads = partLoads(result);
   const recentOf = (load?: (typeof loads)[number]) =>
     load?.full.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
-  const isCrowded = (shares: ReturnType<typeof recentOf>) => shares.every((share) => (share ?? 0) > CROWDED);
   const saturated = loads.filter(({ full }) => (full[last] ?? 0) > FULL);
   const busy =
     saturated.find(({ kind }) => ["services", "items"].includes(kind.family)) ??
@@ -32,7 +31,6 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
     );
   const pool = saturated.find(({ kind }) => kind.family === "calls");
   const [queue] = stuckQueues(result);
-  const hot = hotQueue(result, last);
   // A part that is nearly full all the time is full in single windows by chance.
   const isNearly = (mean(recentOf(busy)) ?? 0) < FULL && isCrowded(recentOf(busy));
   const found = isNearly && queue ? undefined : busy;
@@ -46,7 +44,7 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
     (found && msg`${{ name: found.name }} was${isNearly ? " nearly" : ""}`) ??
     (queue && msg`the consumers of ${{ name: queue }} were`) ??
     (pool && msg`the pool from ${{ name: partLabel(result, pool.name) }} was`) ??
-    (hot && msg`the hot partition of ${{ name: hot.queue }} was${hot.busy < FULL ? " nearly" : ""}`);
+    busyConsumers(result, last);
   return what ? msg`${what} saturated` : undefined;
 }
 
@@ -66,20 +64,28 @@ export function growingQueueText(result: Result): Sentence | undefined {
     : msg`the consumers of ${{ name }} were saturated, so a longer run may fare worse`;
 }
 
-/** A service or a single consumer that is busier has long backlogs now and then. */
+/** A service or a queue that is busier has long backlogs now and then. */
 const NEARLY_FULL = 0.9;
 
-/** A queue whose largest partition keeps its owner busy, while the other consumers may be idle, and the load of that owner. */
-function hotQueue(result: Result, last: number): { queue: string; busy: number } | undefined {
-  return Object.keys(result.books ?? {})
-    .filter((queue) => scenarioValue(result, "queues", queue, "largest") !== undefined)
-    .map((queue) => {
-      const { utilisation = [], depth = [] } = result.series.parts.queues?.[queue] ?? {};
-      // A consumer that is always busy with batches that are not full can take more.
-      const batch = Number(scenarioValue(result, "queues", queue, "batch", "size"));
-      if (batch > 1 && (depth[last] ?? 0) < batch) return { queue, busy: 0 };
-      const ofAll = mean(utilisation.slice(0, last + 1).slice(-LAST_WINDOWS)) ?? 0;
-      return { queue, busy: (consumerSkew(result, queue) ?? 0) * ofAll };
-    })
-    .find(({ busy }) => busy > NEARLY_FULL);
+/** Consumers that are nearly always busy: "the consumers of events were nearly". The owner of a hot partition may be busy while the others are idle. */
+function busyConsumers(result: Result, last: number): Sentence | undefined {
+  for (const name of Object.keys(hasPackets(result) ? {} : (result.books ?? {}))) {
+    const series = result.series.parts.queues?.[name] ?? {};
+    const recent = (metric: string) => series[metric]?.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
+    // A consumer that is always busy with batches that are not full can take more.
+    const batch = Number(scenarioValue(result, "queues", name, "batch", "size"));
+    if (batch > 1 && (series.depth?.[last] ?? 0) < batch) continue;
+    const busy = mean(recent("utilisation")) ?? 0;
+    const ofOwner = (consumerSkew(result, name) ?? 0) * busy;
+    if (scenarioValue(result, "queues", name, "largest") !== undefined && ofOwner > NEARLY_FULL)
+      return msg`the hot partition of ${{ name }} was${ofOwner < FULL ? " nearly" : ""}`;
+    // Consumers that work off a backlog are busier than new messages keep them.
+    const needed = busy * Math.min(1, sum(recent("publishedRps")) / sum(recent("doneRps")));
+    if (needed > NEARLY_FULL && isCrowded(recent("utilisation")))
+      return msg`the consumers of ${{ name }} were${needed < FULL ? " nearly" : ""}`;
+  }
+  return undefined;
 }
+
+const isCrowded = (shares: readonly (number | null)[]): boolean =>
+  shares.every((share) => (share ?? 0) > CROWDED);

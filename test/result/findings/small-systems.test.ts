@@ -266,3 +266,25 @@ budgets: [{id: fast, figure: latency, step: payslip, max: 1s}, {id: up, figure: 
   expect(fixes[0]).toMatch(/ cores in each server of db instead of 2\./);
   expect(fixes).not.toContainEqual(matching(/ db was saturated/));
 }, 120_000);
+
+const withConsumers = (rate: number, faults = "") =>
+  sentencesOf(
+    `traffic: {order: ${steady(rate, 4)}}
+requests: {order: {does: [call: api]}}
+services: {api: {threads: 30, does: [logic: 2ms, publish: events]}}
+queues: {events: {consumers: 2, serviceTime: 40ms, allowedLag: 3min}}
+faults: [${faults}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    "to: 4min",
+  );
+
+test("Met goals come with a warning if consumers are nearly saturated.", async () => {
+  expect(await withConsumers(46)).toContain(
+    "At the end, the consumers of events were nearly saturated, so a longer run may miss goals.",
+  );
+}, 120_000);
+
+test("Consumers that only work off the backlog of a fault are not called saturated.", async () => {
+  const all = await withConsumers(35, "{kind: stopConsumers, queue: events, at: 1min, for: 55s}");
+  expect(all).not.toContainEqual(matching(/saturated/));
+}, 120_000);

@@ -333,7 +333,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // The sentence before it has counted these runs.
   [
-    "In the first of them, .+|The file does not set `client\\.retries`, so retries were assumed",
+    "For example, .+|The file does not set `client\\.retries`, so retries were assumed",
     ({ text }) => text.includes("gave no verdict on") || "no runs were named",
   ],
   [
@@ -461,7 +461,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, some) => isNear(some, degradedOf(changed)) || `${degradedOf(changed)}`,
   ],
   [
-    "(?:A warning from the runs? with (?:and without )?this change:|Also,(?!.* would have )) (.+)",
+    "(?:A warning from the run with this change:|This warning remains:|Also,(?!.* would have )) (.+)",
     ({ changed }, warnings) => isWarningOf(changed, warnings),
   ],
   ["Their clients (?:sent few other requests meanwhile|wait for each failure), .+", () => true],

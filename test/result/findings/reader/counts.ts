@@ -184,7 +184,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `Nearly all other .+ were still waiting at ${TIME}`,
+    `Hardly any of the others had an answer by ${TIME}`,
     (own, end) => {
       const { text = "" } = own.findings?.find((one) => one.text.includes(" were still waiting at ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
@@ -471,9 +471,11 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`At the end, (?:\S+ and )?the consumers of (\S+) were saturated, so a longer run may (?:miss goals|fare worse)`,
-    (own, queue) =>
-      lastValues(own, "queues", queue, /^utilisation$/).some((share) => share > 0.95) || "they had time",
+    String.raw`At the end, (?:\S+ and )?the consumers of (\S+) were (nearly )?saturated, so a longer run may (?:miss goals|fare worse)`,
+    (own, queue, nearly) =>
+      [1, 6]
+        .flatMap((windows) => lastValues(own, "queues", queue, /^utilisation$/, windows))
+        .some((share) => share > (nearly ? 0.9 : 0.95)) || "they had time",
   ],
   [
     String.raw`At the end, the pool from (\S+) to (\S+) was saturated, so a longer run may (?:miss goals|fare worse)`,
@@ -573,7 +575,7 @@ export const COUNTS: readonly Form<Json>[] = [
     () => true,
   ],
   [
-    "(?:A second run with other random numbers confirms|(?:Two|Three|Four|Five|Six) more runs with other random numbers confirm) (?:(?:the gain from )?(?:the fix|these fixes)|the causes?)|Other random numbers were not tried",
+    "(?:A second run with other random numbers confirms|(?:Two|Three|Four|Five|Six) more runs with other random numbers confirm|No second run was made to confirm) (?:(?:the gain from )?(?:the fix|these fixes)|the causes?)",
     () => true,
   ],
 ];
