@@ -5,6 +5,7 @@ import { goalsText } from "../result/findings/verdict-text.ts";
 import { plainText } from "../result/message.ts";
 import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
+import { isClearlyMore } from "../result/significance.ts";
 import { sizesText } from "../result/sizes-text.ts";
 import type { NumberParameter } from "../scenario/dials.ts";
 import { sizeParametersOf } from "../scenario/levers.ts";
@@ -239,6 +240,7 @@ export async function cure(
   const hasNoFix = list.found.length === 0;
   await addUnconditional(search);
   await addBoth(search, isOnTop);
+  if (!isOnTop && own.isShort) await addForMessages(search);
   if (!isQuick && own.isShort && untried.length === 0) {
     for (const first of partialFixes(list)) await addOnTop(search, first);
     // One of these pairs may leave only a goal that a third change meets.
@@ -321,7 +323,7 @@ async function triedBeside(
     if (unsure.length > 0)
       return `${what} (met ${goalsText(unsure)} in a first run, but that was not confirmed)`;
     if (goals.length === 0) return `${what} (reduces the harm)`;
-    const isWeaker = cures.some(({ cure }) => cure.goals.length > goals.length);
+    const isWeaker = list.left.length > 0 || cures.some(({ cure }) => cure.goals.length > goals.length);
     return `${what} (${isWeaker ? "helps only" : "also helps"} with ${goalsText(goals)})`;
   });
 }
@@ -403,6 +405,18 @@ async function addFor(search: CureSearch, first: Change, left: readonly string[]
   const isEnough = alone !== undefined && missed.every((goal) => list.isKept(alone, goal));
   if (isEnough && list.add(alone, second.cure, second.way && { way: second.way })) return;
   await addTogether(search, first, second.cure, (outcome) => outcome.goalsThatAre("kept").some(isLeft));
+}
+
+/** More answered requests publish more messages. If a queue then loses more of them, adds the fix together with one for the queue. */
+async function addForMessages(search: CureSearch): Promise<void> {
+  const { own, found } = search.list;
+  const lost = own.totalOf("missing");
+  const first = found.find(({ cure }) => isPlain(cure))?.cure;
+  if (first === undefined || !isClearlyMore(first.missing ?? 0, lost, own.trial.k)) return;
+  const second = (await quickCures(search.trials.on(first.set), true)).find(({ cure }) => isPlain(cure));
+  const isEnough = (both: TrialOutcome) =>
+    both.totalOf("missing") <= lost && first.goals.every((goal) => both.stateOf(goal) === "kept");
+  if (second !== undefined) await addTogether(search, first, second.cure, isEnough);
 }
 
 /** If no change meets all missed goals, but two share them, tries both together. */

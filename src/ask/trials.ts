@@ -90,6 +90,11 @@ export class Trials<Of extends Window = Required<Window>> {
     return others;
   }
 
+  /** The finished run without overrides. Trials on top of a change have to make their own. */
+  private get own(): Result | undefined {
+    return this.setup.sets.length === 0 ? this.options.own : undefined;
+  }
+
   get runs(): number {
     return this.eventsOf.size;
   }
@@ -139,7 +144,7 @@ export class Trials<Of extends Window = Required<Window>> {
 
   /** Returns the outcome of each trial. @throws as `replications` does */
   async run(trials: readonly Trial[]): Promise<TrialOutcome[]> {
-    const { own } = this.options;
+    const { own } = this;
     const { seeds } = this.setup;
     const isOwn = ({ sets, k, seeds: count }: Trial) =>
       own !== undefined &&
@@ -182,7 +187,7 @@ export class Trials<Of extends Window = Required<Window>> {
 
   /** The full result with the scenario's own seed; default without overrides. @throws as `replications` does */
   async result(sets: Overrides = []): Promise<Result> {
-    if (this.options.own !== undefined && sets.length === 0) return this.options.own;
+    if (this.own !== undefined && sets.length === 0) return this.own;
     const [job] = this.jobsOf({ sets, seeds: 1 }) as [Job];
     return this.resultOf(job.task);
   }

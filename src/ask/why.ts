@@ -117,12 +117,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
 const isProven = (one: AnswerFinding): boolean =>
   one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind);
 
-/** A burst as a cause does not say which part was too small for it. */
+/** A burst and retries as causes do not say which part was too small for them. */
 function isOnlyTraffic(findings: readonly AnswerFinding[]): boolean {
   const sets = findings.flatMap(
     (one) => (one.kind === "ofRun" && isProven(one) && comparisonOf(one.finding)?.set) || [],
   );
-  return sets.length > 0 && sets.every((set) => set.startsWith("traffic."));
+  const others = sets.filter((set) => !set.endsWith(".retries=0"));
+  return others.length > 0 && others.every((set) => set.startsWith("traffic."));
 }
 
 /** The moment at which the first part was overloaded; none if only symptoms are known. */

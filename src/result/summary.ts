@@ -12,6 +12,7 @@ import { timesOf, timeText } from "./first/at-servers.ts";
 import { linePicture } from "./first/line-picture.ts";
 import { askCommand, nextQuestion } from "./first/next-question.ts";
 import { judgementOf } from "./judgement.ts";
+import { LOSS_SHARES } from "./losses.ts";
 import { plainText } from "./message.ts";
 import { countText, durationText, factorText, moneyText, percentText, rateText } from "./number-text.ts";
 import { defaultLimits } from "./parts/needs.ts";
@@ -269,7 +270,10 @@ function withoutNetwork(result: Result): string[] {
   if (first === undefined) return [];
   const withTimeIfShort = (line: string, time: string) =>
     wrapped(`${line}; ${time}`).length > 2 ? line : `${line}; ${time}`;
-  return wrapped(others.reduce(withTimeIfShort, `Server-side latency (p50, p99): ${first}`));
+  // The table's latencies include the failed tries before an answer.
+  const tries = (count: "attempts" | "offered") => sum(stepsOf(result), (step) => result.totals[step][count]);
+  const of = tries("attempts") > (1 + LOSS_SHARES.some) * tries("offered") ? " without failed tries" : "";
+  return wrapped(others.reduce(withTimeIfShort, `Server-side latency (p50, p99)${of}: ${first}`));
 }
 
 function moneyLines({ money, books, headline: of, clock }: Result): string[] {

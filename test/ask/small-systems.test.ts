@@ -175,3 +175,33 @@ budgets: [{id: fast, figure: latency, step: translate, max: 2s}]`,
     / a time-out of ([\d.]+) ?(m?s) .*calls from api to primary/.exec(all.join()) ?? [];
   expect(Number(amount) * (unit === "s" ? 1000 : 1)).toBeGreaterThanOrEqual(750);
 }, 240_000);
+
+test("A fix is tried with the smaller one of two sizes that do not meet the goal alone.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `traffic: {read: {background: [{from: 0s, to: 1min, rate: 20/s}, {from: 1min, to: 3min, rate: 95/s}, {from: 3min, to: 4min, rate: 20/s}]}}
+requests: {read: {does: [call: web]}}
+services:
+  web: {servers: 3, cores: 2, threads: 30, overload: {kind: concurrencyLimit, limit: 20}, does: [logic: 50ms, call: cms], calls: {cms: {timeout: 1s, cache: {hit: 95%, entries: 100}}}}
+  cms: {cores: 2, threads: 10, does: [logic: 60ms]}
+faults: [{kind: loseServers, service: web, servers: 1, at: 90s, for: 1min}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    4,
+  );
+  expect(first).toMatch(/ First, 4 servers of web instead of 3\. Second, passive health checks /);
+}, 240_000);
+
+test("A fault during an outage is not acquitted without a warning.", async () => {
+  const all = await answerTo(
+    "why",
+    `traffic: {quote: ${steady(40, 4)}}
+requests: {quote: {does: [call: api]}}
+services:
+  api: {servers: 2, cores: 2, threads: 50, does: [logic: 5ms, call: pricing], calls: {pricing: {timeout: 500ms, retries: 3}}}
+  pricing: {servers: 3, cores: 1, threads: 8, queue: 500, does: [logic: {exponential: 55ms}]}
+faults: [{kind: loseServers, service: pricing, servers: 1, at: 1min, for: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    4,
+  );
+  expect(all).toContainEqual(matching(/^Not a cause: .+ But most requests were already failing, /));
+}, 240_000);

@@ -170,7 +170,7 @@ test("A goal that is only met if users wait longer than usual says so.", async (
   const { isKept, says } = await judged(model);
   expect([isKept, says]).toEqual([
     true,
-    "The goal was met, with 51 a requests a second in the busiest 10 s. All 1,000 requests were answered. The simulation assumes that users wait for 56 s. Not set in the file: `client.timeout`.",
+    "The goal was met, with 51 a requests a second in the busiest 10 s. All 1,000 requests were answered. The simulation assumes that users wait up to 56 s for each answer. Not set in the file: `client.timeout`.",
   ]);
   expect((await judged(model, "client.timeout={wifi: 12s, cellular: 12s}", "client.retries=0")).isKept).toBe(
     false,

@@ -257,12 +257,13 @@ export function cureRecord(
   };
   // The sentences of a fix count its unanswered requests and degraded answers. A missed goal says more than a goal that may be missed.
   const isBad = unsettled !== undefined || outcome.missedInRun.length > 0;
+  const { stillLost, moreLost } = (missing > 0 && compareCure({ ...result, cures: [cure] }, 0)) || {};
   const isTold = {
     unanswered: true,
     degraded: isDegrading(result, cure),
     saturated: isBad,
     untested: isBad,
-    missing: missing > 0 && compareCure({ ...result, cures: [cure] }, 0)?.stillLost !== undefined,
+    missing: (stillLost ?? moreLost) !== undefined,
     harm: false,
     unrecovered: false,
   };

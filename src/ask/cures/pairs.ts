@@ -1,6 +1,7 @@
 import { least, sort, sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
 import { plainText } from "../../result/message.ts";
+import { pathOf } from "../../result/override-path.ts";
 import { sizesText } from "../../result/sizes-text.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
@@ -29,6 +30,10 @@ export async function addTogether(
   const { trials, list, coarse, isQuick } = search;
   // A second change of the same key would need other words.
   if (shareKey(first.set, second.set)) return false;
+  // Beside the second change, a smaller size than the first one may do.
+  const smaller = isQuick ? undefined : list.found.find(({ cure }) => isSmaller(cure, first))?.cure;
+  const meetsAll = (outcome: TrialOutcome) => list.areAll(outcome.goalsThatAre("kept")) && isWorthIt(outcome);
+  if (smaller !== undefined && (await addTogether(search, smaller, second, meetsAll))) return true;
   const sets = mergeOverrides(first.set, second.set);
   if (!trials.isValid(sets)) return false;
   const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;
@@ -51,6 +56,12 @@ export async function addTogether(
     { place: -1 },
   );
 }
+
+/** Whether a change has the keys of another one, and less of each size. */
+const isSmaller = (change: Change, than: Change): boolean =>
+  change.more.length > 0 &&
+  change.set.map(pathOf).join() === than.set.map(pathOf).join() &&
+  change.more.every(({ to }, i) => to < Number(than.more[i]?.to));
 
 /** Maximum number of pairs that are tried if runs are quick, and otherwise. */
 const [PAIRS_MAX, SLOW_PAIRS_MAX] = [40, 20];

@@ -231,8 +231,11 @@ export function worseText(
   const messages = (change: Change | undefined, how: string) =>
     change === undefined ? [] : [increaseText(["messages"], [`been ${how}`], change)];
   // Missing messages count as late, too.
+  const added = (change?: Change) => (change === undefined ? 0 : change.after.value - change.before.value);
   const areAllMissing =
-    moreLost !== undefined && moreLost.after.value >= (1 - TENTH) * (moreLate?.after.value ?? 0);
+    moreLost !== undefined &&
+    (moreLost.after.value >= (1 - TENTH) * (moreLate?.after.value ?? 0) ||
+      added(moreLost) >= (1 - TENTH) * added(moreLate));
   const late = areAllMissing
     ? []
     : moreLate !== undefined && fewerMissing !== undefined

@@ -182,8 +182,11 @@ function harmless(result: Result, finding: FindingOf<"harmless">): Sentence {
   if (missed.length > 0) return msg`Even without ${joined(what, " and ")}, ${sameText(result, finding)}.`;
   // A fault that costs no request may well have made messages late.
   const ofRequests = lateQueues(result).length > 0 ? " of the unanswered requests" : "";
+  const hidden = finding.isDuringOutage
+    ? " But most requests were already failing, so it may still harm a healthy system."
+    : "";
   const name = plainText(joined(what, " and ")).replaceAll(" and without ", ", and ");
-  return msg`${savedBy(without) > 0 ? "Hardly" : "Not"} a cause${ofRequests}: ${{ name }}. Without ${without.set.length > 1 && name.includes(" and ") ? "them" : "that"}, ${sameText(result, finding)}.`;
+  return msg`${savedBy(without) > 0 ? "Hardly" : "Not"} a cause${ofRequests}: ${{ name }}. Without ${without.set.length > 1 && name.includes(" and ") ? "them" : "that"}, ${sameText(result, finding)}.${hidden}`;
 }
 
 function confirmedText(finding: FindingOf<"certainty">): string {

@@ -242,6 +242,8 @@ export type Finding = {
       readonly without: Comparison;
       /** If too few requests were lost to tell by them: ids of the goals that are missed without these faults, too. */
       readonly missed: readonly string[];
+      /** Whether most requests failed just before the first of these faults, so that a sound system may not survive them. */
+      readonly isDuringOutage?: boolean;
       /** The counts with another seed, if most of its harm is gone without these faults. */
       readonly otherSeed?: { readonly before: SourcedNumber; readonly after: SourcedNumber };
     }

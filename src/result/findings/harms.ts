@@ -341,12 +341,12 @@ function whyUndecided(result: Result, goals: readonly Goal[]): string | undefine
     // More runs may follow, and all miss the goal.
     return isWithin
       ? `this run meets ${them}${note}, but one with other random numbers may not`
-      : `one run is not enough to be sure, although this run misses ${them}${note}`;
+      : `this run misses ${them}${note}, but a verdict needs more than one run`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
   const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);
   if (far.length > 0)
-    return `one run is not enough to be sure, although this run misses ${goalsText(far)} by far`;
+    return `this run misses ${goalsText(far)} by far, but a verdict needs more than one run`;
   // A queue that grows may have nothing to do with the causes that follow.
   const { id, unsettled } = open.find((goal) => goal.unsettled !== undefined) ?? {};
   if (unsettled !== undefined) return unsettled.includes(`“${id}”`) ? unsettled : `for “${id}”, ${unsettled}`;

@@ -18,6 +18,7 @@ import { NAMED_MAX, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { hasLastingOutage } from "./harms.ts";
 import { isBeyond } from "./slow-answers.ts";
+import { isAboutGoal } from "./verdict-text.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
 export function remedies(result: Result): Finding[] {
@@ -170,7 +171,7 @@ function stillFailing(result: Result, { askedBy = {}, unansweredBy = {}, unanswe
 /** Whether a doubt is about a goal that the run itself leaves undecided, which its own sentence says. */
 const isTold = ({ goals = [] }: Result, doubt: string): boolean =>
   goals.some(
-    ({ id, isKept, unsettled }) => isKept === null && unsettled !== undefined && doubt.startsWith(`“${id}”`),
+    ({ id, isKept, unsettled }) => isKept === null && unsettled !== undefined && isAboutGoal(doubt, id),
   ) ||
   (goals.some(({ unsettled }) => unsettled === doubt) &&
     goals.every(({ isKept, unsettled }) => unsettled !== doubt || isKept === null));

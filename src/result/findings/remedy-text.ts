@@ -29,7 +29,7 @@ import {
   unevenServersText,
   whyTimeoutText,
 } from "./side-effect-text.ts";
-import { goalsText, verdictText } from "./verdict-text.ts";
+import { goalsText, isAboutGoal, verdictText } from "./verdict-text.ts";
 
 export const remedy = (result: Result, finding: FindingOf<"remedy">): Sentence =>
   joined(
@@ -94,9 +94,11 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       " ",
     );
   const met = goals.filter((goal) => !finding.chance?.goals.includes(goal));
+  // "May still miss" would stand between a count that meets the goal and the sentence that says when it does.
+  const undecided = finding.undecided.filter((goal) => !isAboutGoal(finding.unsettled, goal));
   const verdicts = [
     ...(onlyDelaysHarm(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
-    ...verdict(verdictText("remedy", changed, met, finding.missed, finding.undecided, finding.broken)),
+    ...verdict(verdictText("remedy", changed, met, finding.missed, undecided, finding.broken)),
     ...byLossesText(result, changed, finding.missed),
     ...lateButMetText(result, changed, met),
     ...byRepeatsText(result, finding),
@@ -169,7 +171,7 @@ export function conditionsText(
     ...(unsettled === undefined || onlyDelaysHarm(finding)
       ? []
       : [
-          msg`${missed.length + undecided.length + broken.length > 0 ? "In the run with this change," : "However,"} ${{ name: unsettled }}.`,
+          msg`${missed.length + undecided.length + broken.length > 0 ? "With this change," : "However,"} ${{ name: unsettled }}.`,
         ]),
     ...(caveat === undefined ? [] : [warningOfChange(result, caveat)]),
     ...(cost === undefined
@@ -204,7 +206,11 @@ export function conditionsText(
     ...(isForThisOnly &&
     finding.backfires === undefined &&
     !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
-      ? [["This change helps less if the trouble is worse."]]
+      ? [
+          [
+            `This change helps less if ${result.incidents?.length ? "the fault is longer or more severe" : "the rush lasts longer"}.`,
+          ],
+        ]
       : []),
     ...backfireText(finding),
   ];
@@ -229,4 +235,6 @@ function degradedText(result: Result, now: SourcedNumber, word: string): Sentenc
 
 /** A remedy is not charged with a warning that the unchanged run has, too. */
 const warningOfChange = (result: Result, caveat: string): Sentence =>
-  msg`${caveatsOf(result).some(({ text }) => text === caveat) ? "This warning remains" : "A warning from the run with this change"}: ${{ name: caveat }}.`;
+  msg`${caveatsOf(result).some(({ text }) => withoutCounts(text) === withoutCounts(caveat)) ? "This warning remains" : "A warning from the run with this change"}: ${{ name: caveat }}.`;
+
+const withoutCounts = (text: string): string => text.replaceAll(/[\d,]+ messages/g, "messages");

@@ -71,3 +71,7 @@ export function verdictText(
 /** Why these goals have no verdict, for a sentence that has named them. The name of a single goal is not repeated. */
 export const reasonText = ([only, ...others]: readonly string[], why = ""): string =>
   others.length === 0 ? why.replace(`“${only}” is`, "it is") : why;
+
+/** Whether a reason for a missing verdict begins with this goal. */
+export const isAboutGoal = (why: string | undefined, id: string): boolean =>
+  why?.startsWith(`“${id}”`) === true;

@@ -75,7 +75,7 @@ const KINDS = [
   // Users of slow requests wait longer than for a page.
   {
     ...{ key: /^client\.timeout$/, any: 0, few: Number.POSITIVE_INFINITY, what: "s" },
-    ...{ who: "users", has: "wait for", would: "would have to wait for", unit: "" },
+    ...{ who: "users", has: "wait up to", would: "would have to wait up to", unit: " for each answer" },
   },
   // The capacity of partners is unknown.
   {

@@ -288,3 +288,20 @@ test("Consumers that only work off the backlog of a fault are not called saturat
   const all = await withConsumers(35, "{kind: stopConsumers, queue: events, at: 1min, for: 55s}");
   expect(all).not.toContainEqual(matching(/saturated/));
 }, 120_000);
+
+test("A fix that sends more messages to a full queue comes with more consumers, and their loss is told once.", async () => {
+  const all = await sentencesOf(
+    `traffic: {vote: {background: [{from: 0s, to: 1min, rate: 5/s}, {from: 1min, to: 100s, rate: 90/s}, {from: 100s, to: 4min, rate: 5/s}]}}
+requests: {vote: {does: [call: api]}}
+services: {api: {servers: 2, cores: 2, threads: 30, does: [logic: 5ms, publish: votes]}}
+queues: {votes: {consumers: 2, serviceTime: 50ms, depthMax: 1000, whenFull: dropOldest}}
+faults: [{kind: loseServers, service: api, servers: 1, at: 70s, for: 30s}]
+budgets: [{id: voting, figure: availability, min: 99%}]`,
+    "to: 4min",
+  );
+  const [first, second] = all.filter((text) => text.startsWith("What would help"));
+  expect(first).toMatch(/ Second, \d+ consumers of votes instead of 2\. /);
+  expect(second).toMatch(
+    /“voting”\. But more messages would have been missing at the end: [\d,]+ instead of \d+\.$/,
+  );
+}, 120_000);

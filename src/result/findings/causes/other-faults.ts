@@ -1,6 +1,6 @@
-import { sum } from "d3-array";
+import { min, sum } from "d3-array";
 import type { FaultGroup } from "../../first/fault-groups.ts";
-import { REPORTED_MIN } from "../../loss-windows.ts";
+import { REPORTED_MIN, windowsOf } from "../../loss-windows.ts";
 import type { Result } from "../../result.ts";
 import { unansweredRequests } from "../../unanswered.ts";
 import { accountsOf, ownAccount } from "../accounts.ts";
@@ -41,6 +41,7 @@ export function harmless(
     {
       ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },
       ...(otherSeed && { otherSeed }),
+      isDuringOutage: isDownBefore(result, min(unblamed, ({ atMs }) => atMs) ?? 0),
       // The words of a rerun also name changes that are no faults.
       what:
         what === undefined
@@ -49,6 +50,11 @@ export function harmless(
       faults: unblamed.flatMap(({ places }) => places),
     },
   ];
+}
+
+function isDownBefore(result: Result, atMs: number): boolean {
+  const { lost = 0, answered = 0 } = windowsOf(result).findLast(({ toMs }) => toMs <= atMs) ?? {};
+  return lost >= REPORTED_MIN * result.scale.k && lost > answered;
 }
 
 /** Whether a run ends most missing or repeated messages. These may be too few to prove a cause, but they acquit no fault either. */

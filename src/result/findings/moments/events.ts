@@ -62,7 +62,7 @@ export function failedChecks(result: Result): Moment[] {
   );
 }
 
-/** Nobody notices a shorter lack of connections [ms]. */
+/** Nobody notices a lack of connections up to this length [ms], as when an old server finishes its last requests. */
 const NOTICED_MS = 1000;
 
 /** When servers of a service first had no connection to another one, because that refused more. */
@@ -71,7 +71,10 @@ export function refusedConnections(result: Result): Moment[] {
   const isNoticed = (event: Event) =>
     !result.timeline.some(
       (end) =>
-        isEnd(end) && end.part === event.part && end.atMs >= event.atMs && end.atMs < event.atMs + NOTICED_MS,
+        isEnd(end) &&
+        end.part === event.part &&
+        end.atMs >= event.atMs &&
+        end.atMs <= event.atMs + NOTICED_MS,
     );
   return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(({ at, part, text }) => {
     // The timeline has an event whenever more servers lack connections.

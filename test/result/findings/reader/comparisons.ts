@@ -298,7 +298,16 @@ export async function isConfirmed(compared: Compared): Promise<Verdict> {
 
 /** Sentences of a cause or a remedy. */
 export const COMPARISONS: readonly Form<Compared>[] = [
-  ["Each of them does this harm by itself", isEachEnough],
+  ["Each of them (?:does this harm by itself|is enough to miss a goal)", isEachEnough],
+  [
+    "But most requests were already failing, so it may still harm a healthy system",
+    ({ own, set }) => {
+      const atMs = Math.min(...set.map((change) => Number(faultOf(own, change)?.at ?? own.clock.toMs)));
+      const endMs = atMs - ((atMs - own.series.fromMs) % 10_000);
+      const { lost, answered } = between(own, endMs - 10_000, endMs);
+      return lost > answered || `only ${lost} were lost before it`;
+    },
+  ],
   ["(?:Possible c|C|(?:Hardly|Not) a c)ause(?: of the unanswered requests)?: (.+)", namesFaults],
   [
     "(?:Second cause|Another cause|Other causes): (.+)",
@@ -571,9 +580,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       `${changed.costs?.total} instead of ${own.costs?.total}`,
   ],
   [
-    "(?:However,|In the run with this change,) (.+)",
+    "(?:However,|With this change,) (.+)",
     async ({ changed, set, simulate }, why) => {
-      const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled === why);
+      const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled?.split(". ")[0] === why);
       // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.
       const usual = ["budgets=[{id: answered, figure: availability, min: 99.9%}]", "published=null"];
       return says(changed) || says(await simulate([...set, ...usual])) || "no wait grows";
@@ -672,7 +681,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|(?:First|Second|Third|Fourth), .+|(?:This works|These changes work) only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the trouble is worse",
+    "What would help: .+|(?:First|Second|Third|Fourth), .+|(?:This works|These changes work) only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the (?:fault is longer or more severe|rush lasts longer)",
     () => true,
   ],
 ];

@@ -186,7 +186,7 @@ export const COUNTS: readonly Form<Json>[] = [
   [
     `Hardly any of the others had an answer by ${TIME}`,
     (own, end) => {
-      const { text = "" } = own.findings?.find((one) => one.text.includes(" were still waiting at ")) ?? {};
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" had an answer by ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
       const [from = 0, to = 0] = when.split(" to ").map((time) => msAt(own, time));
       const { answered, offered, lost } = between(own, from, to, kindsIn(own, who));
