@@ -1,8 +1,9 @@
-import { greatest } from "d3-array";
+import { greatest, min } from "d3-array";
+import { isBeyond } from "../result/findings/slow-answers.ts";
 import { durationText, percentText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
 import type { Operation, WorkStep } from "../scenario/flow/operations.ts";
-import { meanMs, timesNeeded } from "../scenario/flow/times.ts";
+import { meanMs, quantileMs, timesNeeded } from "../scenario/flow/times.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { kindsOfWork } from "../scenario/services/work.ts";
 import { duration } from "../scenario/units/unit.ts";
@@ -34,15 +35,25 @@ export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Sus
     called,
     slow: slowPartsOf(serviceTime, `partners.${called}.serviceTime`),
   }));
-  return [...ofServices, ...ofPartners].flatMap(({ called, slow }) =>
-    slow.map(({ share, ms, set }) =>
-      suspectOf(
-        `the slow tail of ${called} (${percentText(share)} of its calls take ${durationText(ms, 2)})`,
-        [set],
-      ),
-    ),
+  const ofMixtures = [...ofServices, ...ofPartners].flatMap(({ called, slow }) =>
+    slow.map(({ share, ms, set }) => tailOf(called, share, durationText(ms, 2), set)),
   );
+  // A partner's own p99 may be beyond a goal. Calls that all take its mean time leave its load as it is.
+  const limitMs = min(result.goals ?? [], (goal) =>
+    goal.figure === "latency" && isBeyond(goal) ? goal.max : undefined,
+  );
+  const ofSpreads = Object.entries(partners).flatMap(([called, { serviceTime }]) => {
+    const [usual, slow] = [meanMs(serviceTime), quantileMs(0.99)(serviceTime)];
+    const set = `partners.${called}.serviceTime=${duration.print(Math.round(usual))}`;
+    return serviceTime.kind !== "mixture" && limitMs !== undefined && usual < limitMs && slow > limitMs
+      ? tailOf(called, 0.01, `over ${durationText(slow, 2)}`, set)
+      : [];
+  });
+  return [...ofMixtures, ...ofSpreads];
 }
+
+const tailOf = (called: string, share: number, time: string, set: string): Suspect =>
+  suspectOf(`the slow tail of ${called} (${percentText(share)} of its calls take ${time})`, [set]);
 
 /** Rare steps with a `share`, and rare parts of the times of all steps. */
 function slowWorkOf(

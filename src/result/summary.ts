@@ -158,11 +158,12 @@ const ROLES: readonly Moment["role"][] = ["open", "fault", "broke", "end", "hand
 
 /** The events in order of time, as on the page. Events that do not fit are counted. */
 function chainLines(result: Result, room: number): string[] {
-  const all = momentsOf(result).map(({ at, text, detail, role, part }, i) => {
+  const all = momentsOf(result).map(({ at, atMs, text, detail, role, part }, i) => {
     const facts = detail.length === 0 ? [] : plainText(detail).split("; ");
     return {
       i,
-      role,
+      // The first lines have told the messages that are left long after the traffic.
+      role: role === "open" && atMs > result.clock.toMs && !hasPackets(result) ? "end" : role,
       isSymptom: role === "broke" && part === undefined,
       lines: withFitting(wrapped(`${at.text} ${plainText(text)}`), facts),
     };
@@ -271,8 +272,9 @@ function withoutNetwork(result: Result): string[] {
   const withTimeIfShort = (line: string, time: string) =>
     wrapped(`${line}; ${time}`).length > 2 ? line : `${line}; ${time}`;
   // The table's latencies include the failed tries before an answer.
-  const tries = (count: "attempts" | "offered") => sum(stepsOf(result), (step) => result.totals[step][count]);
-  const of = tries("attempts") > (1 + LOSS_SHARES.some) * tries("offered") ? " without failed tries" : "";
+  const isRetried = (step: Step) =>
+    result.totals[step].attempts > (1 + LOSS_SHARES.few) * result.totals[step].offered;
+  const of = stepsOf(result).some(isRetried) ? " without failed tries" : "";
   return wrapped(others.reduce(withTimeIfShort, `Server-side latency (p50, p99)${of}: ${first}`));
 }
 

@@ -19,7 +19,7 @@ test("A time-out is as generous as the goals allow, and says that it backfires i
   const [first, second] = await answerTo("cure", slowShard);
   expect(first).toMatch(/^What would help: a load balancer .+ and probably meets “fast”\.$/);
   expect(second).toMatch(
-    /^What would help: two changes together\. First, a time-out of 360 ms .+ This change can backfire: if index gets four times as slow for [^,]+, [\d,]+ requests go unanswered with it, and none without it\.$/,
+    /^What would help: two changes together\. First, a time-out of 360 ms .+ This change can backfire: if index gets four times as slow for [^,]+, the changed system loses [\d,]+ requests, and today’s system none\.$/,
   );
 }, 120_000);
 
@@ -152,7 +152,9 @@ services:
   db: {threads: none, maxConnections: 97, cores: 4, does: [logic: 6ms]}`;
   expect((await answerTo("cure", system, 2))[0]).toMatch(/^What would help: a pool of 7 connections /);
   expect(await answerTo("why", system, 2)).toContainEqual(
-    matching(/^Cause: the autoscaler’s scale-up of web\..+ Some servers of web got no connection to /),
+    matching(
+      /^Cause: the autoscaler’s scale-up of web\..+ With the scale-up, some servers of web got no connection to /,
+    ),
   );
 }, 120_000);
 

@@ -65,12 +65,24 @@ test("the summary of a custom system has the server-side latency; that of the ga
   const latencyMs = { buy: { client: times(42, 289), service: times(2.13, 9.04) } };
   const { series } = busyNight();
   const own = {
-    ...{ ...busyNight(), steps: [{ name: "buy", core: true }], totals: { buy: shake }, latencyMs },
+    ...{
+      ...busyNight(),
+      steps: [{ name: "buy", core: true }],
+      totals: { buy: { ...shake, attempts: shake.offered } },
+      latencyMs,
+    },
     series: { ...series, steps: { buy: series.steps.shake } },
   } as unknown as Result;
   const latencyLine = /^Server-side latency \(p50, p99\): (.*)$/m;
   expect(latencyLine.exec(summary(own, plain))?.[1]).toBe("buy 2.1 ms, 9 ms");
   expect(summary(busyNight(), plain)).not.toMatch(latencyLine);
+  const retried = {
+    ...own,
+    totals: { buy: { ...shake, attempts: 1.01 * shake.offered } },
+  } as unknown as Result;
+  expect(summary(retried, plain)).toContain(
+    "Server-side latency (p50, p99) without failed tries: buy 2.1 ms",
+  );
 });
 
 test("a line of events has only complete facts, as many as fit", () => {

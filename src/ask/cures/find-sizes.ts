@@ -6,6 +6,7 @@ import { isClearlyMore } from "../../result/significance.ts";
 import { sizesText } from "../../result/sizes-text.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
+import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
@@ -54,8 +55,13 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     (lever) => !saturated.some(({ key }) => key === lever.key),
   );
   const crowded = nearlyLacked.filter(isOffered);
-  // A loop of restarts lets the part behind it rest now and then.
-  const last = [...saturated, ...nearlyLacked]
+  // A loop of restarts lets the part behind it rest now and then. Among more servers, a bad one gets fewer calls.
+  const near = [...saturated, ...nearlyLacked];
+  const isOfBadServer = ({ key }: SizeParameter) =>
+    activeFaults(scenario).some(
+      (fault) => fault.kind === "grayService" && fault.servers && key === `services.${fault.service}.servers`,
+    ) && near.every((other) => other.key !== key);
+  const last = [...near, ...(isQuick ? [] : sizeParametersOf(scenario).filter(isOfBadServer))]
     .filter(lastResorts(scenario, result))
     // The rate limit of a standby is among the settings, too.
     .filter(({ key }) => !list.found.some(({ cure }) => cure.set.every((set) => set.startsWith(`${key}=`))))

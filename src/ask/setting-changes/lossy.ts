@@ -63,7 +63,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     const isRetried = some.some(({ terms }) => (terms?.retries ?? 0) > 0);
     const how =
       isOlder && failing === to
-        ? `reusing the last answer of ${to}${isChecked ? " for requests and health checks" : ""}`
+        ? `reusing the last answer of ${to}${isChecked ? " (in health checks, too)" : ""}`
         : `answering${isChecked ? " requests and health checks" : ""} without ${failing === to ? to : `the data of ${failing}`}`;
     return {
       what: `${how} when ${failing === to ? "it" : "that shard"} fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,

@@ -60,7 +60,7 @@ export interface Comparison extends Change {
   readonly probablyMissed?: readonly string[];
   /** Late and missing messages, if the change leaves more of them or only makes missing ones late, and is told by something else. */
   readonly moreLate?: Change;
-  /** Messages that never arrive, if the change leaves clearly fewer of them and more late ones. */
+  /** Messages that never arrive, if the change leaves clearly fewer of them, and more late ones or is advised for requests. */
   readonly fewerMissing?: Change;
   /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
   readonly fewerLost?: Change;
@@ -397,7 +397,8 @@ function compare(
     ...(stillLate && { moreLate: stillLate }),
     ...(moreLate !== undefined && told !== moreLate && { moreLate }),
     ...(moreLost && { moreLost }),
-    ...((stillLate ?? moreLate) && savedMissing && { fewerMissing: savedMissing }),
+    ...((stillLate || moreLate || (isAdvice && told.measure === "unanswered")) &&
+      savedMissing && { fewerMissing: savedMissing }),
     ...(isOfLate && !inQueue && stillLost && { stillLost }),
     ...(told.effect === "better" &&
       told.measure !== "unanswered" &&

@@ -28,5 +28,5 @@ export function refusedServersText(result: Result, set: readonly string[]): Sent
   });
   return to === undefined
     ? []
-    : [msg`Some servers of ${{ name: from }} got no connection to ${{ name: to }}.`];
+    : [msg`With the scale-up, some servers of ${{ name: from }} got no connection to ${{ name: to }}.`];
 }

@@ -220,7 +220,7 @@ function backfireText({ backfires }: FindingOf<"remedy">): Sentence[] {
   if (backfires === undefined) return [];
   const [is, was] = pairOf(backfires.after, backfires.before);
   return [
-    msg`This change can backfire: if ${{ name: backfires.when }}, ${is} requests go unanswered with it, and ${backfires.before.value === 0 ? "none" : was} without it.`,
+    msg`This change can backfire: if ${{ name: backfires.when }}, the changed system loses ${is} requests, and today’s system ${backfires.before.value === 0 ? "none" : was}.`,
   ];
 }
 

@@ -63,7 +63,7 @@ test("Two faults of one part are told apart by their times.", async () => {
   ]);
 });
 
-test("A fault is the cause of unanswered requests, even if more messages are late without it.", async () => {
+test("A fault is the cause of unanswered requests, even if more messages are missing without it.", async () => {
   const all = await sentencesOf(`
 client: {retries: 0}
 traffic: {pay: {background: [{from: 0s, to: 60s, rate: 40/s}]}}
@@ -75,7 +75,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
 `);
   expect(all).toContainEqual(
     matching(
-      /^Cause: bank failed\. Without that, all requests would have been answered\. This would have met the goal “up”\. But more messages would have been late/,
+      /^Cause: bank failed\. Without that, all requests would have been answered\. This would have met the goal “up”\. But more messages would have been missing at the end: /,
     ),
   );
 });

@@ -65,7 +65,7 @@ budgets:
   expect(all).toEqual([
     matching(/^What would help: a queue of 80 .+ but still misses “cart”\.$/),
     "No fix was found for the goal “cart”.",
-    matching(/6 servers of origin \(also helps with the goal “img”\)/),
+    matching(/6 servers of origin \(helps only with the goal “img”\)/),
   ]);
 });
 

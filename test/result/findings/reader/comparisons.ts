@@ -341,9 +341,10 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   // The sentence before it has counted these runs.
+  ["For example, .+", ({ text }) => text.includes("gave no verdict on") || "no runs were named"],
   [
-    "For example, .+|The file does not set `client\\.retries`, so retries were assumed",
-    ({ text }) => text.includes("gave no verdict on") || "no runs were named",
+    "The file does not set `client\\.retries`, so retries were assumed",
+    ({ text }) => text.includes("if users retry") || "no goal depends on retries",
   ],
   [
     "With this change, most of (\\d+) runs still did not meet the goals? (.+)",
@@ -620,7 +621,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       ) || "it sets other numbers",
   ],
   [
-    `This change can backfire: if (.+), ${COUNT} requests go unanswered with it, and (?:none|${COUNT}) without it`,
+    `This change can backfire: if (.+), the changed system loses ${COUNT} requests, and today’s system (?:none|${COUNT})`,
     backfires,
   ],
   [
@@ -673,7 +674,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "Some servers of (\\S+) got no connection to (\\S+)",
+    "With the scale-up, some servers of (\\S+) got no connection to (\\S+)",
     ({ own }, from, to) =>
       (own as { timeline?: Entry[] }).timeline?.some(
         ({ part, text }) => part === from && String(text).startsWith(`no connection to ${to} `),
