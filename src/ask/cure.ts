@@ -147,7 +147,7 @@ const minimumText = (result: Result, { levers }: ResizeFix): string =>
     : "";
 
 export const tryOf = ({ cure, outcome }: Found): AnswerDetails["tries"][number] => ({
-  what: `with ${wordsOf(cure)}`,
+  what: `${/^\w+ing /.test(wordsOf(cure)) ? "by" : "with"} ${wordsOf(cure)}`,
   outcome,
 });
 

@@ -6,7 +6,7 @@ import { sizesText } from "../result/sizes-text.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { callsOfService } from "../scenario/services/work.ts";
+import { callsOfService, serverCount } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { SEEDS, type Trial } from "./base-run.ts";
 import { fewest } from "./causes.ts";
@@ -60,7 +60,12 @@ export function lastResorts(scenario: Scenario, result: Result): (size: SizePara
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */
 export function conditionOf(scenario: Scenario, { key, name = "" }: Pick<SizeParameter, "key" | "name">) {
   const service = scenario.services?.[name];
-  if (key === `services.${name}.servers` && service?.servers === 1 && isDatabase(name, scenario))
+  if (
+    key === `services.${name}.servers` &&
+    service &&
+    serverCount(service, scenario) === 1 &&
+    isDatabase(name, scenario)
+  )
     return `the work of ${name} can be spread over replicas or shards`;
   if (/^(partners\..+\.c|services\..+\.maxC)onnections$/.test(key)) return `${name} can take as many`;
   if (key === `partners.${name}.limit`) return `${name} agrees`;

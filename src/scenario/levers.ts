@@ -5,6 +5,7 @@ import { setCount } from "./names.ts";
 import { queuesByName } from "./parts/queues.ts";
 import { placesAt } from "./places-at.ts";
 import type { Scenario } from "./scenario.ts";
+import { firstServers, serverCount } from "./services/work.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 import { NO_LIMIT } from "./units/unit.ts";
 
@@ -26,7 +27,8 @@ export interface SizeParameter {
 }
 
 /** All sizes of a scenario's parts, in the order in which a request meets them. Unlimited parts are left out. */
-export function sizeParametersOf(scenario: Scenario): SizeParameter[] {
+export function sizeParametersOf(written: Scenario): SizeParameter[] {
+  const scenario = withServers(written);
   // Sizes that grow together are a single parameter.
   const sizes = new Map(PART_KINDS.flatMap(({ larger }) => larger.map((size) => [size.what, size] as const)));
   return [...sizes.values()].flatMap((size) => {
@@ -58,6 +60,25 @@ export function sizeParametersOf(scenario: Scenario): SizeParameter[] {
   });
 }
 
+/**
+ * A service without `servers` is a single machine that grows by threads or cores. If it has no more threads than cores, neither helps alone,
+ * so it gets its number of servers as a size.
+ *
+ * @param only the name of the service; default: all
+ */
+function withServers(scenario: Scenario, only?: string): Scenario {
+  const some = Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
+    (only ?? name) === name &&
+    firstServers(service) === undefined &&
+    Number(service.threads) <= Number(service.cores)
+      ? [[name, { ...service, servers: serverCount(service, scenario) }] as const]
+      : [],
+  );
+  return some.length === 0
+    ? scenario
+    : { ...scenario, services: { ...scenario.services, ...Object.fromEntries(some) } };
+}
+
 /** The servers of a service in one region, if the scenario has a number for each region; otherwise the size as it is. */
 export function inRegion(scenario: Scenario, lever: SizeParameter, region: string): SizeParameter {
   const key = `services.*.servers.${region}`;
@@ -77,10 +98,12 @@ const isOfAllSets = (name: string | undefined, { queues }: Scenario): boolean =>
 /** The scenario with another number. If each region has its own number, they keep their proportions. */
 export function resized(
   scenario: Scenario,
-  { size, name, count, isCounted, keepsMax = false }: SizeParameter,
+  { key: path, size, name, count, isCounted, keepsMax = false }: SizeParameter,
   to: number,
 ): Scenario {
-  const changed = structuredClone(scenario);
+  const changed = structuredClone(
+    path === `services.${name}.servers` ? withServers(scenario, name) : scenario,
+  );
   for (const key of size.keys) {
     const places = placesAt(changed, key, name);
     const isKept = keepsMax && key.endsWith(".scaling.max");

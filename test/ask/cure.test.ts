@@ -69,7 +69,7 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   expect(keysOf(plain.found)).toEqual([["sets.count"]]);
   expect(plain.text.told.slice(-2)).toEqual([
     "No fix was found for the goal “packets”.",
-    expect.stringMatching(/^Tried: 84 logic servers in each set \(also helps with the goal “core”\); /),
+    expect.stringMatching(/^Tried: 84 logic servers in each set \(helps only with the goal “core”\); /),
   ]);
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
@@ -77,7 +77,7 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
     / It costs 1,\d+ EUR\/month more\. The effect of this change depends on chance: another run had .+, and as many without it\.$/,
   );
   expect(priced.text.told[0]).toMatch(
-    /^Another way to meet the goals? “.+”: about 6\d sets instead of 48\.$/,
+    /^Also worth trying for the goals? “.+”: about 6\d sets instead of 48\.$/,
   );
 });
 

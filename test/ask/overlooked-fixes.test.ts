@@ -54,3 +54,37 @@ budgets: [{id: up, figure: availability, min: 99.5%}, {id: soon, figure: queueAg
     matching(/ dead letters .+ Also, the \d+ missing messages would have arrived\./),
   );
 }, 240_000);
+
+test("The fix of a small system is tried with twenty seeds, even if its first runs raise no doubt.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 0}
+traffic: {event: ${steady(15, 4)}}
+requests: {event: {does: [call: api]}}
+services: {api: {servers: 2, cores: 1, threads: 10, does: [logic: 5ms, publish: hooks]}}
+partners: {customer: {serviceTime: 200ms, timeout: 3s}}
+queues: {hooks: {consumers: 6, calls: customer, retries: 3, retryPause: 2s}}
+faults: [{kind: grayPartner, partner: customer, failures: 100%, at: 1min, for: 40s}]
+budgets: [{id: delivered, figure: queueAge, queue: hooks, max: 60s}]`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(matching(/ dead letters .+ with this change, \d of 20 runs missed it\./));
+}, 120_000);
+
+test("A fix that saves the requests, but misses a goal on latency, counts its slow answers.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {retries: 0, timeout: {wifi: 5s, cellular: 5s}}
+traffic:
+  chat: {background: [{from: 0s, to: 4min, rate: 3/s}, {from: 1min, to: 3min, rate: 3/s}]}
+  faq: ${steady(20, 4)}
+requests: {chat: {timeout: 20s, does: [call: bot/chat]}, faq: {does: [call: bot/faq]}}
+services:
+  bot: {cores: 1, threads: 10, scaling: {min: 2, max: 10, by: cores, target: 70%}, start: {takes: 20s}, does: {chat: [logic: 15ms, call: llm], faq: [logic: 8ms]}}
+partners: {llm: {serviceTime: {lognormal: {median: 3s, p99: 9s}}, timeout: 15s}}
+budgets: [{id: up, figure: availability, steps: [chat], min: 99%}, {id: fast, figure: latency, step: faq, quantile: 95%, max: 500ms}]`,
+    4,
+  );
+  expect(all).toContainEqual(
+    matching(/ still misses the goal “fast”\. \d+ faq requests would still have taken over 500 ms\./),
+  );
+}, 240_000);

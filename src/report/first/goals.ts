@@ -2,7 +2,7 @@ import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { withoutText } from "../../result/findings/cause-text.ts";
 import { smallestOf } from "../../result/findings/causes/context.ts";
 import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { atScaleText } from "../../result/findings/finding-text.ts";
+import { atScaleText } from "../../result/findings/goals-text.ts";
 import { byCertainty } from "../../result/findings/verdict-text.ts";
 import { aloneText } from "../../result/first/alone-text.ts";
 import type { FaultGroup } from "../../result/first/fault-groups.ts";

@@ -160,7 +160,7 @@ const LISTED = {
   /** Values that decide a goal narrowly, or with some seeds only. */
   unsure: (all) => `Halved or doubled, these values may decide a goal: ${names(all)}.`,
   /** Changes that do as much as the one before. */
-  alike: (all, met) => `Another way to meet ${met}: ${names(all, "or")}.`,
+  alike: (all, met) => `Also worth trying for ${met}: ${names(all, "or")}.`,
   /** What was skipped to save time. */
   untried: (all) =>
     `Not tried, to save time: ${names(all)}. The same command with a larger --runs goes on from there.`,

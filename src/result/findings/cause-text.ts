@@ -1,6 +1,7 @@
 import { lateQueues } from "../late-messages.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { capitalised, joined, msg, plainText, type Sentence, withTimeText } from "../message.ts";
+import { overridesAt } from "../override-path.ts";
 import type { Result } from "../result.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { endlessCallsText } from "./blocked-threads.ts";
@@ -95,6 +96,11 @@ export function contextText(result: Result, finding: FindingOf<"cause">): Senten
     ...byLossesText(result, without, still),
     ...keptConnectionsText(result, without.set),
     ...refusedServersText(result, without.set),
+    // More CPU as a fix also raises the request, and may then do more than no limit.
+    ...overridesAt(without.set, "services.*.scaling.request").map(
+      ([, cores = ""]) =>
+        msg`That run keeps the CPU request of ${{ name: cores }}, by which the autoscaler adds servers.`,
+    ),
   ];
 }
 

@@ -1,12 +1,10 @@
 import { sum } from "d3-array";
-import { figureText } from "../figure-text.ts";
-import { budgetOf, COPIES_COUNT } from "../first/goal-words.ts";
+import { budgetOf } from "../first/goal-words.ts";
 import { missingFeatureText } from "../first/left-out.ts";
 import { lowerCountText, numberWord } from "../first/people-text.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
 import { lateQueues } from "../late-messages.ts";
-import { listText } from "../listed.ts";
-import { REPORTED_MIN, WINDOW_MS } from "../loss-windows.ts";
+import { REPORTED_MIN } from "../loss-windows.ts";
 import {
   capitalised,
   capitaliseSentence,
@@ -29,8 +27,7 @@ import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
 import { areGivenUp } from "../undelivered.ts";
 import { cause, moreText, outcomeAndGoals, possibleCause, sameText } from "./cause-text.ts";
-import { mayBeLuckyRun } from "./caveat.ts";
-import { chanceText, missedInRunsText } from "./chance-text.ts";
+import { chanceText } from "./chance-text.ts";
 import { onlyWaitsText, overText } from "./change-text.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 import { savedBy } from "./comparison.ts";
@@ -43,11 +40,11 @@ import {
   NAMED_MAX,
   nearlyAllText,
   partOf,
-  perSecond,
   SHARE_MIN,
   shareText,
 } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
+import { goalsFindingText } from "./goals-text.ts";
 import type { HarmAtTime } from "./harm-at-time.ts";
 import { effectText, remedy } from "./remedy-text.ts";
 import { goalsText } from "./verdict-text.ts";
@@ -91,7 +88,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
     case "unfinished":
       return msg`At the end, ${finding.what}.`;
     case "goals":
-      return goals(result, finding);
+      return goalsFindingText(result, finding);
     case "worstMinute": {
       const { until } = finding;
       const from = withTimeText(result, finding.fromMs);
@@ -267,7 +264,9 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       ? [msg`${joined(times, " and ")}, ${lost(finding)}.`]
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill && spells[0] !== undefined)
-    sentences.push(msg`Hardly any of the others had an answer by ${withTimeText(result, spells[0].toMs)}.`);
+    sentences.push(
+      msg`Hardly any of the other ${kinds(result, steps)} had an answer by ${withTimeText(result, spells[0].toMs)}.`,
+    );
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
     sentences.splice(
       1,
@@ -319,55 +318,6 @@ export const isAfterTraffic = ({ clock }: Result, { spells }: FindingOf<"unanswe
 
 const messages = (result: Result, queue: string): Sentence =>
   hasPackets(result) ? ["payments"] : msg`messages in the queue ${{ name: partLabel(result, queue) }}`;
-
-function goals(result: Result, finding: FindingOf<"goals">): Sentence {
-  const { missed, undecided, areClaims, of, busiest, peak, partly, stall, whyOpen } = finding;
-  const noun = areClaims ? "expectation" : "goal";
-  const some = missed.length > 0 ? missed : undecided;
-  const warning = (word: string) => (partly === undefined ? [] : msg` ${word} ${partly}.`);
-  const { metBesideOutage: met } = finding;
-  if (met !== undefined)
-    return msg`${{ name: capitalised(goalsText(met.goals)) }} ${met.goals.length === 1 ? "was" : "were"} met, but no goal on availability covers the unanswered ${requestNoun(result, met.step)}.${warning("Also,")}`;
-  if (some.length === 0)
-    return msg`${metText(of, noun)}${atScaleText(result) || inThisRunText(result)}, with ${perSecond(peak)} ${kinds(result, busiest)} a second in the busiest ${withText(constant(WINDOW_MS), durationText)}.${warning("But")}`;
-  // After a goal's bare id, a reader would take the reason for a part of that id.
-  const open = msg`${{ name: capitalised(goalsText(undecided)) }} ${undecided.length === 1 ? "is" : "are"} undecided${whyOpen === undefined ? [] : msg`: ${{ name: whyOpen }}`}.`;
-  if (missed.length === 0 && whyOpen !== undefined && !areClaims) return open;
-  const state = missed.length > 0 ? `missed${atScaleText(result)}` : "undecided";
-  const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
-  const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
-  const others = missed.length > 0 && undecided.length > 0 ? msg` ${open}` : [];
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${missedInRunsText(result)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
-}
-
-function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<"goals">): Sentence {
-  if (measured === undefined && byLosses.length === 0 && byLostMessages.length > 0)
-    return msg` For ${{ name: goalsText(byLostMessages) }}, lost messages count as too old.`;
-  if (measured === undefined && byLosses.length > 0)
-    return byLosses.length === missed.length
-      ? [" Unanswered requests count as too slow."]
-      : msg` For ${{ name: goalsText(byLosses) }}, unanswered requests count as too slow.`;
-  if (measured === undefined) return [];
-  const text = (figure: SourcedNumber) =>
-    withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
-  if (measured.good !== undefined)
-    return msg` It took ${text(measured.value)} until ${withText(measured.good, (share) => figureText(share, "share"))} of the requests were answered${measured.isOfFull ? " in full" : ""} in every second, and ${{ name: goalsText([measured.id]) }} allows ${text(measured.limit)}.${measured.isBelowBefore ? " Some seconds before the fault were below that share, too." : ""}`;
-  return msg` ${capitalised(`${measured.period}the`)} ${measured.what} was ${text(measured.value)}, and ${{ name: goalsText([measured.id]) }} ${measured.value.value < measured.limit.value ? "needs" : "allows"} ${text(measured.limit)}.${measured.lossTime === undefined ? [] : msg` In this mean, an unanswered request counts as ${{ name: measured.lossTime }}.`}${measured.countsCopies ? ` ${COPIES_COUNT}` : ""}`;
-}
-
-/** Follows "missed" if a finer scale may decide differently. */
-export const atScaleText = ({ scale: { k, decisive = k } }: Result): string =>
-  k > decisive ? " at this scale" : "";
-
-/** The terminal prints the verdict before it tries other seeds, which may then miss goals. */
-const inThisRunText = (result: Result): string =>
-  !hasPackets(result) && mayBeLuckyRun(result) ? " in this run" : "";
-
-/** "All 15 goals were met" */
-export const metText = (of: SourcedNumber, noun: "goal" | "expectation") =>
-  withText(of, (all) =>
-    all === 1 ? `The ${noun} was met` : all === 2 ? `Both ${noun}s were met` : `All ${all} ${noun}s were met`,
-  );
 
 /** Follows the time of a fault, if its harm went on. */
 export const aftermathText = ({ hasAftermath }: Pick<HarmAtTime, "hasAftermath">): string =>

@@ -1,5 +1,6 @@
 import type { FormattedNumber, Sentence, SourcedNumber } from "../message.ts";
 import type { Need } from "../parts/need.ts";
+import type { LatencyLimit } from "../people-of.ts";
 import type { FaultHarm, Goal, Step } from "../result.ts";
 import type { Span } from "../span.ts";
 import { type Comparison, isMinor } from "./comparison.ts";
@@ -250,6 +251,8 @@ export type Finding = {
   | {
       /** A change that would help, with its command. */
       readonly kind: "remedy";
+      /** The slow answers by which it still misses a goal, if its count is about other requests. */
+      readonly stillSlow?: LatencyLimit;
       readonly what: Sentence;
       /** What must be true for it, and the scenario does not say. */
       readonly condition?: string;

@@ -338,10 +338,8 @@ function whyUndecided(result: Result, goals: readonly Goal[]): string | undefine
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
     if (isMissedByFar(goal)) return `this run misses ${them} by far, but has too few requests to be sure`;
     const note = unansweredNote(result, goal, isWithin);
-    // More runs may follow, and all miss the goal.
-    return isWithin
-      ? `this run meets ${them}${note}, but one with other random numbers may not`
-      : `this run misses ${them}${note}, but a verdict needs more than one run`;
+    // More runs may follow, and give that verdict.
+    return `this run ${isWithin ? "meets" : "misses"} ${them}${note}, but a verdict needs more than one run`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
   const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);

@@ -43,8 +43,9 @@ import {
 } from "./count-text.ts";
 import { unfinishedUpdateText } from "./cut-off.ts";
 import type { Finding, FindingOf } from "./finding.ts";
-import { areAlike, metText, wasWere } from "./finding-text.ts";
+import { areAlike, wasWere } from "./finding-text.ts";
 import { findingsOf } from "./findings.ts";
+import { metText } from "./goals-text.ts";
 import { idleFaultText } from "./idle-fault.ts";
 import { endOfRushes } from "./outlasted.ts";
 import { saturatedPartsText } from "./saturated-at-end.ts";

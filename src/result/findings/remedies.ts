@@ -7,17 +7,19 @@ import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { constant, msg, type Sentence, sumAt, withText } from "../message.ts";
 import { wholeText } from "../number-text.ts";
+import type { LatencyLimit } from "../people-of.ts";
 import { scenarioValue, textMember } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
 import { sizesText } from "../sizes-text.ts";
 import { stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
+import { accountOfCure } from "./accounts.ts";
 import { chanceOfCure } from "./chance-text.ts";
-import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
+import { type Comparison, compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import { NAMED_MAX, TENTH } from "./count-text.ts";
 import type { Finding, FindingOf } from "./finding.ts";
 import { hasLastingOutage } from "./harms.ts";
-import { isBeyond } from "./slow-answers.ts";
+import { isBeyond, slowAnswers } from "./slow-answers.ts";
 import { isAboutGoal } from "./verdict-text.ts";
 
 /** What would help: changes in the order of the search, which knows what each demands. */
@@ -98,6 +100,7 @@ function found(result: Result): Finding[] {
     const wasBeyond = (id: string) => result.goals?.some((goal) => goal.id === id && isBeyond(goal));
     const isMissedByOthers = (id: string) => cure.others?.every(({ missed }) => missed?.includes(id));
     const unit = result.costs?.unit;
+    const stillSlow = slowAnswersLeft(result, at, changed);
     return [
       {
         ...{ question: "help", kind: "remedy", weight, changed },
@@ -108,6 +111,7 @@ function found(result: Result): Finding[] {
         goals: met,
         ofAnswers: met.filter((id) => ignoresLosses(result, cure, id)),
         chance: chanceOfCure(result, at),
+        ...(stillSlow && { stillSlow }),
         stillFailing: {
           steps: failing,
           areAll: failing.every((step) => cure.unansweredBy?.[step] === cure.askedBy?.[step]),
@@ -145,6 +149,18 @@ function found(result: Result): Finding[] {
       },
     ];
   });
+}
+
+/** The slow answers by which a fix misses a goal, although it saves nearly all requests. Its count alone would contradict its verdict. */
+function slowAnswersLeft(
+  result: Result,
+  at: number,
+  { measure, before, after, worse }: Comparison,
+): LatencyLimit | undefined {
+  const limit = slowAnswers(result).find(({ id }) => result.cures?.[at]?.missed?.includes(id));
+  const count = limit && accountOfCure(result, at).tooSlow(limit.id);
+  const isUntold = measure === "unanswered" && after.value <= TENTH * before.value && worse.length === 0;
+  return limit && count && isUntold && count.value > after.value ? { ...limit, count } : undefined;
 }
 
 /** Whether a fix degrades enough further answers for a sentence. */

@@ -1,6 +1,7 @@
 import { amountText } from "../bill.ts";
 import { COPIES_COUNT, countsCopies } from "../first/goal-words.ts";
 import { numberWord } from "../first/people-text.ts";
+import { requestNoun } from "../first/words.ts";
 import { changesIn } from "../listed.ts";
 import { joined, msg, plainText, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
@@ -13,6 +14,7 @@ import {
   hasSeedWithoutHarm,
   lateButMetText,
   outcome,
+  overText,
   stillLostText,
   verdict,
   worseText,
@@ -100,6 +102,11 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     ...(onlyDelaysHarm(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
     ...verdict(verdictText("remedy", changed, met, finding.missed, undecided, finding.broken)),
     ...byLossesText(result, changed, finding.missed),
+    ...(finding.stillSlow === undefined
+      ? []
+      : [
+          msg`${count(finding.stillSlow.count)} ${requestNoun(result, finding.stillSlow.step)} would still have taken ${overText({ limit: finding.stillSlow })}.`,
+        ]),
     ...lateButMetText(result, changed, met),
     ...byRepeatsText(result, finding),
   ];

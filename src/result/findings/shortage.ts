@@ -58,10 +58,11 @@ export function shortageText(result: Result, override: string): string | undefin
     const full = shards.full === 1 ? "a saturated shard" : `${shards.full} saturated shards`;
     return `${full} of ${partLabel(result, name)}`;
   }
-  // A part that rejects a burst may be idle on average.
-  const blamed =
-    (bottleneck !== undefined && bottleneck.full.value >= BUSY ? bottleneck.load.kind.blamed : undefined) ??
-    size.blamed;
+  // A part that rejects a burst may be idle on average. More cores are no use without more threads.
+  const setting = (key: string) => Number(scenarioValue(result, "services", name, key));
+  const lacksBoth = bottleneck?.load.metric === "coresUtilisation" && setting("threads") <= setting("cores");
+  const isBlamed = bottleneck !== undefined && bottleneck.full.value >= BUSY && !lacksBoth;
+  const blamed = (isBlamed ? bottleneck.load.kind.blamed : undefined) ?? size.blamed;
   if (blamed !== undefined) return withPart(blamed);
   const isMany = size.isCounted || /^\w+s /.test(what);
   return `too ${isMany ? "few" : "little"} ${withPart(what)}`;

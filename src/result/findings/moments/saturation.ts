@@ -80,12 +80,18 @@ export function saturationMoments(
         !hasNoHeadroom(room) &&
         room.full.value < BUSY,
     );
-  const found = partLoads(result)
+  const all = partLoads(result)
     // Every caller of a saturated part may run out of connections to it: only bottlenecks count.
     .filter(({ kind, name }) => kind.family !== "calls" || bottleneckNames.has(name))
     .flatMap((load) => overloadsOf(result, load, windows, late))
     .filter((one) => !isByChance(one))
     .sort((a, b) => a.window - b.window);
+  // The line of a caller says that it waits for connections. A later line on its pool would date the cause after its effect.
+  const found = all.filter(
+    ({ load, window }) =>
+      load.kind.family !== "calls" ||
+      !all.some((other) => other.window < window && other.load.name === endsOf(load.name)[0]),
+  );
   // A queue that rejects messages is news, although its consumers have fallen behind before.
   const firsts = groups(found, ({ load }) => `${load.kind.family} ${load.late === undefined}`).map(
     ([, some]) => {

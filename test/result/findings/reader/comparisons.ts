@@ -308,6 +308,17 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return lost > answered || `only ${lost} were lost before it`;
     },
   ],
+  [
+    "That run keeps the CPU request of (\\S+), by which the autoscaler adds servers",
+    ({ set }, cores) => set.some((change) => change.endsWith(`.scaling.request=${cores}`)) || "it sets none",
+  ],
+  [
+    `${COUNT} (.+) would still have taken over (.+?)( at the servers)?`,
+    ({ own, changed }, count, who, limit, atServers) => {
+      const slow = slowOf(changed, msIn(limit), kindsIn(own, who), atServers ? "service" : "client");
+      return isNear(count, slow) || `${slow} are slow`;
+    },
+  ],
   ["(?:Possible c|C|(?:Hardly|Not) a c)ause(?: of the unanswered requests)?: (.+)", namesFaults],
   [
     "(?:Second cause|Another cause|Other causes): (.+)",

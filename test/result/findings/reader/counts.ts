@@ -184,7 +184,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `Hardly any of the others had an answer by ${TIME}`,
+    `Hardly any of the other .+ had an answer by ${TIME}`,
     (own, end) => {
       const { text = "" } = own.findings?.find((one) => one.text.includes(" had an answer by ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
@@ -436,6 +436,13 @@ export const COUNTS: readonly Form<Json>[] = [
   [
     "It took (.+) until .+ answered(?: in full)? in every second, and the goal “(.+)” allows (.+)",
     (own, value, id, limit) => isFigure(own, id, value, limit),
+  ],
+  [
+    "The goal “(.+)” counts from the start of the fault, which lasts longer than that goal allows",
+    ({ goals = [], incidents = [] }, id) =>
+      incidents.every(
+        ({ atMs, untilMs }) => Number(untilMs) - atMs > Number(goals.find((goal) => goal.id === id)?.max),
+      ) || "a fault is shorter",
   ],
   [
     "Some seconds before the fault were below that share, too",
