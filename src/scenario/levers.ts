@@ -61,16 +61,18 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
 }
 
 /**
- * A service without `servers` is a single machine that grows by threads or cores. If it has no more threads than cores, neither helps alone,
- * so it gets its number of servers as a size.
+ * A service without `servers` is a single machine that grows by threads or cores. It gets its number of servers as a size if neither helps:
+ * it has no more threads than cores, or a fault hits that one machine.
  *
  * @param only the name of the service; default: all
  */
 function withServers(scenario: Scenario, only?: string): Scenario {
+  const isHit = (name: string) =>
+    scenario.faults.some((fault) => "servers" in fault && fault.servers === 1 && fault.service === name);
   const some = Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
     (only ?? name) === name &&
     firstServers(service) === undefined &&
-    Number(service.threads) <= Number(service.cores)
+    (Number(service.threads) <= Number(service.cores) || isHit(name))
       ? [[name, { ...service, servers: serverCount(service, scenario) }] as const]
       : [],
   );

@@ -88,3 +88,28 @@ budgets: [{id: up, figure: availability, steps: [chat], min: 99%}, {id: fast, fi
     matching(/ still misses the goal “fast”\. \d+ faq requests would still have taken over 500 ms\./),
   );
 }, 240_000);
+
+test("A lost single server gets a second one, even if the file gives no number of servers.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `client: {retries: 0}
+traffic: {chart: ${steady(20, 2)}}
+requests: {chart: {does: [call: ehr]}}
+services:
+  ehr: {servers: 3, threads: 30, does: [logic: 10ms, call: db], calls: {db: {timeout: 1s}}}
+  db: {is: database, threads: none, cores: 4, does: [logic: 5ms]}
+faults: [{kind: loseServers, service: db, servers: 1, at: 30s, for: 25s}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    2,
+  );
+  expect(first).toMatch(/ 2 servers of db instead of 1.+ both servers of db can answer any call\./);
+}, 240_000);
+
+test("No more cores are advised than the threads of a server can use.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {score: ${steady(70, 1)}}
+requests: {score: {does: [call: model]}}
+services: {model: {threads: 8, cores: 2, does: [logic: 100ms]}}
+budgets: [{id: up, figure: availability, min: 99%}]`);
+  expect(all).toContainEqual(matching(/^What would help: 8 cores in each server of model instead of 2\./));
+}, 120_000);

@@ -131,8 +131,11 @@ function triedSizeText(scenario: Scenario, lever: Lever, factor: number): string
 /** Factors on a pool, if the connection limit of its database allows no more. */
 const SMALLER = [8, MORE, 3, 2.5, 2, 1.5, 1.25];
 
-/** A pool grows only as far as its database takes connections. */
+/** A pool grows only as far as its database takes connections, and cores only as far as threads can use them. */
 function withinLimits(scenario: Scenario, lever: SizeParameter): Lever {
+  const threads = Number(scenario.services?.[lever.name ?? ""]?.threads);
+  if (lever.key.endsWith(".cores") && threads > lever.count && threads < MOST * lever.count)
+    return { ...lever, factorMax: threads / lever.count };
   const fits = (factor: number) => limitsExceededBy(scenario, lever, amountOf(lever, factor)).length === 0;
   const factorMax = !lever.key.endsWith(".pool") || fits(MOST) ? undefined : SMALLER.find(fits);
   return factorMax === undefined ? lever : { ...lever, factorMax };

@@ -187,10 +187,12 @@ export async function addCheaper(search: CureSearch): Promise<void> {
   const settings = list.partial.filter(({ condition, isFeltByUsers }) => !condition && !isFeltByUsers);
   const before = list.found.length;
   for (const share of [1 / 4, 1 / 2].filter((one) => one * bought >= 1))
-    for (const { what, sets } of settings.slice(0, SETTINGS_MAX)) {
+    for (const setting of settings.slice(0, SETTINGS_MAX)) {
       const to = lever.count + Math.floor(share * bought);
       const set = [...resizeOverrides(scenario, lever, to)];
       const more = [{ what: lever.what, isCounted: true, from: lever.count, to, tooFew: lever.count }];
+      const what = scenario.services?.[lever.name ?? ""]?.scaling && `a minimum of ${wordsOf({ more })}`;
+      const size = { more, ...(what && { what }) };
       if (list.found.length > before || !trials.hasRunsToSpare) return;
       const cost = extraCost(scenario, lever, to);
       const alone = await trials.runIfAffordable({
@@ -200,12 +202,15 @@ export async function addCheaper(search: CureSearch): Promise<void> {
       });
       // A reader would take it that the fewer servers need the setting.
       if (alone && areAll(alone.goalsThatAre("kept"))) {
-        if (list.add(alone, { more, ...(cost && { cost }) }, { place: only?.place ?? 0 }))
+        if (list.add(alone, { ...size, ...(cost && { cost }) }, { place: only?.place ?? 0 }))
           list.found.splice(list.found.indexOf(only as Found), 1);
         return;
       }
-      await addTogether(search, { what, more: [], set: [...sets] }, { more, set, cost }, (outcome) =>
-        areAll(outcome.goalsThatAre("kept")),
+      await addTogether(
+        search,
+        { what: setting.what, more: [], set: [...setting.sets] },
+        { ...size, set, cost },
+        (outcome) => areAll(outcome.goalsThatAre("kept")),
       );
     }
 }

@@ -160,7 +160,10 @@ function slowAnswersLeft(
   const limit = slowAnswers(result).find(({ id }) => result.cures?.[at]?.missed?.includes(id));
   const count = limit && accountOfCure(result, at).tooSlow(limit.id);
   const isUntold = measure === "unanswered" && after.value <= TENTH * before.value && worse.length === 0;
-  return limit && count && isUntold && count.value > after.value ? { ...limit, count } : undefined;
+  // "Still" would hide that more answers are slow than before.
+  return limit && count && isUntold && after.value < count.value && count.value <= limit.count.value
+    ? { ...limit, count }
+    : undefined;
 }
 
 /** Whether a fix degrades enough further answers for a sentence. */

@@ -173,6 +173,8 @@ const MINOR = 0.1;
 
 function isMinorEpisode(lost: PartLoad["lost"], window: number): boolean {
   const since = lost.slice(window);
+  // These few came in the last moments of their window, and earlier losses in it are time-outs.
+  if ((since[0] ?? 0) < (MINOR / 2) * (since[1] ?? 0)) return true;
   const end = since.findIndex((share) => !share);
   return end >= 0 && (max(since.slice(0, end), Number) ?? 0) < MINOR * (max(since, Number) ?? 0);
 }

@@ -438,11 +438,11 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
   [
-    "The goal “(.+)” counts from the start of the fault, which lasts longer than that goal allows",
-    ({ goals = [], incidents = [] }, id) =>
-      incidents.every(
-        ({ atMs, untilMs }) => Number(untilMs) - atMs > Number(goals.find((goal) => goal.id === id)?.max),
-      ) || "a fault is shorter",
+    "The goal “(.+)” allows (.+) from the start of the fault, and the fault itself lasts longer",
+    ({ goals = [], incidents = [] }, id, time) =>
+      (goals.some((goal) => goal.id === id && goal.max === msIn(time)) &&
+        incidents.every(({ atMs, untilMs }) => Number(untilMs) - atMs > msIn(time))) ||
+      "it has another limit, or a fault is shorter",
   ],
   [
     "Some seconds before the fault were below that share, too",
