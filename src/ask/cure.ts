@@ -350,9 +350,13 @@ const partialFixes = ({ found, partial }: CureList): Change[] =>
     return { what: closest.what, condition: closest.condition, more: [], set: [...closest.sets] };
   });
 
-/** The cures of a quick search; none if it runs out of runs. */
-const quickCures = async (trials: Trials, isOnTop = false): Promise<readonly Found[]> =>
-  (await cure(trials, trials.scenarioAt([]) as Scenario, true, isOnTop).catch(unlessRunLimit))?.cures ?? [];
+/** The cures of a quick search; none if it runs out of runs. If a search on top of a fix is stopped, that fix is not lost. */
+async function quickCures(trials: Trials, isOnTop = false): Promise<readonly Found[]> {
+  const found = await cure(trials, trials.scenarioAt([]) as Scenario, true, isOnTop).catch((error) =>
+    isOnTop && error instanceof Stopped ? undefined : unlessRunLimit(error),
+  );
+  return found?.cures ?? [];
+}
 
 /** If goals are left, adds the fixes that `hongbao run` finds for them with its one seed. A longer search must not know less. */
 async function addCuresOfRun({ trials, list }: CureSearch): Promise<void> {
