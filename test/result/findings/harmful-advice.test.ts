@@ -15,7 +15,7 @@ queues: {jobs: {consumers: {all: 20}, calls: coder, retries: 0, allowedLag: 2s}}
 services: {coder: {servers: 4, threads: 4, cores: 4, queue: 10, does: [logic: 200ms]}}
 budgets: [{id: age, figure: queueAge, queue: jobs, max: 3s}]
 `);
-  expect(all).toContainEqual(matching(/^Cause: too few cores for coder\./));
+  expect(all).toContainEqual(matching(/^Cause: too few servers of coder\./));
   expect(advice(all)).toEqual([matching(/^What would help: \d servers of coder instead of 4\./)]);
 });
 

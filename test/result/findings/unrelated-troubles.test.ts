@@ -63,7 +63,9 @@ budgets:
     "cure",
   );
   expect(all).toEqual([
-    matching(/^What would help: a queue of 80 .+ but still misses “cart”\.$/),
+    matching(
+      /^What would help: a queue of 80 .+ but still misses “cart”\. \d+ cart requests would still have taken over 500 ms\.$/,
+    ),
     "No fix was found for the goal “cart”.",
     matching(/6 servers of origin \(helps only with the goal “img”\)/),
   ]);
