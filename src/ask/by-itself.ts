@@ -69,7 +69,7 @@ export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Reru
   }
 }
 
-/** With fewer events, all seeds take less than a second, so every fix of a goal is tried with them. */
+/** With fewer events, all seeds cost little, so every fix of a goal is tried with them. */
 const TINY = 50_000;
 
 /** Tries the causes and fixes that a reader sees first with other seeds, too. */
