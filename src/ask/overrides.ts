@@ -18,3 +18,7 @@ export function mergeOverrides(before: Overrides, more: Overrides): string[] {
 /** Whether two changes set the same key. */
 export const shareKey = (first: Overrides, second: Overrides): boolean =>
   first.some((set) => second.some((other) => pathOf(set) === pathOf(other)));
+
+/** Whether two lists of overrides set the same keys, in the same order. */
+export const haveSameKeys = (some: Overrides, others: Overrides): boolean =>
+  some.map(pathOf).join() === others.map(pathOf).join();

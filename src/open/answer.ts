@@ -133,8 +133,8 @@ function findingsIn(result: Result): Findings {
       ? { part: finding.part }
       : {}),
   });
-  const chance = findingsOf(result, ["sure"]).filter(({ kind }) => kind === "otherSeeds");
-  const first = [...firstFindings(result), ...chance];
+  const chance = result.missedByChance ? findingsOf(result, ["sure"]) : [];
+  const first = [...firstFindings(result), ...chance.filter(({ kind }) => kind === "otherSeeds")];
   const reduced = findingsOf(result, ["what"]).filter(({ kind }) => kind === "reduced");
   return {
     headline: plainText(headline(result)),

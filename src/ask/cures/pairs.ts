@@ -1,13 +1,12 @@
 import { least, sort, sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
 import { plainText } from "../../result/message.ts";
-import { pathOf } from "../../result/override-path.ts";
 import { sizesText } from "../../result/sizes-text.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
 import { resizeOverrides } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, type Overrides, shareKey } from "../overrides.ts";
+import { haveSameKeys, mergeOverrides, type Overrides, shareKey } from "../overrides.ts";
 import { changesText } from "../setting-changes/fixes.ts";
 import { isRegression } from "../setting-changes/regression.ts";
 import { advisedAmount, type Lever, MORE, MOST, Sizing } from "../sizing.ts";
@@ -60,7 +59,7 @@ export async function addTogether(
 /** Whether a change has the keys of another one, and less of each size. */
 const isSmaller = (change: Change, than: Change): boolean =>
   change.more.length > 0 &&
-  change.set.map(pathOf).join() === than.set.map(pathOf).join() &&
+  haveSameKeys(change.set, than.set) &&
   change.more.every(({ to }, i) => to < Number(than.more[i]?.to));
 
 /** Maximum number of pairs that are tried if runs are quick, and otherwise. */

@@ -1,11 +1,11 @@
 import { groups, sum } from "d3-array";
 import { isWithin } from "../../result/findings/causes/tried.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
-import { pathOf } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { reducedHarms, type TrialOutcome } from "../outcome.ts";
+import { haveSameKeys } from "../overrides.ts";
 import { NEARLY } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
@@ -82,8 +82,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
 
 /** Whether a cure changes the same keys as another one, and meets no further goal. */
 const isVariantOf = (cure: Found["cure"], other: Found["cure"]): boolean =>
-  cure.set.map(pathOf).join() === other.set.map(pathOf).join() &&
-  cure.goals.every((goal) => other.goals.includes(goal));
+  haveSameKeys(cure.set, other.set) && cure.goals.every((goal) => other.goals.includes(goal));
 
 /** Whether a cure only gives the sizes of an earlier cure other values, and gains nothing. Fewer servers would save money. */
 const repeatsSize = ({ cure, outcome, way }: Found, earlier: Found): boolean =>

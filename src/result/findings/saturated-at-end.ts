@@ -18,8 +18,7 @@ export function saturatedPartsText(result: Result): Sentence | undefined {
   if (blockedThreadsText(result)) return undefined;
   const last = lastPartWindow(result);
   const loads = partLoads(result);
-  const recentOf = (load?: (typeof loads)[number]) =>
-    load?.full.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
+  const recentOf = (load?: (typeof loads)[number]) => lastWindowsOf(load?.full, last);
   const saturated = loads.filter(({ full }) => (full[last] ?? 0) > FULL);
   const busy =
     saturated.find(({ kind }) => ["services", "items"].includes(kind.family)) ??
@@ -71,7 +70,7 @@ const NEARLY_FULL = 0.9;
 function busyConsumers(result: Result, last: number): Sentence | undefined {
   for (const name of Object.keys(hasPackets(result) ? {} : (result.books ?? {}))) {
     const series = result.series.parts.queues?.[name] ?? {};
-    const recent = (metric: string) => series[metric]?.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
+    const recent = (metric: string) => lastWindowsOf(series[metric], last);
     // A consumer that is always busy with batches that are not full can take more.
     const batch = Number(scenarioValue(result, "queues", name, "batch", "size"));
     if (batch > 1 && (series.depth?.[last] ?? 0) < batch) continue;
@@ -87,5 +86,9 @@ function busyConsumers(result: Result, last: number): Sentence | undefined {
   return undefined;
 }
 
-const isCrowded = (shares: readonly (number | null)[]): boolean =>
-  shares.every((share) => (share ?? 0) > CROWDED);
+type Values = readonly (number | null)[];
+
+const lastWindowsOf = (values: Values | undefined, last: number): Values =>
+  values?.slice(0, last + 1).slice(-LAST_WINDOWS) ?? [];
+
+const isCrowded = (shares: Values): boolean => shares.every((share) => (share ?? 0) > CROWDED);
