@@ -27,7 +27,7 @@ function admissionLimits({ access, requests = {} }: Scenario): Suspect[] {
     }));
 }
 
-/** "the change at 12:00:30 (web: 1 server)" */
+/** "the action at 12:00:30 (web: 1 server)" */
 function changesDuring(scenario: Scenario, { clock }: Pick<Result, "clock">): Suspect[] {
   const { actions, switches = [], run } = scenario;
   return actions.flatMap((action, place) => {
@@ -42,7 +42,7 @@ function changesDuring(scenario: Scenario, { clock }: Pick<Result, "clock">): Su
     const at = timeOfDay(run.from, action.at);
     const name =
       thrown < 0 || called === undefined
-        ? `the change ${called === undefined ? "" : `“${called}” `}at ${at} (${part}: ${text})`
+        ? `the action ${called === undefined ? "" : `“${called}” `}at ${at} (${part}: ${text})`
         : `the switch “${called}” at ${at}`;
     return [{ ...suspectOf(name, sets), isAction: true, sinceMs: action.at }];
   });

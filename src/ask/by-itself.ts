@@ -69,9 +69,6 @@ export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Reru
   }
 }
 
-/** With fewer events, all seeds cost little, so every fix of a goal is tried with them. */
-const TINY = 50_000;
-
 /** Tries the causes and fixes that a reader sees first with other seeds, too. */
 export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<Result> {
   const usual = OTHER_SEEDS.find(({ events }) => own.events <= events)?.seeds ?? 0;
@@ -105,8 +102,11 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     if (found === cure || cure.goals.length + (cure.closeGoals?.length ?? 0) === 0) return found;
     const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
     // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
-    const isCheap = own.events < TINY && own.goals?.some(({ id }) => cure.goals.includes(id));
-    const needsManySeeds = isCheap || hasCollapsed || cure.fitsOnlyThis || cure.closeGoals?.length;
+    const needsManySeeds =
+      own.goals?.some(({ id }) => cure.goals.includes(id)) ||
+      hasCollapsed ||
+      cure.fitsOnlyThis ||
+      cure.closeGoals?.length;
     if (!needsManySeeds && cure.caveat === undefined && !first?.mayBeLucky) return found;
     const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));
     const kept = own.goals?.flatMap(({ id, isKept }) => (isKept === true ? id : [])) ?? [];

@@ -2,6 +2,7 @@ import { cross, greatest, least } from "d3-array";
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { goalsText } from "../result/findings/verdict-text.ts";
+import { changesIn } from "../result/listed.ts";
 import { plainText } from "../result/message.ts";
 import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
@@ -18,7 +19,7 @@ import { CureList, type CureSearch, type Found } from "./cures/cure-list.ts";
 import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
 import { findSizes } from "./cures/find-sizes.ts";
-import { addBestPair, addCheaper, addTogether, type Change, wordsOf } from "./cures/pairs.ts";
+import { addBestPair, addCheaper, addTogether, asChange, type Change, wordsOf } from "./cures/pairs.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
 import { addSecondServers } from "./cures/second-server.ts";
@@ -305,7 +306,12 @@ async function triedBeside(
 ): Promise<string[]> {
   const { tried, partial, sizesTried, own, missed } = list;
   const isAdvised = (what: string) =>
-    cures.some(({ cure }) => cure.what === what || cure.more.some((size) => what.endsWith(` ${size.what}`)));
+    cures.some(
+      ({ cure }) =>
+        cure.what === what ||
+        changesIn(cure.what ?? "").includes(what) ||
+        cure.more.some((size) => what.endsWith(` ${size.what}`)),
+    );
   const all = [...tried].filter((what) => !isAdvised(what));
   const helpful = new Map(partial.flatMap(({ what, helps }) => (helps.length > 0 ? [[what, helps]] : [])));
   for (const [what, sets] of sizesTried) {
@@ -347,7 +353,7 @@ const partialFixes = ({ found, partial }: CureList): Change[] =>
     );
     const closest = least(partial.filter(fits), ({ distance }) => distance);
     if (best !== undefined || closest === undefined || !(closest.distance < CLOSER)) return best?.cure ?? [];
-    return { what: closest.what, condition: closest.condition, more: [], set: [...closest.sets] };
+    return asChange(closest);
   });
 
 /** The cures of a quick search; none if it runs out of runs. If a search on top of a fix is stopped, that fix is not lost. */

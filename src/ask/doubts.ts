@@ -14,7 +14,7 @@ import { addedGoals } from "./goals.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
 
-export const OWN_RUN = "the scenario’s own run";
+export const OWN_RUN = "the run without changes";
 
 /**
  * What `check` would say against a scenario whose own run meets its goals. No answer may be greener than a check.
@@ -128,6 +128,7 @@ export async function withUnluckySeed(
   const usuallyUnanswered = Math.round(
     median(outcome.peopleBySeed, ({ unanswered }) => sum(Object.values(unanswered))) ?? 0,
   );
+  const met = runs.filter((_, run) => !outcome.goalsMissedIn(run).some((id) => mostly.includes(id))).length;
   const isLucky = mostly.length > 0 && usuallyUnanswered >= 2 * cure.unanswered + REPORTED_MIN * k;
   return {
     outcome,
@@ -135,7 +136,7 @@ export async function withUnluckySeed(
       ...cure,
       ...likely,
       ...(isLucky && { usuallyUnanswered }),
-      ...(mostly.length > 0 && { mostlyMissed: { goals: mostly, of: runs.length } }),
+      ...(mostly.length > 0 && { mostlyMissed: { goals: mostly, met, of: runs.length } }),
       ...(missedByChance && { missedByChance }),
       ...(alsoUnchanged && { alsoUnchanged }),
       goals: cure.goals.filter((goal) => !goals.includes(goal)),

@@ -9,7 +9,6 @@ import type { Result } from "../result/result.ts";
 import { harmfulScaleDowns } from "../run/settling/scale-down.ts";
 import { type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
-import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import { usualMs } from "../scenario/patience.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
@@ -35,10 +34,8 @@ import { slowReturnMs } from "./slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */
 export interface Suspect {
-  /** The fault or rule that is left out, or the size that is enlarged tenfold. */
+  /** The fault or rule that is left out, or the size that is enlarged tenfold: "the silent partner tax". */
   readonly name: string;
-  /** For faults: words that fit into a sentence, "the silent partner tax". */
-  readonly noun?: string;
   /** Whether it is a size, which is enlarged instead of left out. */
   readonly isMore?: boolean;
   /** Whether it is traffic that is high for a short time. */
@@ -94,8 +91,7 @@ export function faultsUnderSuspicion(
     faults: places,
     incidents: places.map(incidentOf),
     sinceMs: faults[places[0] ?? 0]?.at ?? 0,
-    name: nameOf(places.flatMap((place) => faults[place] ?? [])),
-    noun: nounOf(
+    name: nameOf(
       scenario,
       places.flatMap((place) => faults[place] ?? []),
     ),
@@ -301,17 +297,10 @@ export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Sus
     ]);
   });
 
-function nameOf(faults: readonly Fault[]): string {
-  const [first] = faults as [Fault, ...Fault[]];
-  if (first.name !== undefined && faults.length <= 2) return namedFault(first, faults).one;
-  const parts = faults.map((fault) => faultTarget(fault).part);
-  return `"${faultText(first)}" (${parts.length > 2 ? `${parts.length} parts` : parts.join(" and ")})`;
-}
-
-function nounOf({ faults: all, run }: Scenario, faults: readonly Fault[]): string {
+function nameOf({ faults: all, run }: Scenario, faults: readonly Fault[]): string {
   const [first] = faults as [Fault, ...Fault[]];
   const { one } = faultNoun(first);
-  const noun = faults.length > 1 ? nameOf(faults) : namedFault(first).one;
+  const noun = namedFault(first, faults).one;
   const isRepeated = all.some((other) => other.at !== first.at && faultNoun(other).one === one);
   return isRepeated ? `${noun} at ${timeOfDay(run.from, first.at)}` : noun;
 }

@@ -44,7 +44,8 @@ export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspe
     return [
       ...(isAside || isExtra ? [{ ...suspectOf(`the “${name}” requests`, all), isBurst: !isAside }] : []),
       ...withRepeats(bursts).flatMap(([part, ...repeats]) => {
-        const which = part.called ?? `from ${timeOfDay(run.from, part.fromMs)} on`;
+        const which =
+          part.called === undefined ? `from ${timeOfDay(run.from, part.fromMs)} on` : `“${part.called}”`;
         const below = usualAt(part.fromMs);
         const factor = (below + part.rate) / usual;
         if (factor <= 1) return [];

@@ -65,7 +65,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const unconfirmed = causes.flatMap(({ goal, ways: [way] }) => {
     const run = way && found.without.find((one) => sameGroup(one.suspects, way));
     if (run?.outcome.stateOf(goal) !== "edge" || isNamed(goal)) return [];
-    const tried = wordsOf(suspects, run.suspects, true);
+    const tried = wordsOf(suspects, run.suspects);
     const isCause = ofRun.some(
       (one) =>
         one.kind === "ofRun" &&
@@ -211,13 +211,10 @@ const SHORT_NAME = 6;
 const NAMED_MAX = 8;
 
 /** "without A and B and with ten times the C" */
-function wordsOf(suspects: readonly Suspect[], group: readonly number[], isInSentence = false): string {
+function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string {
   const named = (words: string, isMore: boolean) => {
     const all = group.flatMap((i) => suspects[i] ?? []).filter((one) => (one.isMore ?? false) === isMore);
-    // Faults alone get their words from the result.
-    const names = all.map(({ name, noun = name }) =>
-      !isInSentence && group.every((i) => suspects[i]?.noun !== undefined) ? name : noun,
-    );
+    const names = all.map(({ name }) => name);
     const isLong =
       names.length > 1 &&
       names.length <= NAMED_MAX &&

@@ -35,8 +35,10 @@ export const cureSchema = z.strictObject({
   unconfirmedGoals: z.array(z.string()).optional(),
   /** Ids of goals that it misses with all seeds that were tried, but too narrowly for one run to be sure. */
   probablyMissed: z.array(z.string()).optional(),
-  /** The unconfirmed goals that are beyond their limits in most of many runs, and the number of all these runs. */
-  mostlyMissed: z.strictObject({ goals: z.array(z.string()), of: z.number() }).optional(),
+  /** The unconfirmed goals that are beyond their limits in most of many runs, the number of runs that meet all of them, and the number of all runs. */
+  mostlyMissed: z
+    .strictObject({ goals: z.array(z.string()), met: z.number().optional(), of: z.number() })
+    .optional(),
   /** The median number of unanswered requests in these runs, if the run's own seed has far fewer. */
   usuallyUnanswered: z.number().nonnegative().optional(),
   /** The goals that at most half of many runs miss. */

@@ -35,14 +35,14 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
     .sort((a, b) => b.left.value - a.left.value);
   if (most === undefined) return undefined;
   const [noun, verb] = most.left.value === 1 ? ["message", "was"] : ["messages", "were"];
-  const isLost = areGivenUp(result, most.queue);
-  return msg`${withText(most.left, roundedCountText)} ${noun} in the queue ${{ name: most.queue }} ${verb} ${isLost ? "lost or given up" : "still not handled"}`;
+  return msg`${withText(most.left, roundedCountText)} ${noun} in the queue ${{ name: most.queue }} ${verb} ${lossWords(result, most.queue) ?? "still not handled"}`;
 }
 
-/** Whether the unprocessed messages of a queue wait no more. */
-export function areGivenUp(result: Result, queue: string): boolean {
+/** What became of the unprocessed messages of a queue; undefined if some still wait. */
+export function lossWords(result: Result, queue: string): string | undefined {
   const { lost = 0, dead = 0 } = result.books?.[queue] ?? {};
-  return lost + dead >= unprocessedMessages(result, queue).value;
+  if (lost + dead < unprocessedMessages(result, queue).value) return undefined;
+  return dead === 0 ? "lost" : `${lost === 0 ? "" : "lost or "}in the dead-letter queue`;
 }
 
 /** Messages of a queue that were not processed by the end of the run. */

@@ -8,7 +8,6 @@ import { serverCount } from "./services/work.ts";
 
 /** Notes on faults, by kind. */
 export const notesOnFaults = (scenario: Scenario): KindOfNote[] => [
-  notesOnFlushed(scenario),
   notesOnKept(scenario),
   notesOnTooMany(scenario),
 ];
@@ -29,7 +28,7 @@ function notesOnTooMany(scenario: Scenario): string[] {
 }
 
 /** A cache that is emptied is back at once, without its entries. A cache that is lost without an end stays away until the run ends. */
-function notesOnFlushed({ faults }: Scenario): string[] {
+export function notesOnFlushed({ faults }: Scenario): string[] {
   return faults.flatMap((fault, place) => {
     const { kind, name = kind, for: lasts } = fault;
     if ((kind !== "loseCallCache" && kind !== "loseCache") || lasts !== undefined || !isActiveFault(fault))

@@ -52,7 +52,7 @@ budgets: [{id: fast, figure: latency, step: get, clock: service, max: ${limit}}]
 test.each([
   ["490ms", /^The scenario narrowly misses the goal “fast” in [1-3] of 20 runs\.$/],
   ["465ms", /^The scenario misses the goal “fast” in \d+ of 20 runs\. This answer is about /],
-  ["2s", /^These runs miss no goal\.$/],
+  ["2s", /^No goal was missed in any run\.$/],
 ])(
   "Narrow misses of a limit of %s are counted.",
   async (limit, words) => {

@@ -27,7 +27,7 @@ budgets:
 
 test("The search goes on from a fix with a condition, if another fault needs another fix.", async () => {
   expect(await answerAbout(HEAD + TWO_FAULTS, "cure")).toContainEqual(
-    matching(/^What would help: .*time-out .* to auth.* These changes work only if .* meets the goals? “up”/),
+    matching(/^What would help: .*time-out .* to auth.* This advice holds only if .* meets the goals? “up”/),
   );
 });
 

@@ -16,8 +16,8 @@ test.each([
   "Lost messages that no goal limits get an answer to %s, after the warning about them.",
   async (question, words) => {
     expect((await answerTo(question, losesMessages)).slice(0, 4)).toEqual([
-      "These runs miss no goal.",
-      matching(/^A warning from the scenario’s own run: .+ lost or given up\.$/),
+      "No goal was missed in any run.",
+      matching(/^A warning from the run without changes: .+ were lost\.$/),
       matching(/^[\d,]+ of [\d,]+ messages in the queue jobs were not handled within 5 s\./),
       matching(words),
     ]);

@@ -71,7 +71,7 @@ test("Retries are a cause if the system collapses without its fault, and an unre
   const lines = await sentencesOf(storm(2), "to: 3min");
   expect(lines).toContainEqual(matching(/^Cause: the retries by gw and clients\. Without them, /));
   expect(lines).toContainEqual(
-    matching(/Chance decides the goal .+: with this change, \d+ of \d+ runs missed/),
+    matching(/With other random numbers, this change missed the goal .+ in \d+ of \d+ runs/),
   );
 });
 

@@ -90,7 +90,9 @@ test("A recovery that throws the backlog away says so.", async () => {
   const { ask, refuted } = questioned(CODES);
   const answer = await ask("edge");
   expect(answer.told).toContainEqual(
-    matching(/^The system recovers if .+ for 5 min\. .+ [\d,]+ messages were lost or given up\.$/),
+    matching(
+      /^The system recovers if .+ for 5 min\. .+ [\d,]+ messages were lost or in the dead-letter queue\.$/,
+    ),
   );
   expect(await refuted(answer)).toEqual([]);
 });

@@ -64,9 +64,7 @@ test("A CPU limit that throttles servers is the cause of slow answers, even if t
     { goals: ", {id: quick, figure: latency, step: page, clock: service, quantile: 90%, max: 50ms}" },
   );
   expect(cause).toMatch(/^Cause: the CPU limit of web\. /);
-  expect(chain).toMatch(
-    /^The CPU limit of web throttles its servers in up to \d+ % of the periods of 100 ms$/,
-  );
+  expect(chain).toMatch(/^The CPU limit of web throttles its servers in up to \d+ % of the CFS periods$/);
 });
 
 test("Too few servers are the cause if their cores are busy, too few threads if these only wait.", async () => {
@@ -270,7 +268,7 @@ partners: {bank: {serviceTime: 50ms}}
   };
   const byHand = "actions: [{set: services.web.servers, to: 1, at: 30s}]";
   const both = await said("150/s", shop, { ...pay, more: `${faults}${byHand}` });
-  expect(both.cause).toMatch(/^Cause: the change at .*:30 \(web: 1 server\)\. /);
+  expect(both.cause).toMatch(/^Cause: the action at .*:30 \(web: 1 server\)\. /);
   const fault = await said("150/s", shop, { ...pay, more: faults });
   expect(fault.cause).toMatch(/^Cause: bank was slow\. /);
 });

@@ -21,7 +21,7 @@ budgets:
 test("A setting and a size that meet a goal only together are found as a pair.", async () => {
   const [first] = await answerTo("cure", logins);
   expect(first).toMatch(
-    /^What would help: two changes together\. First, a circuit breaker .+ Second, (?:.+ the rate limit of spare|a limit of \d+ calls a second at spare instead of \d+)\. These changes work only if spare agrees\. .+ meets the goals “up” and “fast”\./,
+    /^What would help: two changes together\. First, a circuit breaker .+ Second, (?:.+ the rate limit of spare|a limit of \d+ calls a second at spare instead of \d+)\. This advice holds only if spare agrees\. .+ meets the goals “up” and “fast”\./,
   );
 }, 120_000);
 
@@ -123,7 +123,7 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(all).toContainEqual(
     matching(
-      /^What would help: rejecting calls early at each server of rows \(4 threads instead of \d+, with a queue of 4\)\./,
+      /^What would help: load shedding at each server of rows \(at most 4 concurrent calls instead of \d+, plus 4 waiting\)\./,
     ),
   );
 }, 120_000);

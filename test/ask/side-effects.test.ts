@@ -34,7 +34,7 @@ test("A switch that is right for a single fault is advised for the time of that 
 test("Two fixes are combined although one has a condition, and a shorter time-out warns of work done twice.", async () => {
   const lines = await answerAbout(CHECKOUT.replace(/switches: .*/, ""), "cure");
   expect(lines[0]).toMatch(
-    /These changes work only if standby agrees\..+meets the goals “paid” and “fast”\..*If cards completes a call/,
+    /This advice holds only if standby agrees\..+meets the goals “paid” and “fast”\..*If cards completes a call/,
   );
   expect(lines.join(" ")).not.toContain("the rate limit of standby");
 });

@@ -34,7 +34,7 @@ test("If each of two faults suffices to miss a goal, both are the cause.", async
 test("Without a missed goal, there is no cause.", async () => {
   const { found, text } = await planted(0.0005, 0.0005, 0.0005);
   expect(found.causes).toEqual([]);
-  expect(text).toMatchObject({ tone: "good", headline: "These runs miss no goal." });
+  expect(text).toMatchObject({ tone: "good", headline: "No goal was missed in any run." });
 });
 
 test("If each of two gray sets suffices to miss a goal, both are found among five gray sets.", async () => {

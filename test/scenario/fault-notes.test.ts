@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { notesOnFaults, notesOnPlacement } from "../../src/scenario/fault-notes.ts";
+import { notesOnFaults, notesOnFlushed, notesOnPlacement } from "../../src/scenario/fault-notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 test("a cache that is lost without an end is reported, because most users want to empty it once", () => {
   const notesFor = (lasts: string) =>
-    notesOnFaults(
+    notesOnFlushed(
       scenarioOf(`
 version: 1
 name: rates
@@ -16,7 +16,7 @@ services:
   rates: {threads: 10, does: [logic: 1ms]}
 faults: [{kind: loseCallCache, name: flushed, service: web, at: 10s${lasts}}]
 `),
-    ).flat();
+    );
   expect(notesFor("")).toEqual([expect.stringMatching(/^faults\.0\.for: .*"flushed".* for: 1s$/)]);
   expect(notesFor(", for: 1s")).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/l
 import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
-import { SEEDS, SEEDS_AT_LIMIT } from "../base-run.ts";
+import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../base-run.ts";
 import { limitsExceededBy, poolsToMatch, shieldedParts, undersizedParameters } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
@@ -259,7 +259,8 @@ async function equivalentSizes(
     const after = await run(size.setsOf(way.levers, way.factor));
     if (after === undefined || !isAlike(after) || isRegression(before, after)) continue;
     // The size was fitted to the first seed, so it is held to as many seeds as the advised one.
-    const confirmed = await run(after.trial.sets, list.own.seedsAtLimit);
+    const seeds = list.own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : list.own.seedsAtLimit;
+    const confirmed = await run(after.trial.sets, seeds);
     // The sentence about such a size has no room for a warning.
     if (confirmed === undefined || (confirmed.caveat ?? best.caveat) !== best.caveat) continue;
     if (advised.goals.every((goal) => list.isKept(confirmed, goal) && !confirmed.isClose(goal)))

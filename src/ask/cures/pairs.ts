@@ -1,5 +1,6 @@
 import { least, sort, sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
+import { isWithin } from "../../result/findings/causes/tried.ts";
 import { plainText } from "../../result/message.ts";
 import { sizesText } from "../../result/sizes-text.ts";
 import { extraCost } from "../../scenario/levers.ts";
@@ -7,11 +8,12 @@ import { SEEDS } from "../base-run.ts";
 import { resizeOverrides } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { haveSameKeys, mergeOverrides, type Overrides, shareKey } from "../overrides.ts";
+import type { SettingChange } from "../setting-changes/change.ts";
 import { changesText } from "../setting-changes/fixes.ts";
 import { isRegression } from "../setting-changes/regression.ts";
 import { advisedAmount, type Lever, MORE, MOST, Sizing } from "../sizing.ts";
 import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
-import type { CureSearch, Found } from "./cure-list.ts";
+import type { CureList, CureSearch, Found } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 
 export type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;
@@ -29,10 +31,9 @@ export async function addTogether(
   const { trials, list, coarse, isQuick } = search;
   // A second change of the same key would need other words.
   if (shareKey(first.set, second.set)) return false;
-  // Beside the second change, a smaller size than the first one may do.
-  const smaller = isQuick ? undefined : list.found.find(({ cure }) => isSmaller(cure, first))?.cure;
   const meetsAll = (outcome: TrialOutcome) => list.areAll(outcome.goalsThatAre("kept")) && isWorthIt(outcome);
-  if (smaller !== undefined && (await addTogether(search, smaller, second, meetsAll))) return true;
+  for (const less of isQuick ? [] : lessThan(list, first))
+    if (await addTogether(search, less, second, meetsAll)) return true;
   const sets = mergeOverrides(first.set, second.set);
   if (!trials.isValid(sets)) return false;
   const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;
@@ -55,6 +56,23 @@ export async function addTogether(
     { place: -1 },
   );
 }
+
+/** The parts of a change, and a smaller size. Beside a second change, one of them may be enough. */
+const lessThan = ({ found, partial, mixed }: CureList, change: Change): Change[] => [
+  ...[...partial, ...mixed].map(asChange).filter((part) => isWithin(part, change)),
+  ...found.flatMap(({ cure }) => (isSmaller(cure, change) ? cure : [])).slice(0, 1),
+];
+
+export const asChange = ({
+  what,
+  sets,
+  condition,
+}: Pick<SettingChange, "what" | "sets" | "condition">): Change => ({
+  what,
+  condition,
+  more: [],
+  set: [...sets],
+});
 
 /** Whether a change has the keys of another one, and less of each size. */
 const isSmaller = (change: Change, than: Change): boolean =>
@@ -158,10 +176,7 @@ function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
     set: [...size.setsOf([lever], factor)],
   });
   return [
-    ...[...list.partial, ...list.mixed].map(({ what, sets, condition }) => ({
-      change: { what, condition, more: [], set: [...sets] },
-      smaller: [],
-    })),
+    ...[...list.partial, ...list.mixed].map((setting) => ({ change: asChange(setting), smaller: [] })),
     // Far more of a size may be needed, or may overload the next part.
     ...list.lacking.flatMap((lever) =>
       (advisedAmount(lever, MOST) > advisedAmount(lever, MORE) ? [MORE, MOST] : [MORE]).map((factor) => ({
@@ -205,11 +220,8 @@ export async function addCheaper(search: CureSearch): Promise<void> {
           list.found.splice(list.found.indexOf(only as Found), 1);
         return;
       }
-      await addTogether(
-        search,
-        { what: setting.what, more: [], set: [...setting.sets] },
-        { ...size, set, cost },
-        (outcome) => areAll(outcome.goalsThatAre("kept")),
+      await addTogether(search, asChange(setting), { ...size, set, cost }, (outcome) =>
+        areAll(outcome.goalsThatAre("kept")),
       );
     }
 }

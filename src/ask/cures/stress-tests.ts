@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import { isClearlyMore } from "../../result/significance.ts";
-import { isQuickCollapse, withUnluckySeed } from "../doubts.ts";
+import { withUnluckySeed } from "../doubts.ts";
 import { harderTrouble, slowdowns } from "../harder-trouble.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
@@ -10,19 +10,14 @@ import type { CureSearch, Found } from "./cure-list.ts";
 
 type Search = Pick<CureSearch, "trials" | "scenario">;
 
-/** Counts the runs that miss a goal with a cure, if its few runs may have been lucky, or leave the goal undecided. */
+/** Counts the runs that miss a goal with a cure: always if runs are quick, and otherwise if its few runs may have been lucky. */
 export async function withManyRuns({ trials }: Search, own: TrialOutcome, found: Found): Promise<Found> {
   const { cure, outcome } = found;
-  // A single repeated message may miss a goal.
-  const mayRepeat = own.totalOf("twice") > 0 && own.isQuick;
   const kept = own.goalsThatAre("kept");
-  const isEndangered = (goal: string) => outcome.marginalGoals.includes(goal);
-  const isNarrow = ((cure.closeGoals ?? []).length > 0 || kept.some(isEndangered)) && own.isQuick;
   const isOpen = (goal: string) => !cure.goals.includes(goal) && !outcome.missedInRun.includes(goal);
   // A backlog that still grows leaves a goal undecided with every seed.
   const undecided = own.isQuick && !outcome.unsettled ? own.goalsThatAre("missed").filter(isOpen) : [];
-  const mayCollapse = await isQuickCollapse(trials, own);
-  const mayBeLucky = cure.goals.length > 0 && (outcome.mayBeLucky || mayRepeat || isNarrow || mayCollapse);
+  const mayBeLucky = cure.goals.length > 0 && (own.isQuick || outcome.mayBeLucky);
   const isDoubted = trials.hasRunsToSpare && (mayBeLucky || undecided.length > 0);
   return { ...found, ...(isDoubted && (await withUnluckySeed(trials, cure, { kept, undecided }))) };
 }

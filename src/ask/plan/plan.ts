@@ -174,7 +174,7 @@ async function rehearsed({
         : []),
       {
         kind: "harmless",
-        all: missed.length + own.caveats.length === 0 ? [] : harmless.map(({ name, noun = name }) => noun),
+        all: missed.length + own.caveats.length === 0 ? [] : harmless.map(({ name }) => name),
       },
     ],
     tries: [

@@ -1,4 +1,5 @@
 import { group } from "d3-array";
+import { listText } from "../../result/listed.ts";
 import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
 import { maxAt } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
@@ -141,6 +142,10 @@ export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCall
     sets: isLong ? [`services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`] : [],
   };
 }
+
+/** When calls count as failed, after the name of the part that they call: "fails or exceeds a new time-out of 300 ms". */
+export const failsText = (limits: readonly ReturnType<typeof timeoutFor>[]): string =>
+  `fails or exceeds ${limits.some(({ sets }) => sets.length > 0) ? "a new" : "its"} time-out of ${listText([...new Set(limits.map(({ text }) => text))])}`;
 
 /** Names of the parts whose calls faults lose, so that only a time-out ends them. */
 export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): ReadonlySet<string> =>

@@ -189,9 +189,9 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   if (threads === "none" || places >= threads || callsOfService(service).length > 0) return [];
   const limits = calls.map((call) => timeoutFor(scenario, call));
   const changed = limits.find(({ sets }) => sets.length > 0);
-  const sizes = `${places} ${places === 1 ? "thread" : "threads"} instead of ${wholeText(threads)}, with a queue of ${places}`;
+  const sizes = `${places} concurrent ${places === 1 ? "call" : "calls"} instead of ${wholeText(threads)}, plus ${places} waiting`;
   const sets = [`services.${to}.threads=${places}`, `services.${to}.queue=${places}`];
-  const alone = { what: `rejecting calls early at each server of ${to} (${sizes})`, sets };
+  const alone = { what: `load shedding at each server of ${to} (at most ${sizes})`, sets };
   if (changed === undefined) return [alone];
   const what = `a time-out of ${changed.text} for calls to ${to}, and ${alone.what}`;
   // A shorter time-out may fail calls that the short queue lets through in time.

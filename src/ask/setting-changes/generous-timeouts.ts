@@ -56,7 +56,7 @@ export function withGenerousTimeouts(
     .filter((longerMs) => all.every(({ beforeMs }) => 2 * longerMs <= beforeMs))
     .map((longerMs) => ({
       ...change,
-      what: change.what.replace(/(?<=time-out of |takes over )[\d.]+ m?s/g, (time) =>
+      what: change.what.replace(/(?<=time-out of )[\d.]+ m?s/g, (time) =>
         time === durationText(ms) ? durationText(longerMs) : time,
       ),
       sets: change.sets.map((set) => {

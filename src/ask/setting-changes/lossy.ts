@@ -13,7 +13,7 @@ import { LONGER } from "../harder-trouble.ts";
 import { answerableShare, partsWithoutHeadroom } from "../lacking.ts";
 import { actionOverrides } from "../switches.ts";
 import { jobsIn } from "../traffic-suspects.ts";
-import { blockingCalls, timeoutFor } from "./blocking-calls.ts";
+import { blockingCalls, failsText, timeoutFor } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { dispensableParts, needOf } from "./essential-work.ts";
 import { olderAnswers } from "./older-answers.ts";
@@ -60,13 +60,12 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     const isChecked = some.some(
       ({ from }) => serviceOf(scenario.services?.[from]?.health.needs ?? "") === to,
     );
-    const isRetried = some.some(({ terms }) => (terms?.retries ?? 0) > 0);
     const how =
       isOlder && failing === to
         ? `reusing the last answer of ${to}${isChecked ? " (in health checks, too)" : ""}`
         : `answering${isChecked ? " requests and health checks" : ""} without ${failing === to ? to : `the data of ${failing}`}`;
     return {
-      what: `${how} when ${failing === to ? "it" : "that shard"} fails or takes over ${listText([...new Set(limits.map(({ text }) => text))])}${isRetried ? " at each attempt" : ""}`,
+      what: `${how} when ${failing === to ? "it" : "that shard"} ${failsText(limits)}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         `services.${from}.calls.${to}.whenFailed=goOn`,

@@ -7,7 +7,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { callsChangeData, callsOfAccess, callsOfService, serviceOf } from "../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
-import { blockingCalls, enoughFor, timeoutFor } from "./blocking-calls.ts";
+import { blockingCalls, enoughFor, failsText, timeoutFor } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
 
@@ -55,7 +55,7 @@ export function callsOfSpares(scenario: Scenario, result: Result): SettingChange
     const limits = some.map((call) => timeoutFor(scenario, call));
     return [
       {
-        what: `calls to ${spare} when ${to} fails or takes over ${limits[0]?.text}`,
+        what: `calls to ${spare} when ${to} ${failsText(limits)}`,
         sets: some.flatMap(({ from }, i) => [
           ...(limits[i]?.sets ?? []),
           `services.${from}.calls.${to}.whenFailed={call: ${spare}}`,

@@ -246,7 +246,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "blocked":
       return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
-      return finding.isClear ? "These runs miss no goal." : "No goal is clearly missed.";
+      return finding.isClear ? "No goal was missed in any run." : "No goal is clearly missed.";
     case "unlucky":
       return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.${openRunsText(finding)} This answer is about one of these runs, with the random numbers of --seed=${finding.seed}.`;
     case "nearLimit":

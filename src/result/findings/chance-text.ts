@@ -55,11 +55,16 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
   const [mostly, sometimes] = [mostlyMissed?.goals ?? [], missedByChance?.goals ?? []];
   const goals = [...mostly, ...sometimes];
   if (goals.length === 0) return undefined;
-  const runs = withText(sumAt(result, "cures", at, "mostlyMissed", "of"), String);
+  const runs = (name: string) => sumAt(result, "cures", at, "mostlyMissed", name);
+  // Older results lack the number of runs that meet the goals.
+  const few =
+    mostlyMissed?.met === undefined
+      ? "few"
+      : withText(runs("met"), (met) => (met === 0 ? "none" : `only ${met}`));
   const sentences = [
     // Some of these runs may have no verdict, so they did not all miss the goal.
     mostlyMissed &&
-      msg`With this change, most of ${runs} runs still did not meet ${{ name: goalsText(mostly) }}.`,
+      msg`With other random numbers, this change met ${{ name: goalsText(mostly) }} in ${few} of ${withText(runs("of"), String)} runs.`,
     missedByChance && unluckyCureText(unluckyRunsText(result, "cures", at), missedByChance),
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.
     alsoUnchanged && msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`,
@@ -82,5 +87,5 @@ function unluckyCureText(
   const which = { name: goalsText(goals, undefined, "or") };
   if (open?.runs === runs)
     return msg`With this change, ${some} gave no verdict on ${which}. For example, ${{ name: open.why }}.`;
-  return msg`Chance decides ${which}: with this change, ${some} ${open === undefined ? "missed" : "did not meet"} ${goals.length === 1 ? "it" : "one of them"}.`;
+  return msg`With other random numbers, this change ${open === undefined ? "missed" : "did not meet"} ${which} in ${some}.`;
 }

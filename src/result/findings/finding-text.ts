@@ -25,7 +25,7 @@ import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { areGivenUp } from "../undelivered.ts";
+import { lossWords } from "../undelivered.ts";
 import { cause, moreText, outcomeAndGoals, possibleCause, sameText } from "./cause-text.ts";
 import { chanceText } from "./chance-text.ts";
 import { onlyWaitsText, overText } from "./change-text.ts";
@@ -198,7 +198,7 @@ export const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was
 /** Follows the count of late messages, which includes the missing ones. */
 function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
   if (missing === undefined) return [];
-  const how = areGivenUp(result, queue) ? "lost or given up" : "still not handled at the end";
+  const how = lossWords(result, queue) ?? "still not handled at the end";
   return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and the other messages arrived late.`;
 }
 

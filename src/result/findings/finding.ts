@@ -268,6 +268,8 @@ export type Finding = {
       readonly undecided: readonly string[];
       /** Kinds of requests of which most still go unanswered, while others are answered. */
       readonly stillFailing: { readonly steps: readonly Step[]; readonly areAll: boolean };
+      /** The only kind of requests that it leaves unanswered, if it saves other kinds. */
+      readonly onlyFailing: Step | undefined;
       /** Whether an outage lasts to the end of the run with it, too, although it saves requests. */
       readonly isStillDown: boolean;
       /** Degraded answers with it, if it degrades clearly more answers. */

@@ -115,7 +115,7 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       ? ""
       : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
     lostMessages && back !== ""
-      ? `But in a run with ${back}, about ${roundedCountText(lostMessages)} messages were lost or given up.`
+      ? `But in a run with ${back}, about ${roundedCountText(lostMessages)} messages were lost or in the dead-letter queue.`
       : "",
     finding.condition === undefined ? "" : `This assumes that ${finding.condition}.`,
   ];

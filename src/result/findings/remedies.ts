@@ -116,6 +116,7 @@ function found(result: Result): Finding[] {
           steps: failing,
           areAll: failing.every((step) => cure.unansweredBy?.[step] === cure.askedBy?.[step]),
         },
+        onlyFailing: failing.length === 0 ? onlyFailing(result, cure, changed) : undefined,
         isStillDown:
           changed.measure === "unanswered" &&
           (cure.lostUntilMs ?? 0) >= result.clock.toMs &&
@@ -185,6 +186,19 @@ function stillFailing(result: Result, { askedBy = {}, unansweredBy = {}, unanswe
   if (isMost(unanswered, sum(Object.values(askedBy)))) return [];
   const steps = stepsOf(result).filter((step) => isMost(unansweredBy[step], askedBy[step]));
   return steps.slice(0, NAMED_MAX);
+}
+
+/** The one kind of requests that a fix leaves unanswered, if it saves other kinds. A small count may be a whole outage of that kind. */
+function onlyFailing(
+  result: Result,
+  { unansweredBy = {}, unanswered }: Cure,
+  changed: Comparison,
+): Step | undefined {
+  const step = stepsOf(result).find((one) => unansweredBy[one] === unanswered);
+  const isUntold =
+    changed.measure === "unanswered" && changed.only === undefined && changed.worse.length === 0;
+  if (step === undefined || !isUntold || unanswered < REPORTED_MIN * result.scale.k) return undefined;
+  return unansweredRequests(result, step).value < (1 - TENTH) * changed.before.value ? step : undefined;
 }
 
 /** Whether a doubt is about a goal that the run itself leaves undecided, which its own sentence says. */

@@ -65,10 +65,9 @@ function oneByOne(what: Sentence): Sentence {
 /** The condition of a remedy comes before its effect, so that nobody reads it as one of the verdict. */
 export function ifText({ what, condition }: FindingOf<"remedy">): Sentence {
   if (condition === undefined) return [];
-  const isLong = `${plainText(what)} ${condition}`.split(" ").length > WORDS_MAX;
-  // "This" would refer to the last change.
-  const onlyIf = changesIn(plainText(what)).length > 1 ? "These changes work only if" : "This works only if";
-  return msg`${isLong ? `. ${onlyIf}` : ", provided that"} ${{ name: isLong ? condition.replaceAll(", and that ", ", and if ") : condition }}`;
+  const isLong =
+    condition.includes(", and that ") || `${plainText(what)} ${condition}`.split(" ").length > WORDS_MAX;
+  return msg`${isLong ? ". This advice holds only if" : ", provided that"} ${{ name: isLong ? condition.replaceAll(", and that ", ". It also requires that ") : condition }}`;
 }
 
 /** Changes and their condition get a sentence each if they have more words together. */
@@ -167,6 +166,11 @@ export function conditionsText(
       ? []
       : [
           msg`${stillFailing.areAll ? "All" : "Most"} ${kinds(result, stillFailing.steps)} would still have gone unanswered.`,
+        ]),
+    ...(finding.onlyFailing === undefined
+      ? []
+      : [
+          msg`The ${count(changed.after)} unanswered requests would all have been ${requestNoun(result, finding.onlyFailing)}.`,
         ]),
     ...(finding.isStillDown && stillFailing.steps.length === 0
       ? [

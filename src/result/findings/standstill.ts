@@ -59,5 +59,5 @@ export function standstillText(result: Result): Sentence | undefined {
   const isFailing = sum([...within(refused), ...within(failed)]) > REPEATED * (max(within(inFlight)) ?? 0);
   if (isClosed && isFailing)
     return msg`from ${since} on, all ${requestNoun(result, step)} failed for ${lasted}. Their clients wait for each failure, so the goals may count too few`;
-  return msg`from ${since} on, ${requestNoun(result, step)} had to wait: no answer came for ${lasted}${isClosed ? ". Their clients sent few other requests meanwhile, so the goals hardly count this wait" : ""}`;
+  return msg`from ${since} to ${withTimeText(result, to)}, ${requestNoun(result, step)} had to wait: no answer came for ${lasted}${isClosed ? ". Their clients sent few other requests meanwhile, so the goals hardly count this wait" : ""}`;
 }

@@ -1,7 +1,7 @@
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
-import { notesOnFaults, notesOnIdleDatabase, notesOnPlacement } from "../fault-notes.ts";
+import { notesOnFaults, notesOnFlushed, notesOnIdleDatabase, notesOnPlacement } from "../fault-notes.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { notesOnIdle } from "../idle-keys.ts";
 import { notesOnDefaults } from "../inherited.ts";
@@ -91,6 +91,7 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnFullServers) },
   { notes: oneKind(notesOnScalingLimits), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnBursts) },
+  { notes: oneKind(notesOnFlushed), alsoIn: ["run", "check"] },
   { notes: notesOnFaults },
   { notes: oneKind(notesOnIdleDatabase), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnPlacement), alsoIn: ["summary", "check"] },

@@ -90,7 +90,7 @@ budgets:
 test("A size that meets goals only with a lucky seed is said to miss them in most runs.", async () => {
   const fixes = (await sentencesOf(HOTELS, "to: 3min")).filter((text) => text.startsWith("What would help"));
   expect(fixes).toEqual([
-    matching(/ most of \d+ runs still did not meet the goals “booking” and “searching”\.$/),
+    matching(/ this change met the goals “booking” and “searching” in (none|only \d) of \d+ runs\.$/),
   ]);
 });
 

@@ -24,8 +24,8 @@ actions: [{set: partners.bank.made, to: 0%, at: 10s, for: 10s}, {set: partners.m
 budgets: [{id: paid, figure: availability, steps: [pay], min: 99%}, {id: shown, figure: availability, steps: [show], min: 99%}]
 `);
   expect(all.filter((text) => text.startsWith("Cause"))).toEqual([
-    matching(/^Cause: the change at 12:00:10 \(bank: no calls\)\. Without that, .* the goal “paid”\.$/),
-    matching(/^Cause: the change at 12:00:40 \(maps: no calls\)\. Without that, .* the goal “shown”\.$/),
+    matching(/^Cause: the action at 12:00:10 \(bank: no calls\)\. Without that, .* the goal “paid”\.$/),
+    matching(/^Cause: the action at 12:00:40 \(maps: no calls\)\. Without that, .* the goal “shown”\.$/),
   ]);
 });
 

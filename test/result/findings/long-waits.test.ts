@@ -20,7 +20,7 @@ test("A stall that outlasts a short fault is no recovery, even if no request fai
   expect(goals).toMatchObject([{ id: "back", isKept: false, value: 90_000 }]);
   expect(findings).toContainEqual(
     expect.objectContaining({
-      text: matching(/^Goal missed: back\. From \S+ on, quote requests had to wait: /),
+      text: matching(/^Goal missed: back\. From \S+ to \S+, quote requests had to wait: /),
     }),
   );
 }, 180_000);

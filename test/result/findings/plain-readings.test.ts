@@ -161,7 +161,7 @@ services:
 actions: [{set: services.front.calls.catalog.timeout, to: 30ms, at: 5s, for: 12s}]
 faults: [{kind: grayService, service: catalog, failures: 100%, at: 35s, for: 16s}]
 budgets: [{id: up, figure: availability, min: 99%}]`);
-  expect(all).toContainEqual(matching(/^Cause: the change at 12:00:05 /));
+  expect(all).toContainEqual(matching(/^Cause: the action at 12:00:05 /));
 });
 
 test("An outage begins with its first bad second, even if it gets worse after that.", async () => {
@@ -194,5 +194,5 @@ services:
 actions: [{set: services.front.calls.catalog.timeout, to: 30ms, at: 5s, for: 12s}]`);
   expect(result.cures).toContainEqual(expect.objectContaining({ set: ["actions.0.off=true"] }));
   const [section = ""] = /<section id="why".+?<\/section>/s.exec(renderReport(result)) ?? [];
-  expect(textOf(section).match(/the change at 12:00:05/g)).toHaveLength(1);
+  expect(textOf(section).match(/the action at 12:00:05/g)).toHaveLength(1);
 });

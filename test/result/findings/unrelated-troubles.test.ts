@@ -42,7 +42,7 @@ budgets:
   - {id: fast, figure: latency, step: api, quantile: 95%, max: 500ms}`;
   expect(await sentencesOf(text, "to: 3min")).toContainEqual(matching(/^12:01:40 app is saturated/));
   expect(await answerAbout(whole(text), "why")).toEqual([
-    matching(/^Cause: the change at 10:01:40 /),
+    matching(/^Cause: the action at 10:01:40 /),
     matching(/^Second cause: a server of app often failed\. Without both causes, /),
   ]);
 });

@@ -80,7 +80,7 @@ services: {db: {threads: 20, does: [wait: 5ms]}}
 faults: [{kind: grayService, service: db, frozen: true, at: 20s, for: 10s}]
 budgets: [{id: fast, figure: latency, step: get, max: 200ms}]`);
   expect(first).toMatch(
-    /^The goal was met.* But from 12:00:2\d on, get requests had to wait: no answer came for \d+ s\./,
+    /^The goal was met.* But from 12:00:2\d to \S+, get requests had to wait: no answer came for \d+ s\./,
   );
 });
 

@@ -9,7 +9,7 @@ import { repeatedMessages } from "../../people-of.ts";
 import type { Result } from "../../result.ts";
 import { stepsOf } from "../../steps.ts";
 import { unansweredForChart } from "../../unanswered.ts";
-import { areGivenUp, unprocessedMessages } from "../../undelivered.ts";
+import { lossWords, unprocessedMessages } from "../../undelivered.ts";
 import { count, inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { isAfterTraffic } from "../finding-text.ts";
@@ -177,14 +177,13 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     const waited = withText(minus(endedMs, sumAt(result, "clock", "toMs")), durationText);
     // The period of a run is that of its traffic, so a later time needs its reason.
     const ends = msg`The run ends${endedMs.value > result.clock.toMs ? msg`, ${waited} after the traffic` : []}`;
+    const lost = left.value > 0 ? lossWords(result, queue) : undefined;
     const state =
-      left.value > 0 && areGivenUp(result, queue)
-        ? msg`${count(left)} ${noun} in the queue ${name} ${verb} lost or given up`
-        : missing.value > 0
-          ? msg`${count(left)} ${noun} in the queue ${name} ${verb} still not handled`
-          : repeatedMessages(result, queue).value > 0
-            ? msg`some messages in the queue ${name} were handled twice`
-            : msg`not all records of ${name} are right`;
+      lost !== undefined || missing.value > 0
+        ? msg`${count(left)} ${noun} in the queue ${name} ${verb} ${lost ?? "still not handled"}`
+        : repeatedMessages(result, queue).value > 0
+          ? msg`some messages in the queue ${name} were handled twice`
+          : msg`not all records of ${name} are right`;
     return moment(result, endedMs, "open", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");

@@ -1,7 +1,6 @@
 import { listText } from "../../listed.ts";
 import { lossShareText } from "../../losses.ts";
-import { constant, maxAt, msg, withText } from "../../message.ts";
-import { durationText } from "../../number-text.ts";
+import { maxAt, msg, withText } from "../../message.ts";
 import type { Result } from "../../result.ts";
 import type { Moment } from "../finding.ts";
 import { moment, startOf } from "./moment.ts";
@@ -10,8 +9,6 @@ import { moment, startOf } from "./moment.ts";
 const THROTTLED_MIN = 0.05;
 /** Parts of the largest share that fit the words "up to", and "nearly all". */
 const [SIMILAR, NEARLY] = [0.5, 0.8];
-/** Period of a CPU limit [ms]. */
-const PERIOD_MS = 100;
 
 /** Services whose servers often used up their CPU limit, the most throttled first. */
 export function throttledServices({ series }: Result): string[] {
@@ -40,10 +37,9 @@ export function throttled(result: Result): Moment[] {
     const window = throttledShare.findIndex((share) => (share ?? 0) >= least);
     return window < 0 ? [] : [window];
   });
-  const periods = msg`in ${withText(most, upToText)} periods of ${withText(constant(PERIOD_MS), durationText)}`;
   const isOne = names.length === 1;
   const limits = msg`CPU limit${isOne ? "" : "s"} of ${{ name: listText(names) }}`;
   const start = startOf(result, "partWindowMs", Math.min(...windows));
-  const text = msg`The ${limits} throttle${isOne ? "s its" : " their"} servers ${periods}`;
+  const text = msg`The ${limits} throttle${isOne ? "s its" : " their"} servers in ${withText(most, upToText)} CFS periods`;
   return [moment(result, start, "broke", text, [], first)];
 }

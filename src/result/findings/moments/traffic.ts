@@ -67,7 +67,8 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
     const unnamed = isNew
       ? msg`${many} ${hasBegun ? "come back" : "begin"}`
       : msg`far more ${many} arrive than ten seconds before`;
-    const text = name === "" ? unnamed : msg`the rush “${{ name }}” of ${many} begins`;
+    const text =
+      name === "" ? unnamed : msg`the rush ${name === "rush" ? [] : msg`“${{ name }}” `}of ${many} begins`;
     return [{ step, surge: moment(result, start, "fault", capitaliseSentence(text)) }];
   });
   // Requests that follow others only repeat their surge.

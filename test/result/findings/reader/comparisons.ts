@@ -333,8 +333,9 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "((?:Chance decides the goals? .+: w|W)ith this change, (\\d+) of (\\d+) runs (?:missed|did not meet|gave no verdict on) .+)",
-    async ({ own, set, simulate }, how, runs, of) => {
+    "(With this change, \\d+ of \\d+ runs gave no verdict on .+|With other random numbers, this change (?:missed|did not meet) .+ in \\d+ of \\d+ runs)",
+    async ({ own, set, simulate }, how) => {
+      const [, runs, of] = /(\d+) of (\d+) runs/.exec(how) ?? [];
       const missed: boolean[] = [];
       for (let n = 1; n <= Number(of); n++) {
         const { goals = [] } = await simulate(
@@ -344,7 +345,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
         const isMissed = (goal: Goal) =>
           goal.isKept === false || (goal.value !== null && !isWithin(goal))
             ? !how.includes("no verdict")
-            : goal.unsettled !== undefined && !how.includes("runs missed");
+            : goal.unsettled !== undefined && !how.includes("change missed");
         missed.push(goals.some((goal) => isMissed(goal) && how.includes(`“${goal.id}”`)));
       }
       const { length } = missed.filter(Boolean);
@@ -358,15 +359,18 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ text }) => text.includes("if users retry") || "no goal depends on retries",
   ],
   [
-    "With this change, most of (\\d+) runs still did not meet the goals? (.+)",
-    async ({ own, set, simulate }, of, list) => {
-      const missed: string[] = [];
-      for (let n = 2; n <= Number(of); n++) {
-        const { goals = [] } = await simulate(set, { seed: `${own.seed}/${n}`, k: own.scale.k });
-        missed.push(...goals.flatMap((goal) => (isWithin(goal) && !goal.unsettled ? [] : goal.id)));
+    "With other random numbers, this change met the goals? (.+) in (?:none|only (\\d+)) of (\\d+) runs",
+    async ({ own, set, simulate }, list, runs, of) => {
+      let met = 0;
+      for (let n = 1; n <= Number(of); n++) {
+        const { goals = [] } = await simulate(
+          set,
+          n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k },
+        );
+        const named = goals.filter(({ id }) => idsIn(list).ids.includes(id));
+        met += Number(named.every((goal) => goal.isKept !== false && isWithin(goal) && !goal.unsettled));
       }
-      const isMostly = (id: string) => 2 * missed.filter((one) => one === id).length >= Number(of) - 1;
-      return idsIn(list).ids.every(isMostly) || `they missed ${missed}`;
+      return (met === Number(runs || 0) && 2 * met < Number(of)) || `${met} runs meet them`;
     },
   ],
   [
@@ -486,6 +490,12 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ changed }, warnings) => isWarningOf(changed, warnings),
   ],
   ["Their clients (?:sent few other requests meanwhile|wait for each failure), .+", () => true],
+  [
+    `The ${COUNT} unanswered requests would all have been (.+)`,
+    ({ changed }, count, who) =>
+      (isNear(count, lostOf(changed)) && lostOf(changed, kindsIn(changed, who)) === lostOf(changed)) ||
+      "other kinds fail, too",
+  ],
   [
     "(Most|All) (.+) would still have gone unanswered",
     ({ changed }, many, who) => {
@@ -693,7 +703,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|(?:First|Second|Third|Fourth), .+|(?:This works|These changes work) only if .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the (?:fault is longer or more severe|rush lasts longer)",
+    "What would help: .+|(?:First|Second|Third|Fourth), .+|This advice holds only if .+|It also requires that .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the (?:fault is longer or more severe|rush lasts longer)",
     () => true,
   ],
 ];

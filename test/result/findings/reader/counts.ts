@@ -33,6 +33,13 @@ export function isMetByWaits(run: Json, id: string): Verdict {
   return (goal?.figure === "queueAge" && goal.isKept !== false && lateOf(run) > 0) || "it is another goal";
 }
 
+/** The words for messages that wait no more. */
+const GONE = "lost|(?:lost or )?in the dead-letter queue";
+
+/** Whether the books of a queue have the lost messages and dead letters that these words name, and no others. */
+const fits = (how: string, { lost = 0, dead = 0 }): boolean =>
+  how.startsWith("still") || (how.includes("lost") === lost > 0 && how.includes("dead") === dead > 0);
+
 /** Orders of magnitude, which stand for counts that a coarse scale does not know better. */
 const MAGNITUDES = [
   "dozens",
@@ -343,10 +350,11 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => JSON.stringify(own.scenario.resolved).includes('"visibilityTimeout":') || "no queue has one",
   ],
   [
-    `Of these messages, ${COUNT} (?:was|were) (?:lost or given up|still not handled at the end), and the other messages arrived late`,
-    (own, lost) =>
-      Object.values(own.books ?? {}).some(({ missing = 0, late = 0 }) => isNear(lost, missing) && late > 0) ||
-      "no queue has as many",
+    `Of these messages, ${COUNT} (?:was|were) (${GONE}|still not handled at the end), and the other messages arrived late`,
+    (own, lost, how) =>
+      Object.values(own.books ?? {}).some(
+        (book) => isNear(lost, book.missing ?? 0) && Boolean(book.late) && fits(how, book),
+      ) || "no queue has as many",
   ],
   [
     "For the goals? .+, lost messages count as too old",
@@ -452,10 +460,10 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `At the end, ${COUNT} messages? in the queue (.+) (?:was|were) (?:lost or given up|still not handled)`,
-    (own, count, queue) => {
-      const { owed = 0, written = 0 } = own.books?.[queue] ?? {};
-      return isNear(count, owed - written) || `${owed - written} are left`;
+    `At the end, ${COUNT} messages? in the queue (.+) (?:was|were) (${GONE}|still not handled)`,
+    (own, count, queue, how) => {
+      const { owed = 0, written = 0, ...book } = own.books?.[queue] ?? {};
+      return (isNear(count, owed - written) && fits(how, book)) || `${owed - written} are left`;
     },
   ],
   [
@@ -516,8 +524,9 @@ export const COUNTS: readonly Form<Json>[] = [
     (own) => between(own, own.clock.toMs, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
   ],
   [
-    `(?:But f|F)rom ${TIME} on, (?:all )?(.+) (?:had to wait: no answer came|failed) for (.+)`,
-    (own, from, who, lasted) => {
+    `(?:But f|F)rom ${TIME} (?:on, all|to ${TIME},) (.+) (?:had to wait: no answer came|failed) for (.+)`,
+    (own, from, to, who, lasted) => {
+      if (to && Math.abs(msAt(own, to) - msAt(own, from) - msIn(lasted)) >= 1000) return "the times differ";
       const { answered } = between(own, msAt(own, from), msAt(own, from) + msIn(lasted), kindsIn(own, who));
       return answered === 0 || `${answered} were answered`;
     },

@@ -52,6 +52,8 @@ export interface Json {
         readonly late: number;
         readonly missing: number;
         readonly owed: number;
+        readonly lost: number;
+        readonly dead: number;
         readonly written: number;
         readonly publishedTwice?: number;
         readonly writtenTwice?: number;

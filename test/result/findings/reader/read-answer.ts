@@ -195,7 +195,7 @@ const FAR = [1 / 8, 1 / 3, 3, 8];
 
 const FORMS: readonly Form<Asked>[] = [
   [
-    "(?:No goal is clearly missed|These runs miss no goal)",
+    "(?:No goal is clearly missed|No goal was missed in any run)",
     async (asked) => (await clearGoals(asked, false)).join() || true,
   ],
   [
@@ -327,7 +327,7 @@ const FORMS: readonly Form<Asked>[] = [
       return down === "" || staysDown(asked, words, down);
     },
   ],
-  ["A warning from the scenario’s own run: (.+)", ({ own }, warnings) => isWarningOf(own, warnings)],
+  ["A warning from the run without changes: (.+)", ({ own }, warnings) => isWarningOf(own, warnings)],
   [
     "A lower value of (\\S+) \\(now (\\d+)\\) does harm",
     async ({ own, simulate }, key) => {

@@ -151,7 +151,7 @@ const RECOVERIES: readonly Form<Recovered>[] = [
       recovers(asked, words, time, [], asked.afterMs, Number(height) / (unit === "%" ? 100 : 1)),
   ],
   [
-    `But in a run with ${DURATION}, about ${COUNT} messages were lost or given up`,
+    `But in a run with ${DURATION}, about ${COUNT} messages were lost or in the dead-letter queue`,
     async (asked, time) => {
       const { missing } = await minutesAround(asked, asked.words, msIn(time), [], asked.afterMs);
       return missing > 0 || "no message is missing";

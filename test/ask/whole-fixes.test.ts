@@ -1,0 +1,59 @@
+import { expect, test } from "vitest";
+import { matching } from "../result/findings/claims-of.ts";
+import { answerTo, steady } from "./some-minutes.ts";
+
+const USERS = "client: {retries: 1, timeout: {wifi: 5s, cellular: 5s}}";
+const UP = "budgets: [{id: up, figure: availability, min: 99.5%}]";
+
+test("A fix of several changes leaves out a change that the last one makes needless.", async () => {
+  const all = await answerTo(
+    "cure",
+    `${USERS}
+traffic:
+  buy:
+    background: [{from: 0s, to: 5min, rate: 20/s}]
+    rounds: [{name: sale, at: 1min, frames: [{after: 0s, rate: 0/s}, {after: 10s, rate: 50/s}, {after: 120s, rate: 50/s}, {after: 130s, rate: 0/s}]}]
+requests: {buy: {does: [call: api]}}
+services: {api: {servers: 2, threads: 20, cores: 1, does: [logic: {exponential: 40ms}]}}
+actions: [{set: access.admit, to: 50%, at: 100s, for: 3min}]
+${UP}`,
+    5,
+  );
+  expect(all[0]).toMatch(
+    /^What would help: leaving out the action at 10:01:40 \([^)]+\), and \d servers of api instead of 2\. .+ meets the goal “up”/,
+  );
+  expect(all).not.toContainEqual(matching(/^Tried: .*leaving out the action/));
+}, 120_000);
+
+test("A service gets more cores if more servers are not enough.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `${USERS}
+traffic: {get: ${steady(40)}}
+requests: {get: {does: [call: api]}}
+services:
+  api: {servers: 3, threads: 100, cores: 2, does: [logic: 3ms, call: stock], calls: {stock: {timeout: 500ms, retries: 3}}}
+  stock: {servers: 2, threads: 8, cores: 1, queue: 200, does: [logic: {exponential: 30ms}]}
+faults: [{kind: grayService, service: stock, slower: 4, at: 1min, for: 20s}]
+${UP}`,
+  );
+  expect(first).toMatch(
+    /^What would help: \d cores in each server of stock instead of 1\. .+ meets the goal “up”/,
+  );
+}, 180_000);
+
+test("A fix that saves all kinds of requests but one names that kind.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `${USERS}
+traffic: {browse: ${steady(30)}, pay: ${steady(6)}}
+requests: {browse: {does: [call: shop/browse]}, pay: {does: [call: shop/pay]}}
+services: {shop: {servers: 2, threads: 16, cores: 2, does: {browse: [logic: 15ms], pay: [logic: 20ms, call: psp]}}}
+partners: {psp: {serviceTime: 400ms}}
+faults: [{kind: grayPartner, partner: psp, delay: 10s, at: 1min, for: 1min}]
+budgets: [{id: browsing, figure: availability, steps: [browse], min: 99.9%}]`,
+  );
+  expect(first).toMatch(
+    / Then (\d+) requests .+ The \1 unanswered requests would all have been pay requests\./,
+  );
+}, 120_000);
