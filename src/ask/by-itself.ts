@@ -102,15 +102,14 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     if (found === cure || cure.goals.length + (cure.closeGoals?.length ?? 0) === 0) return found;
     const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
     // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
-    const needsManySeeds =
-      own.goals?.some(({ id }) => cure.goals.includes(id)) ||
-      hasCollapsed ||
-      cure.fitsOnlyThis ||
-      cure.closeGoals?.length;
-    if (!needsManySeeds && cure.caveat === undefined && !first?.mayBeLucky) return found;
+    const isInDoubt =
+      hasCollapsed || cure.fitsOnlyThis || cure.closeGoals?.length || cure.caveat || first?.mayBeLucky;
+    if (!isInDoubt && !own.goals?.some(({ id }) => cure.goals.includes(id))) return found;
+    // A run without the collapse has far fewer events.
+    const seeds = 1 + seedsForChance(first?.replications[0] ?? own);
     const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));
     const kept = own.goals?.flatMap(({ id, isKept }) => (isKept === true ? id : [])) ?? [];
-    return (await withUnluckySeed(all, found, { kept }, 1 + seedsForChance(own)))?.cure ?? found;
+    return (await withUnluckySeed(all, found, { kept }, seeds))?.cure ?? found;
   };
   const cures = own.cures && (await Promise.all(own.cures.map(confirmed)));
   return { ...own, ...(reruns && { reruns }), ...(cures && { cures }) };

@@ -98,10 +98,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     ...undecidedIn(own),
     { kind: "unseen", all: own.goalsThatAre("unseen") },
-    {
-      kind: "tried",
-      all: tried,
-    },
+    { kind: "tried", all: tried },
     { kind: "untried", all: untried },
   ];
   const hasHarmWithinGoals =
@@ -262,6 +259,13 @@ export async function cure(
         hasNoFix ? one : { ...one, cure: { ...one.cure, missed: left } },
       ),
     );
+  const hasFix = (goal: string) => cures.some(({ cure }) => cure.goals.includes(goal));
+  const refuted = cures
+    .filter(
+      (found) =>
+        !isQuick && found.cure.unconfirmedGoals?.some((goal) => !hasFix(goal)) && !isShown(result, found),
+    )
+    .map(({ cure }) => `${wordsOf(cure)} (fails with other random numbers)`);
   const isOpen = ({ goals }: ResizeFix) => untried.length > 0 && goals.some((goal) => left.includes(goal));
   return {
     own,
@@ -273,8 +277,8 @@ export async function cure(
     left,
     untried,
     tried:
-      hasNoFix || (left.length > 0 && !isQuick)
-        ? await triedBeside(search, cures)
+      hasNoFix || (left.length > 0 && !isQuick) || refuted.length > 0
+        ? [...refuted, ...(await triedBeside(search, cures))]
         : isQuick
           ? []
           : rejectedParts(list, cures),

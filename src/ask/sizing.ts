@@ -44,13 +44,17 @@ export function advisableSizes(scenario: Scenario, result: Result): (size: SizeP
     !(size.key.startsWith("sets.") && areAllSetsHit(scenario));
 }
 
-/** Sizes for goals that nothing else meets: the servers of slowed services, although more of them are slow, too, cores, and the rate limits of partners. */
+/**
+ * Sizes for goals that nothing else meets: the servers of slowed services, although more of them are slow, too, and the cores of a service that is a
+ * single machine, as databases are, and the rate limits of partners.
+ */
 export function lastResorts(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
   const slowed = partsSlowed(scenario, result);
   return ({ key, name = "" }) =>
     key === `services.${name}.servers`
       ? slowed.has(name)
-      : [`partners.${name}.limit`, `services.${name}.cores`].includes(key);
+      : key === `partners.${name}.limit` ||
+        (key === `services.${name}.cores` && (scenario.services?.[name]?.servers ?? 1) === 1);
 }
 
 /** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */

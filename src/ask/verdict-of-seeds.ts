@@ -12,7 +12,7 @@ import { type SearchSetup, trialsOf } from "./search-setup.ts";
 /** Budget of events to try a run with other seeds: about two seconds of work. */
 const CHANCE_EVENTS = 3e6;
 
-export const seedsForChance = ({ events }: Result): number =>
+export const seedsForChance = ({ events }: Pick<Result, "events">): number =>
   Math.min(SEEDS_MAX - 1, Math.floor(CHANCE_EVENTS / events));
 
 /**

@@ -89,7 +89,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency
   );
   expect(all).toContainEqual(
     matching(
-      /^What would help: two changes together\. First, a rolling update .+ “fast”: with this change, \d of 20 runs missed it\.$/,
+      /^What would help: two changes together\. First, a rolling update .+ this change missed the goal “fast” in \d of 20 runs\.$/,
     ),
   );
   // More servers that meet no goal come after all fixes that meet one.
@@ -134,7 +134,7 @@ budgets:
   expect(first).toMatch(
     /^What would help: two changes together\. First, passive health checks .+ Second, \d+ servers of app .+ meets the goal “up”/,
   );
-  expect(second).toMatch(/ Only answered requests count for the goal “fast”\.$/);
+  expect(second).toMatch(/ The unanswered requests are left out of the goal “fast”\.$/);
 }, 120_000);
 
 test("A pool leaves room for a rolling update, and the autoscaler that uses up connections is a cause.", async () => {

@@ -67,7 +67,9 @@ faults: [{kind: grayPartner, partner: customer, failures: 100%, at: 1min, for: 4
 budgets: [{id: delivered, figure: queueAge, queue: hooks, max: 60s}]`,
     "to: 4min",
   );
-  expect(all).toContainEqual(matching(/ dead letters .+ with this change, \d of 20 runs missed it\./));
+  expect(all).toContainEqual(
+    matching(/ dead letters .+ this change missed the goal “\S+” in \d of 20 runs\./),
+  );
 }, 120_000);
 
 test("A fix that saves the requests, but misses a goal on latency, counts its slow answers.", async () => {

@@ -81,7 +81,7 @@ faults: [{kind: grayPartner, partner: geo, failures: 10%, at: 140s, for: 20s}]
 budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency, step: get, max: 1s}]`,
   );
   expect(all[0]).toMatch(
-    /^What would help: leaving out the change .+ for calls to geo.+ meets the goals “up” and “fast”/,
+    /^What would help: leaving out the action .+ for calls to geo.+ meets the goals “up” and “fast”/,
   );
   expect(all).not.toContainEqual(matching(/^Setting .*calls\.geo\.retries/));
 }, 120_000);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { matching } from "../result/findings/claims-of.ts";
+import { matching, sentencesOf } from "../result/findings/claims-of.ts";
 import { answerTo, steady } from "./some-minutes.ts";
 
 const USERS = "client: {retries: 1, timeout: {wifi: 5s, cellular: 5s}}";
@@ -25,7 +25,7 @@ ${UP}`,
   expect(all).not.toContainEqual(matching(/^Tried: .*leaving out the action/));
 }, 120_000);
 
-test("A service gets more cores if more servers are not enough.", async () => {
+test("A slowed service gets more cores if more servers are not enough.", async () => {
   const [first] = await answerTo(
     "cure",
     `${USERS}
@@ -57,3 +57,25 @@ budgets: [{id: browsing, figure: availability, steps: [browse], min: 99.9%}]`,
     / Then (\d+) requests .+ The \1 unanswered requests would all have been pay requests\./,
   );
 }, 120_000);
+
+const STORM = `${USERS}
+traffic: {quote: ${steady(60, 6)}}
+requests: {quote: {does: [call: edge]}}
+services:
+  edge: {servers: 2, threads: 200, cores: 2, does: [logic: 1ms, call: pricing], calls: {pricing: {timeout: 2s, retries: 2}}}
+  pricing: {servers: 2, threads: 100, cores: 2, does: [logic: 3ms, call: rules], calls: {rules: {timeout: 500ms, retries: 2}}}
+  rules: {servers: 2, threads: 8, cores: 1, queue: 200, does: [logic: {exponential: 22ms}]}
+faults: [{kind: grayService, service: rules, slower: 3, at: 1min, for: 20s}]
+${UP}`;
+
+test("A fix of a collapse gets as many seeds as its own, shorter runs allow.", async () => {
+  const all = await sentencesOf(STORM, "to: 6min");
+  expect(all).toContainEqual(matching(/^What would help: load shedding /));
+  expect(all).not.toContainEqual(matching(/^What would help: 6 servers of rules .+ This meets the goal/));
+}, 240_000);
+
+test("A fix that other seeds refute is named among the changes that were tried.", async () => {
+  expect(await answerTo("cure", STORM, 6)).toContainEqual(
+    matching(/^Tried: 6 servers of rules instead of 2 \(fails with other random numbers\); /),
+  );
+}, 300_000);

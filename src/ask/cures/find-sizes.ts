@@ -61,8 +61,9 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     activeFaults(scenario).some(
       (fault) => fault.kind === "grayService" && fault.servers && key === `services.${fault.service}.servers`,
     ) && near.every((other) => other.key !== key);
+  const isLastResort = lastResorts(scenario, result);
   const last = [...near, ...(isQuick ? [] : sizeParametersOf(scenario).filter(isOfBadServer))]
-    .filter(lastResorts(scenario, result))
+    .filter(isLastResort)
     // The rate limit of a standby is among the settings, too.
     .filter(({ key }) => !list.found.some(({ cure }) => cure.set.every((set) => set.startsWith(`${key}=`))))
     // Machines have whole cores.
@@ -70,6 +71,13 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       ...lever,
       isCounted: lever.key.endsWith(".limit") ? lever.isCounted : Number.isInteger(lever.count),
     }));
+  // A queue for several cores rides out a slowdown that overloads as many single servers.
+  const cores = (isQuick ? [] : near)
+    .filter(
+      (lever) =>
+        lever.key.endsWith(".cores") && partsHit(scenario).has(lever.name ?? "") && !isLastResort(lever),
+    )
+    .map((lever) => ({ ...lever, isCounted: Number.isInteger(lever.count) }));
   // More databases also mean more queues, and would seem to help for that reason.
   const isUsed = ({ key, name, kinds }: SizeParameter) =>
     (name !== undefined && !key.startsWith("lines.")) ||
@@ -85,6 +93,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       ? []
       : [{ levers: sizeParametersOf(scenario).filter(isOffered).filter(isUsed), factor: MOST }]),
     { levers: last, factor: MORE },
+    { levers: cores, factor: MORE },
   ];
   const fitted = (lever: SizeParameter) =>
     withinLimits(scenario, withMaxKept(scenario, whereNeeded(scenario, lever, rooms)));
@@ -102,7 +111,7 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
       if (goals.length === 0) continue;
       // A higher rate limit of a partner is worth knowing beside a waiting room.
       const isWanted = isOnlyMoved || list.left.length > 0 || list.found.every((one) => one.isFeltByUsers);
-      if (all === last && !isWanted) break;
+      if ((all === last && !isWanted) || (all === cores && list.left.length === 0)) break;
       list.maybe = await resizeFixes(size, levers, factor, goals, k);
       for (const lever of levers)
         if (size.isPossible(lever, factor)) {

@@ -65,7 +65,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
     .sort((a, b) => inOrder(a, b) || placeOf(a) - placeOf(b))
     .filter((one, i, all) => !all.slice(0, i).some((earlier) => repeatsSize(one, earlier)));
   for (const [i, cure] of cures.entries())
-    if (i < PROVEN || (!search.isQuick && own.isQuick)) {
+    if (i < PROVEN || (!search.isQuick && (own.isQuick || cure.outcome.isQuick))) {
       const safe = await withSafetyMargin(search, await withManyRuns(search, own, cure));
       cures[i] = await inOtherTroubles(search, own, safe);
     }

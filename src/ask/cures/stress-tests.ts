@@ -17,7 +17,7 @@ export async function withManyRuns({ trials }: Search, own: TrialOutcome, found:
   const isOpen = (goal: string) => !cure.goals.includes(goal) && !outcome.missedInRun.includes(goal);
   // A backlog that still grows leaves a goal undecided with every seed.
   const undecided = own.isQuick && !outcome.unsettled ? own.goalsThatAre("missed").filter(isOpen) : [];
-  const mayBeLucky = cure.goals.length > 0 && (own.isQuick || outcome.mayBeLucky);
+  const mayBeLucky = cure.goals.length > 0 && (outcome.isQuick || own.isQuick || outcome.mayBeLucky);
   const isDoubted = trials.hasRunsToSpare && (mayBeLucky || undecided.length > 0);
   return { ...found, ...(isDoubted && (await withUnluckySeed(trials, cure, { kept, undecided }))) };
 }

@@ -18,6 +18,6 @@ export const longerHolds = (scenario: Scenario, result: Result): SettingChange[]
     LONGER.map((factor) => ({
       what: `holding ${item} for ${durationText(factor * hold)} instead of ${durationText(hold)}`,
       sets: [`items.${item}.hold=${duration.print(factor * hold)}`],
-      condition: `other users may wait that long for ${item} that nobody pays for`,
+      condition: `unpaid ${item} may stay reserved for ${durationText(factor * hold)}`,
     })),
   );

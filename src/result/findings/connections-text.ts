@@ -17,16 +17,21 @@ export function keptConnectionsText(result: Result, set: readonly string[]): Sen
       ];
 }
 
-/** Why more servers do harm, if these overrides keep an autoscaler at its minimum. */
+/** Why more servers do harm, if these overrides keep an autoscaler at its minimum, or raise the limit that its new servers run into. */
 export function refusedServersText(result: Result, set: readonly string[]): Sentence[] {
-  const [, from, max] = /^services\.([^.]+)\.scaling\.max=(\d+)$/.exec(set.join()) ?? [];
-  if (from === undefined || Number(max) !== scenarioValue(result, "services", from, "scaling", "min"))
-    return [];
-  const [to] = connectionRefusers({
-    ...result,
-    timeline: result.timeline.filter(({ part }) => part === from),
-  });
-  return to === undefined
-    ? []
-    : [msg`With the scale-up, some servers of ${{ name: from }} got no connection to ${{ name: to }}.`];
+  for (const from of Object.keys(result.services ?? {})) {
+    const min = scenarioValue(result, "services", from, "scaling", "min");
+    const timeline = result.timeline.filter(({ part }) => part === from);
+    const [to] = connectionRefusers({ ...result, timeline });
+    const isAfterScaleUp =
+      timeline.find(({ kind }) => kind === "scale" || kind === "connections")?.kind === "scale";
+    const change = set.length === 1 ? set.join() : "";
+    const isOfScaling =
+      change === `services.${from}.scaling.max=${min}` || change.startsWith(`services.${to}.maxConnections=`);
+    if (to !== undefined && isOfScaling && isAfterScaleUp)
+      return [
+        msg`With the scale-up, some servers of ${{ name: from }} got no connection to ${{ name: to }}.`,
+      ];
+  }
+  return [];
 }

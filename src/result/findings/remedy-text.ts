@@ -161,7 +161,7 @@ export function conditionsText(
         ]),
     ...(finding.ofAnswers.length === 0
       ? []
-      : [msg`Only answered requests count for ${{ name: goalsText(finding.ofAnswers) }}.`]),
+      : [msg`The unanswered requests are left out of ${{ name: goalsText(finding.ofAnswers) }}.`]),
     ...(stillFailing.steps.length === 0
       ? []
       : [

@@ -56,7 +56,7 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
 
 /** A spell beside a worse one may be only the peak of a mild outage. So its edges are found anew within the time between its neighbours. */
 function widened(spell: Spell, around: Spell, lost: readonly number[], answered: readonly number[]): Spell {
-  if (sumIn(lost, spell) >= EDGE * sumIn(lost, around)) return spell;
+  if (sumIn(lost, spell) >= NEARLY_ALL * sumIn(lost, around)) return spell;
   const [from] = around;
   const found = spellsOf(lost.slice(...around), answered.slice(...around))
     .map(([first, end]): Spell => [from + first, from + end])

@@ -65,7 +65,7 @@ budgets: [{id: up, figure: availability, min: 99%}]`;
 
 test("An operator's change that makes a fault far worse is a cause, and says what it changed.", async () => {
   const all = await sentencesOf(COST_CUT);
-  expect(all).toContainEqual(matching(/^Cause: the change “cost cut” at 12:00:20 \(orders: 3 servers\)\. /));
+  expect(all).toContainEqual(matching(/^Cause: the action “cost cut” at 12:00:20 \(orders: 3 servers\)\. /));
   expect(all).toContain("12:00:20 By hand: orders, 3 servers (cost cut)");
   expect(all).toContainEqual(
     matching(/ A server of orders fails its health checks, and is taken out of use/),

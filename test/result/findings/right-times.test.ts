@@ -35,3 +35,56 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
     matching(/ servers of app instead of 2\. The change includes a pool of only 3 /),
   );
 }, 120_000);
+
+test("A mild outage after a severe one has its own beginning and end.", async () => {
+  const [first] = await sentencesOf(
+    `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 1}
+traffic:
+  balance: {background: [{from: 0s, to: 8min, rate: 40/s}]}
+  transfer: {background: [{from: 0s, to: 8min, rate: 8/s}]}
+requests: {balance: {does: [call: bank/balance]}, transfer: {does: [call: bank/transfer]}}
+services:
+  bank: {servers: 3, threads: 30, cores: 2, does: {balance: [logic: 5ms, call: auth], transfer: [logic: 10ms, call: auth, call: fraud]}, calls: {auth: {timeout: 500ms, retries: 1}, fraud: {timeout: 2s}}}
+  auth: {servers: 1, threads: 30, cores: 2, does: [logic: 5ms], start: {takes: 15s}}
+partners: {fraud: {serviceTime: 200ms}}
+faults:
+  - {kind: loseServers, service: auth, at: 1min, for: 10s}
+  - {kind: grayPartner, partner: fraud, failures: 40%, at: 4min, for: 2min}`,
+    "to: 8min",
+  );
+  expect(first).toMatch(
+    / From 12:04:0\d to 12:0(?:5:5\d|6:0\d), 1 in \d transfer requests went unanswered\./,
+  );
+}, 120_000);
+
+const rush = (usual: number) => `client: {timeout: {wifi: 5s, cellular: 5s}, retries: 1}
+traffic:
+  page:
+    background: [{from: 0s, to: 5min, rate: ${usual}/s}]
+    rounds: [{name: promo, at: 1min, frames: [{after: 0s, rate: 0/s}, {after: 10s, rate: 70/s}, {after: 150s, rate: 70/s}, {after: 160s, rate: 0/s}]}]
+requests: {page: {does: [call: web]}}`;
+
+test("Retries that build up slowly are dated from their beginning.", async () => {
+  const all = await sentencesOf(
+    `${rush(20)}
+services:
+  web: {servers: 2, threads: 30, cores: 1, does: [logic: {exponential: 45ms}], start: {takes: 60s}, scaling: {min: 2, max: 8, target: 70%}}`,
+    "to: 5min",
+  );
+  expect(all).toContainEqual(matching(/^12:01:[12]0 Clients retry; /));
+}, 120_000);
+
+test("A limit on connections as a cause says that the scale-up ran into it.", async () => {
+  const all = await sentencesOf(
+    `${rush(25)}
+services:
+  web: {servers: 4, threads: 30, cores: 1, does: [logic: 55ms, call: db], calls: {db: {pool: 20, whenFull: wait, timeout: 2s}}, start: {takes: 15s}, scaling: {min: 4, max: 12, target: 60%}}
+  db: {threads: none, maxConnections: 97, does: [wait: 10ms]}`,
+    "to: 5min",
+  );
+  expect(all).toContainEqual(
+    matching(
+      /^Cause: the limit of 97 connections to db\. .+ With the scale-up, some servers of web got no connection to db\./,
+    ),
+  );
+}, 120_000);

@@ -69,9 +69,12 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   // The first finding leaves out the few losses after an outage.
   const main = lost?.spells.at(-1)?.toMs ?? at;
   const since = lostBetween(result, main.value, at.value);
-  if (isNearlyAll && at.value - main.value > WINDOW_MS && since.value > 0) {
+  const hasTail = at.value - main.value > WINDOW_MS && since.value > 0;
+  const tail = answeredIn(result, { span: [windowAt(result, main.value), end] });
+  if (!isNearlyAll && hasTail && tail.value > LOSS_SHARES.most)
+    return [moment(result, main, "end", ["Most requests are answered again"])];
+  if (isNearlyAll && hasTail) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];
-    const tail = answeredIn(result, { span: [windowAt(result, main.value), end] });
     const which = tail.value >= LOSS_SHARES.nearlyAll ? "Nearly all" : "Most";
     const more = msg`${count(since)} more ${since.value === 1 ? "goes" : "go"} unanswered until ${withTimeText(result, at)}`;
     return tail.value > LOSS_SHARES.most

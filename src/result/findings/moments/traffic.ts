@@ -14,6 +14,8 @@ import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
 
 /** From this many attempts for each request on, retries are reported. */
 export const RETRIES_MIN = 1.5;
+/** Reported retries are dated from this many attempts for each request on. */
+const RETRIES_BEGIN = 1.1;
 /** A surge is an increase by at least this factor within 10 s. */
 const SURGE_MIN = 1.5;
 
@@ -104,7 +106,13 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
     !hasPackets(result) && triesMax > 1 && load.value > triesMax
       ? msg`each request makes up to ${withText(constant(triesMax), String)} attempts`
       : msg`up to ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
-  const at = sinceFault(result, startOf(result, "stepWindowMs", first.span[0]), WINDOW_MS);
+  // Retries may build up for minutes before they are many.
+  const calm = busy.findLastIndex((window) => window.atMs < first.atMs && ratio(window) < RETRIES_BEGIN);
+  const at = sinceFault(
+    result,
+    startOf(result, "stepWindowMs", (busy[calm + 1] ?? first).span[0]),
+    WINDOW_MS,
+  );
   return [moment(result, at, "broke", [`${who} retry`], many)];
 }
 

@@ -656,7 +656,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "Only answered requests count for the goals? (.+)",
+    "The unanswered requests are left out of the goals? (.+)",
     (compared, list) =>
       lostOf(compared.changed) > 0
         ? areGoals(compared, list, (goal) => goal.figure === "latency" && isWithin(goal))

@@ -55,6 +55,17 @@ function isFault({ own, atMs }: Moment, lasted: string): Verdict {
   return faults.some(isSaid) || "no fault begins then and lasts as long";
 }
 
+/** From this moment on, there are retries in every window until they are many, and at most as many as the sentence says. */
+function beginsRetries({ own, atMs }: Moment, most = Number.POSITIVE_INFINITY): Verdict {
+  for (let from = windowOf(own, atMs + 999); from < own.clock.endedMs; from += WINDOW_MS) {
+    const { attempts, offered } = between(own, from, from + WINDOW_MS);
+    if (attempts >= 1.5 * offered && offered > 0)
+      return attempts <= most * offered || `${attempts} for ${offered}`;
+    if (attempts < 1.1 * offered) return `${attempts} for ${offered}`;
+  }
+  return "the retries never become many";
+}
+
 /** Moments after their time. */
 export const MOMENTS: readonly Form<Moment>[] = [
   [
@@ -66,23 +77,9 @@ export const MOMENTS: readonly Form<Moment>[] = [
   ],
   [
     "(?:Clients|Phones) retry; .*up to ([\\d.]+) times as many attempts as new requests",
-    ({ own, atMs }, most) => {
-      const from = windowOf(own, atMs + 999);
-      const { attempts, offered } = between(own, from, from + WINDOW_MS);
-      return (
-        (attempts >= 1.5 * offered && attempts <= 1.05 * Number(most) * offered) ||
-        `${attempts} for ${offered}`
-      );
-    },
+    (moment, most) => beginsRetries(moment, 1.05 * Number(most)),
   ],
-  [
-    String.raw`Clients retry; .*each request makes up to \d+ attempts`,
-    ({ own, atMs }) => {
-      const from = windowOf(own, atMs + 999);
-      const { attempts, offered } = between(own, from, from + WINDOW_MS);
-      return attempts >= 1.5 * offered || `${attempts} for ${offered}`;
-    },
-  ],
+  [String.raw`Clients retry; .*each request makes up to \d+ attempts`, (moment) => beginsRetries(moment)],
   [
     String.raw`(?:A minute after the fault, )?(\S+) is (?:still )?saturated.*`,
     (moment, name) => {
@@ -122,6 +119,13 @@ export const MOMENTS: readonly Form<Moment>[] = [
     },
   ],
   ["Nearly all requests are answered|Requests are answered again", isOver],
+  [
+    "Most requests are answered again",
+    ({ own, atMs }) => {
+      const { lost, waiting, answered } = between(own, atMs, atMs + 2 * WINDOW_MS);
+      return lost - waiting < answered || `${lost} fail after that`;
+    },
+  ],
   [
     "The traffic ends while requests still fail",
     ({ own, atMs }) =>
