@@ -6,7 +6,7 @@ import { conditionOf } from "./sizing.ts";
 /** Files have "2s" where sentences have "2 s". */
 const spaced = (text: string): string => text.replace(/(?<=(?:^| )[\d.]+)(?=(?:ms|s|min|h)\b)/g, " ");
 
-/** The value that was tried, in words: "a queue of 110 before each server of web instead of 20" */
+/** The value that was tried, in words: "a queue of 110 calls at each server of web instead of 20" */
 export function betterValueText({ dial: { path, text }, better }: Range): string {
   const tried = better?.text ?? text;
   const [what = `${path} of ${tried}`] = WORDS.flatMap(([key, words]) => {
@@ -38,7 +38,10 @@ function tunedText(range: Range): string {
 }
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [
-  [/^services\.([^.]+)\.queue$/, (amount, name) => `a queue of ${amount} before each server of ${name}`],
+  [
+    /^services\.([^.]+)\.queue$/,
+    (amount, name) => `a queue of ${amount} ${amount === "1" ? "call" : "calls"} at each server of ${name}`,
+  ],
   [/^services\.([^.]+)\.threads$/, (amount, name) => `${amount} threads in each server of ${name}`],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.timeout$/,

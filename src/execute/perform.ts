@@ -4,7 +4,7 @@ import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Caveat, Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
-import { caveatsOf, hasRetries, mayRetryUnderStress } from "../result/findings/caveat.ts";
+import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from "../result/findings/caveat.ts";
 import { BUSY, hasServiceAbove } from "../result/parts/part-loads.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";
@@ -47,6 +47,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       isRetrying,
       mayRetry,
       isBusy,
+      doUsersRetry,
       caveats = [],
       encode,
     } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
@@ -66,6 +67,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       ...(isRetrying === true && { isRetrying }),
       ...(mayRetry === true && { mayRetry }),
       ...(isBusy === true && { isBusy }),
+      ...(doUsersRetry === true && { doUsersRetry }),
       ...(caveats.length > 0 && { caveats }),
     };
     return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
@@ -86,6 +88,7 @@ interface RunData {
   isRetrying?: boolean;
   mayRetry?: boolean;
   isBusy?: boolean;
+  doUsersRetry?: boolean;
   caveats?: Caveat[];
   /** The text of result.json. */
   encode: () => string;
@@ -106,6 +109,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
     isBusy: hasServiceAbove(result, BUSY),
+    doUsersRetry: hasRetriesByUsers(result),
     caveats: caveatsOf(result),
     encode: () => encodeResult(result),
   };

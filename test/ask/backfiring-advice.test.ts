@@ -89,7 +89,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}, {id: fast, figure: latency
   );
   expect(all).toContainEqual(
     matching(
-      /^What would help: two changes together\. First, a rolling update .+ this change missed the goal “fast” in \d of 20 runs\.$/,
+      /^What would help: two changes together\. First, a rolling update .+ this change met the goal “fast” in only 1\d of 20 runs\.$/,
     ),
   );
   // More servers that meet no goal come after all fixes that meet one.

@@ -162,7 +162,7 @@ test("If retries keep a database down, the first cure is a queue that is no long
   const lost = unansweredRequests(cured).value;
   expect(first?.unansweredBy).toEqual({ ask: lost });
   expect(textsOn("help", { ...own, cures })[0]).toBe(
-    `What would help: a queue of 384 before each server of db instead of 1,000,000. Then ${roundedCountText(lost)} requests would have gone unanswered instead of ${roundedCountText(unansweredRequests(own).value)}. This meets the goal “${own.goals?.[0]?.id}”.`,
+    `What would help: a queue of 384 calls at each server of db instead of 1,000,000. Then ${roundedCountText(lost)} requests would have gone unanswered instead of ${roundedCountText(unansweredRequests(own).value)}. This meets the goal “${own.goals?.[0]?.id}”.`,
   );
   const others = settingChanges(read([]), own).map(({ sets }) => sets);
   expect(others).toEqual([["services.db.queue=384"], ["requests.ask.retries=1"], ["requests.ask.retries=0"]]);

@@ -71,7 +71,7 @@ test("Retries are a cause if the system collapses without its fault, and an unre
   const lines = await sentencesOf(storm(2), "to: 3min");
   expect(lines).toContainEqual(matching(/^Cause: the retries by gw and clients\. Without them, /));
   expect(lines).toContainEqual(
-    matching(/With other random numbers, this change missed the goal .+ in \d+ of \d+ runs/),
+    matching(/With other random numbers, this change met the goal .+ in only \d+ of \d+ runs/),
   );
 });
 

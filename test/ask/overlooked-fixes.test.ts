@@ -68,7 +68,7 @@ budgets: [{id: delivered, figure: queueAge, queue: hooks, max: 60s}]`,
     "to: 4min",
   );
   expect(all).toContainEqual(
-    matching(/ dead letters .+ this change missed the goal “\S+” in \d of 20 runs\./),
+    matching(/ dead letters .+ this change met the goal “\S+” in only 1\d of 20 runs\./),
   );
 }, 120_000);
 

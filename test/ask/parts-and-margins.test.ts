@@ -218,7 +218,7 @@ test("A fix that many runs miss narrowly does not probably meet its goal, and a 
   );
   expect(await sentencesOf(text, "to: 3min")).toContainEqual(
     matching(
-      /again after 5 s .+ With other random numbers, this change missed the goal “carts” in \d+ of 20 runs/,
+      /again after 5 s .+ With other random numbers, this change met the goal “carts” in only \d+ of 20 runs/,
     ),
   );
   expect((await answerTo("cure", text))[0]).toMatch(/again after 1 s .+ This meets the goal “carts”/);

@@ -17,7 +17,7 @@ budgets: [{id: snappy, figure: latency, step: contact, quantile: p95, max: 800ms
   const update = all.find((text) =>
     /^What would help: two changes together\. First, a rolling update/.test(text),
   );
-  expect(update).toMatch(/this change missed the goal “snappy” in \d+ of 20 runs| probably meets /);
+  expect(update).toMatch(/this change met the goal “snappy” in only \d+ of 20 runs| probably meets /);
 }, 240_000);
 
 test("Runs of a fix that are within the limit, but have no verdict, are not said to miss the goal.", async () => {

@@ -70,7 +70,7 @@ ${UP}`;
 
 test("A fix of a collapse gets as many seeds as its own, shorter runs allow.", async () => {
   const all = await sentencesOf(STORM, "to: 6min");
-  expect(all).toContainEqual(matching(/^What would help: load shedding /));
+  expect(all).toContainEqual(matching(/^What would help: a queue of /));
   expect(all).not.toContainEqual(matching(/^What would help: 6 servers of rules .+ This meets the goal/));
 }, 240_000);
 
@@ -79,3 +79,19 @@ test("A fix that other seeds refute is named among the changes that were tried."
     matching(/^Tried: 6 servers of rules instead of 2 \(fails with other random numbers\); /),
   );
 }, 300_000);
+
+test("Load shedding is not advised if it makes users retry on a day without the fault.", async () => {
+  const all = await answerTo(
+    "cure",
+    `client: {retries: 2, timeout: {wifi: 4s, cellular: 4s}}
+traffic: {quote: ${steady(50)}}
+requests: {quote: {does: [call: gateway]}}
+services:
+  gateway: {servers: 2, threads: 200, cores: 2, does: [logic: 1ms, call: pricing], calls: {pricing: {timeout: 800ms, retries: 3}}}
+  pricing: {servers: 2, threads: 8, cores: 1, queue: 200, does: [logic: {exponential: 28ms}]}
+faults: [{kind: grayService, service: pricing, slower: 3, at: 1min, for: 20s}]
+${UP}`,
+  );
+  expect(all).toContainEqual(matching(/^What would help: /));
+  expect(all).not.toContainEqual(matching(/^What would help: .*load shedding/));
+}, 240_000);

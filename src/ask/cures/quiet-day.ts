@@ -16,7 +16,7 @@ export const HARMFUL_OTHERWISE = "harmful outside the fault";
 const OF_TROUBLE = /^(actions|switches|faults|traffic)\b/;
 
 /**
- * Whether a lasting change does harm on a day without faults and bursts: it misses a goal, loses requests or degrades answers. A tight limit, or a short
+ * Whether a lasting change does harm on a day without faults and bursts: it misses a goal, loses requests, makes users retry or degrades answers. A tight limit, or a short
  * time-out with retries, may help in an outage, and fail all other days.
  *
  * @param k the scale, 1/k
@@ -80,6 +80,10 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
   return (
     after.goalsThatAre("missed").some((goal) => before?.stateOf(goal) !== "missed") ||
     after.closeGoals.some(isEndangered) ||
+    // Users of mobile networks retry on any day, which a long run cannot afford to find out.
+    (after.isQuick &&
+      after.replications[0]?.doUsersRetry === true &&
+      !before?.replications[0]?.doUsersRetry) ||
     isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
     isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.some)
   );

@@ -2,7 +2,7 @@ import type { Overrides } from "../overrides.ts";
 
 /** Another value of a setting, at no additional cost. */
 export interface SettingChange {
-  /** Text that fits before "would have met the goal": "a queue of 10 before lists instead of 200". */
+  /** Text that fits before "would have met the goal": "a queue of 10 calls at each server of lists instead of 200". */
   readonly what: string;
   readonly sets: Overrides;
   /** The same change in a trouble that lasts `LONGER` times as long, if it ends with the trouble. */

@@ -47,7 +47,7 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
 }
 
 export const queueChange = ({ services }: Scenario, name: string, size: number): SettingChange => ({
-  what: `a queue of ${wholeText(size)} before each server of ${name} instead of ${wholeText(services?.[name]?.queue ?? 0)}`,
+  what: `a queue of ${wholeText(size)} ${size === 1 ? "call" : "calls"} at each server of ${name} instead of ${wholeText(services?.[name]?.queue ?? 0)}`,
   sets: [`services.${name}.queue=${size}`],
 });
 

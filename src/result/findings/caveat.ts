@@ -171,6 +171,14 @@ export function mostlyDegradedText(result: Result): Sentence | undefined {
 export const hasRetries = ({ services = {}, scale }: Result): boolean =>
   Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
 
+export function hasRetriesByUsers(result: Result): boolean {
+  const all = (name: string) => sumAt(result, "totals", "*", name).value;
+  return (
+    all("attempts") - all("offered") >=
+    Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * all("offered"))
+  );
+}
+
 /** Whether retries, a busy service or a warning suggest that a run with other random numbers may fare far worse. */
 export const mayBeLuckyRun = (result: Result): boolean =>
   hasRetries(result) || hasServiceAbove(result, BUSY) || caveatsOf(result).length > 0;

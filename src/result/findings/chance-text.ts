@@ -1,4 +1,13 @@
-import { joined, type Key, msg, type Sentence, sumAt, withText } from "../message.ts";
+import {
+  joined,
+  type Key,
+  minus,
+  msg,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../message.ts";
 import type { Result } from "../result.ts";
 import { TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
@@ -55,17 +64,27 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
   const [mostly, sometimes] = [mostlyMissed?.goals ?? [], missedByChance?.goals ?? []];
   const goals = [...mostly, ...sometimes];
   if (goals.length === 0) return undefined;
-  const runs = (name: string) => sumAt(result, "cures", at, "mostlyMissed", name);
-  // Older results lack the number of runs that meet the goals.
-  const few =
-    mostlyMissed?.met === undefined
-      ? "few"
-      : withText(runs("met"), (met) => (met === 0 ? "none" : `only ${met}`));
+  const runs = (of: string, name: string) => sumAt(result, "cures", at, of, name);
+  const metText = (ids: readonly string[], met: SourcedNumber | undefined, of: SourcedNumber) =>
+    msg`With other random numbers, this change met ${{ name: goalsText(ids) }} in ${met === undefined ? "few" : withText(met, (some) => (some === 0 ? "none" : `only ${some}`))} of ${withText(of, String)} runs.`;
+  const { open } = missedByChance ?? {};
   const sentences = [
-    // Some of these runs may have no verdict, so they did not all miss the goal.
+    // Older results lack the number of runs that meet the goals.
     mostlyMissed &&
-      msg`With other random numbers, this change met ${{ name: goalsText(mostly) }} in ${few} of ${withText(runs("of"), String)} runs.`,
-    missedByChance && unluckyCureText(unluckyRunsText(result, "cures", at), missedByChance),
+      metText(
+        mostly,
+        mostlyMissed.met === undefined ? undefined : runs("mostlyMissed", "met"),
+        runs("mostlyMissed", "of"),
+      ),
+    // A run whose figure is within the limit has not missed the goal, even if it has no verdict.
+    missedByChance &&
+      (open?.runs === missedByChance.runs
+        ? msg`With this change, ${unluckyRunsText(result, "cures", at)} gave no verdict on ${{ name: goalsText(sometimes, undefined, "or") }}. For example, ${{ name: open.why }}.`
+        : metText(
+            sometimes,
+            minus(runs("missedByChance", "of"), runs("missedByChance", "runs")),
+            runs("missedByChance", "of"),
+          )),
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.
     alsoUnchanged && msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`,
   ];
@@ -77,15 +96,4 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
       " ",
     ),
   };
-}
-
-/** A run whose figure is within the limit has not missed the goal, even if it has no verdict. */
-function unluckyCureText(
-  some: Sentence,
-  { goals, runs, open }: NonNullable<Result["missedByChance"]>,
-): Sentence {
-  const which = { name: goalsText(goals, undefined, "or") };
-  if (open?.runs === runs)
-    return msg`With this change, ${some} gave no verdict on ${which}. For example, ${{ name: open.why }}.`;
-  return msg`With other random numbers, this change ${open === undefined ? "missed" : "did not meet"} ${which} in ${some}.`;
 }

@@ -179,7 +179,7 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   const [what, unchanged, changed] =
     of === "cause" ? ["cause", "with", "without"] : ["change", "without", "with"];
   return [
-    msg`The effect of this ${what} depends on chance: another run had ${after.value === 0 ? "no" : is} ${nounOf(after)} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`,
+    msg`The ${of === "remedy" && 2 * after.value < before.value && measure !== "answered" ? "size of the gain" : `effect of this ${what}`} depends on chance: another run had ${after.value === 0 ? "no" : is} ${nounOf(after)} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`,
   ];
 }
 

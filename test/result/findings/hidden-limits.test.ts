@@ -106,7 +106,7 @@ budgets: [{id: up, figure: availability, min: 99.5%}]`,
     "to: 5min",
   );
   expect(all).toContainEqual(
-    matching(/^What would help: 2 cores .+ this change missed the goal “up” in \d+ of 20 runs\./),
+    matching(/^What would help: 2 cores .+ this change met the goal “up” in only \d+ of 20 runs\./),
   );
   expect(all.join()).not.toMatch(/confirms? the fix/);
 }, 120_000);

@@ -88,3 +88,20 @@ services:
     ),
   );
 }, 120_000);
+
+test("Rejections are not dated by the time-outs that come before them in the same window.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  home: {background: [{from: 0s, to: 5min, rate: 40/s}]}
+  cart: {background: [{from: 0s, to: 5min, rate: 15/s}]}
+client: {timeout: {wifi: 8s, cellular: 8s}, retries: 0}
+requests: {home: {does: [call: rails/home]}, cart: {does: [call: rails/cart]}}
+services:
+  rails: {servers: 3, threads: 16, cores: 2, does: {home: [logic: 15ms, call: db/read], cart: [logic: 20ms, call: db/carts]}, calls: {db: {pool: 8, whenFull: wait, timeout: 5s}}}
+  db: {threads: none, maxConnections: 97, does: {read: [wait: {exponential: 5ms}], carts: [wait: {exponential: 12ms}]}}
+faults: [{kind: lockTable, service: db, work: carts, at: 2min, for: 30s}]
+budgets: [{id: home-up, figure: availability, steps: [home], min: 99.9%}]`,
+    "to: 5min",
+  );
+  expect(all).toContainEqual(matching(/^12:02:09 rails is rejecting requests/));
+}, 120_000);

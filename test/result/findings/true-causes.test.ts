@@ -39,11 +39,11 @@ budgets:
   const all = await sentencesOf(text, "to: 3min");
   expect(all).toContainEqual(matching(/^Cause: the limit of 10 waiting calls at each server of resize\. /));
   expect(all.filter((one) => one.startsWith("What would help"))).toEqual([
-    matching(/: a queue of 100 before /),
+    matching(/: a queue of 100 calls at /),
   ]);
   // Before a busy service, a longer queue would only prolong an overload.
   const busy = await sentencesOf(text.replace("100/s", "220/s"), "to: 3min");
-  expect(busy).not.toContainEqual(matching(/a queue of \d\d+ before|waiting calls/));
+  expect(busy).not.toContainEqual(matching(/a queue of \d\d+ calls|waiting calls/));
 });
 
 test("A server that the scaling rule stops as the run ends leaves the goals undecided.", async () => {

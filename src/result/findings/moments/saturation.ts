@@ -365,10 +365,10 @@ function firstLoss(result: Result, part: string, window: number): SourcedNumber 
   );
   if (isRetried) return startOf(result, "partWindowMs", window);
   const each = result.series.partWindowMs / result.series.stepWindowMs;
-  const first = range(window * each, (window + 1) * each).find(
-    (at) => requests(result, [at, at + 1], "refused", "failed").value > 0,
-  );
-  return startOf(result, "stepWindowMs", first ?? window * each);
+  const first = (how: "refused" | "failed") =>
+    range(window * each, (window + 1) * each).find((at) => requests(result, [at, at + 1], how).value > 0);
+  // Time-outs may come before the first rejection.
+  return startOf(result, "stepWindowMs", first("refused") ?? first("failed") ?? window * each);
 }
 
 /** The number of a service's shards that were overloaded, unless all of them were in a time. */

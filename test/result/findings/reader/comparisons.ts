@@ -333,23 +333,19 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "(With this change, \\d+ of \\d+ runs gave no verdict on .+|With other random numbers, this change (?:missed|did not meet) .+ in \\d+ of \\d+ runs)",
-    async ({ own, set, simulate }, how) => {
-      const [, runs, of] = /(\d+) of (\d+) runs/.exec(how) ?? [];
-      const missed: boolean[] = [];
+    "With this change, (\\d+) of (\\d+) runs gave no verdict on (.+)",
+    async ({ own, set, simulate }, runs, of, list) => {
+      let open = 0;
       for (let n = 1; n <= Number(of); n++) {
         const { goals = [] } = await simulate(
           set,
           n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k },
         );
-        const isMissed = (goal: Goal) =>
-          goal.isKept === false || (goal.value !== null && !isWithin(goal))
-            ? !how.includes("no verdict")
-            : goal.unsettled !== undefined && !how.includes("change missed");
-        missed.push(goals.some((goal) => isMissed(goal) && how.includes(`“${goal.id}”`)));
+        const isOpen = (goal: Goal) =>
+          goal.isKept !== false && (goal.value === null || isWithin(goal)) && goal.unsettled !== undefined;
+        open += Number(goals.some((goal) => isOpen(goal) && list.includes(`“${goal.id}”`)));
       }
-      const { length } = missed.filter(Boolean);
-      return length === Number(runs) || `${length} runs miss it`;
+      return open === Number(runs) || `${open} runs have no verdict`;
     },
   ],
   // The sentence before it has counted these runs.
@@ -368,9 +364,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
           n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k },
         );
         const named = goals.filter(({ id }) => idsIn(list).ids.includes(id));
-        met += Number(named.every((goal) => goal.isKept !== false && isWithin(goal) && !goal.unsettled));
+        met += Number(
+          named.every(
+            (goal) => goal.isKept !== false && (goal.value === null || isWithin(goal)) && !goal.unsettled,
+          ),
+        );
       }
-      return (met === Number(runs || 0) && 2 * met < Number(of)) || `${met} runs meet them`;
+      return met === Number(runs || 0) || `${met} runs meet them`;
     },
   ],
   [
@@ -536,7 +536,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `The effect of this (?:cause|change) depends on chance: another run had (?:no|${COUNT}) .+ with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
+    `The (?:effect of this (?:cause|change)|size of the gain) depends on chance: another run had (?:no|${COUNT}) .+ with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
     async (compared, now, was) => {
       const all = await withOtherSeeds(compared);
       return (
