@@ -51,7 +51,7 @@ test("A plan says which switch helps against which fault and until when, which h
   const [pause] = plan?.switches ?? [];
   expect(tries[1]?.set).toEqual(["switches.0.at=20:10:00"]);
   expect(pause).toMatchObject({
-    ...{ saved: ["core"], spoiled: [], against: ['"carrier congested" (sz/mobile)'] },
+    ...{ saved: ["core"], spoiled: [], against: ["the congested network (sz/mobile)"] },
     keepsUntil: expect.stringMatching(/^20:1(3:5[5-9]|4:00)$/),
     helpsUntil: expect.stringMatching(/^20:1(5:5[5-9]|6:00)$/),
   });
