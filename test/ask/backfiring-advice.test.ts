@@ -153,7 +153,7 @@ services:
   expect((await answerTo("cure", system, 2))[0]).toMatch(/^What would help: a pool of 7 connections /);
   expect(await answerTo("why", system, 2)).toContainEqual(
     matching(
-      /^Cause: the autoscaler’s scale-up of web\..+ With the scale-up, some servers of web got no connection to /,
+      /^Cause: the autoscaler’s scale-up of web\..+ The autoscaler added servers of web, and some of them got no connection to /,
     ),
   );
 }, 120_000);

@@ -10,7 +10,7 @@ faults: [{kind: stopConsumers, queue: jobs, at: 30s, for: 80s}]
 budgets: [{id: up, figure: availability, min: 99.5%}]`;
 
 test.each([
-  ["why", /^Cause: the queue jobs stood still\. /],
+  ["why", /^Cause: the consumers of jobs were stopped\. /],
   ["cure", /^What would help: [\d,]+ slots in the queue jobs instead of 500\. /],
 ] as const)(
   "Lost messages that no goal limits get an answer to %s, after the warning about them.",

@@ -251,7 +251,7 @@ queues: {mails: {consumers: 4, serviceTime: 100ms, allowedLag: 5s}}
 faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 30s}]`,
     goals: ", {id: soon, figure: lateRecords, of: mails, max: 1%}",
   });
-  expect(cause).toMatch(/^Cause: the queue mails stood still\. .* messages would have been late/);
+  expect(cause).toMatch(/^Cause: the consumers of mails were stopped\. .* messages would have been late/);
   expect(chain).not.toContain("so far behind that messages are late");
 });
 

@@ -95,3 +95,37 @@ ${UP}`,
   expect(all).toContainEqual(matching(/^What would help: /));
   expect(all).not.toContainEqual(matching(/^What would help: .*load shedding/));
 }, 240_000);
+
+test("A fix that loses no message only with the run's seed says that the run was lucky.", async () => {
+  const all = await sentencesOf(
+    `traffic:
+  signup: {background: [{from: 0s, to: 6min, rate: 10/s}]}
+requests: {signup: {does: [call: app]}}
+services: {app: {servers: 2, threads: 10, cores: 1, does: [logic: 10ms, write: 1, publish: mails]}}
+queues: {mails: {consumers: {all: 3}, calls: ses}}
+partners: {ses: {serviceTime: 200ms, limit: 14/s, whenFull: refuse}}
+faults: [{kind: stopConsumers, queue: mails, at: 1min, for: 90s}]
+budgets: [{id: mail-age, figure: queueAge, queue: mails, max: 60s}]`,
+    "to: 6min",
+  );
+  expect(all).toContainEqual(
+    matching(/ Then no messages would have been late or missing\. But that run was lucky\. /),
+  );
+}, 120_000);
+
+test("A fix is not told again with a further change that gains nothing.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic:
+  look: {background: [{from: 0s, to: 4min, rate: 25/s}]}
+  refill: {background: [{from: 0s, to: 4min, rate: 4/s}]}
+requests: {look: {does: [call: web/look]}, refill: {does: [call: web/refill]}}
+services:
+  web: {servers: 2, threads: 12, cores: 2, does: {look: [logic: 8ms], refill: [logic: 10ms, call: insurer, write: 1]}}
+partners: {insurer: {serviceTime: {lognormal: {median: 400ms, p99: 2s}}}}
+faults: [{kind: grayPartner, partner: insurer, silent: 60%, at: 1min, for: 70s}]
+budgets: [{id: looks, figure: availability, steps: [look], min: 99.5%}, {id: refills, figure: availability, steps: [refill], min: 95%}]`,
+    4,
+  );
+  expect(all.filter((text) => text.startsWith("What would help: a time-out of "))).toHaveLength(1);
+}, 120_000);

@@ -119,6 +119,16 @@ const isBetterAlone = ({ cure: part }: Found, { cure }: Found): boolean =>
   part.unanswered < cure.unanswered &&
   part.goals.some((goal) => cure.missed?.includes(goal));
 
+/** Whether a cure only adds a change to another one, and gains nothing by it. */
+const isEnoughAlone = ({ cure: part, outcome: alone }: Found, { cure, outcome }: Found): boolean =>
+  isWithin(part, cure) &&
+  part.caveat === cure.caveat &&
+  part.goals.join() === cure.goals.join() &&
+  part.missed?.join() === cure.missed?.join() &&
+  part.closeGoals?.join() === cure.closeGoals?.join() &&
+  cure.unanswered > 0 &&
+  reducedHarms(alone, outcome).length === 0;
+
 /** Whether larger sizes still lose requests, and leave a part saturated at the end of the run. */
 export const leavesOverload = ({ way, outcome }: Found): boolean =>
   way !== undefined &&
@@ -134,7 +144,7 @@ const endsOverload = ({ cure, outcome }: Found, other: Found): boolean =>
   reducedHarms(other.outcome, outcome).includes("unanswered");
 
 /** The ways in which a cure makes another one needless. */
-const REPLACES = [replacesServers, isBetterValue, isBetterAlone, endsOverload];
+const REPLACES = [replacesServers, isBetterValue, isBetterAlone, isEnoughAlone, endsOverload];
 
 /** Returns the place of a cure in the order in which changes are tried. Larger sizes that cost nothing come before changes that users feel. */
 function placesOf(found: readonly Found[]): (cure: Found) => number {

@@ -30,7 +30,7 @@ export function refusedServersText(result: Result, set: readonly string[]): Sent
       change === `services.${from}.scaling.max=${min}` || change.startsWith(`services.${to}.maxConnections=`);
     if (to !== undefined && isOfScaling && isAfterScaleUp)
       return [
-        msg`With the scale-up, some servers of ${{ name: from }} got no connection to ${{ name: to }}.`,
+        msg`The autoscaler added servers of ${{ name: from }}, and some of them got no connection to ${{ name: to }}.`,
       ];
   }
   return [];

@@ -106,7 +106,7 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
       : [
           msg`${count(finding.stillSlow.count)} ${requestNoun(result, finding.stillSlow.step)} would still have taken ${overText({ limit: finding.stillSlow })}.`,
         ]),
-    ...lateButMetText(result, changed, met),
+    ...lateButMetText(result, changed, goals),
     ...byRepeatsText(result, finding),
   ];
   // A change that sheds requests on purpose is told by their kind.
@@ -122,10 +122,20 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
   );
 }
 
-export const luckText = ({ usuallyUnanswered: usual }: FindingOf<"remedy">): Sentence[] =>
-  usual === undefined
-    ? []
-    : [msg`That run was lucky: in a typical run with this change, ${count(usual)} requests went unanswered.`];
+export function luckText({
+  usuallyUnanswered: usual,
+  changed,
+  goals,
+  chance,
+}: FindingOf<"remedy">): Sentence[] {
+  if (usual !== undefined)
+    return [
+      msg`That run was lucky: in a typical run with this change, ${count(usual)} requests went unanswered.`,
+    ];
+  const isOfMessages = changed.measure === "late" || changed.measure === "missing";
+  const isRare = goals.length > 0 && goals.every((goal) => chance?.mostly.includes(goal));
+  return isOfMessages && changed.after.value === 0 && isRare ? [["But that run was lucky."]] : [];
+}
 
 /** Why a goal on the age of messages is still missed, although no message is late. */
 function byRepeatsText(result: Result, { changed, missed }: FindingOf<"remedy">): Sentence[] {

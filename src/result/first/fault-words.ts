@@ -43,7 +43,7 @@ export const OLDER = {
   loseCache: kind("lost cache", "lost caches", "the caches of * are lost"),
   congestCarrier: kind("congested network", "congested networks", "the network of * is congested"),
   loseEntry: kind("lost network", "lost networks", "the network of * is cut off"),
-  stopConsumers: kind("stopped queue", "stopped queues", "the queue * stands still"),
+  stopConsumers: kind("stopped queue", "stopped queues", "the consumers of * are stopped"),
   loseMessages: kind("loss of messages", "losses of messages", "messages of * get lost"),
   duplicateMessages: kind("repeat of messages", "repeats of messages", "messages of * come twice"),
   loseBroker: kind("lost broker", "lost brokers", "a broker of * is lost"),

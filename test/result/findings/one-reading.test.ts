@@ -29,7 +29,9 @@ faults:
 budgets:
   - {id: push, figure: queueAge, queue: push, max: 30s}
   - {id: index, figure: queueAge, queue: index, max: 5s}`);
-  expect(all).toContainEqual(matching(/^Cause: the queue index .+ no messages in the queue index would /));
+  expect(all).toContainEqual(
+    matching(/^Cause: the consumers of index .+ no messages in the queue index would /),
+  );
   expect(all).toContainEqual(matching(/^What would help: .+ no messages in the queue push would /));
 });
 
@@ -251,7 +253,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}]`);
     }),
   );
   expect(plainText(headline(result))).toMatch(
-    /^After the queue mail stood still, \d+ requests went unanswered$/,
+    /^After the consumers of mail were stopped, \d+ requests went unanswered$/,
   );
 });
 

@@ -84,7 +84,7 @@ services:
   );
   expect(all).toContainEqual(
     matching(
-      /^Cause: the limit of 97 connections to db\. .+ With the scale-up, some servers of web got no connection to db\./,
+      /^Cause: the limit of 97 connections to db\. .+ The autoscaler added servers of web, and some of them got no connection to db\./,
     ),
   );
 }, 120_000);

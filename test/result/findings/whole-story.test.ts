@@ -232,6 +232,6 @@ faults: [{kind: stopConsumers, queue: jobs, at: 5s, for: 20s}]
 budgets: [{id: fast, figure: latency, step: browse, clock: service, quantile: 90%, max: 250ms}]`);
   expect(lines[0]).toMatch(/ browse requests took over 250 ms/);
   expect(lines).toContainEqual(
-    matching(/^Cause: the queue jobs stood still\. Without that, \w+ browse requests/),
+    matching(/^Cause: the consumers of jobs were stopped\. Without that, \w+ browse requests/),
   );
 });

@@ -513,6 +513,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return all.some(({ after }) => isNear(now, after)) || JSON.stringify(all);
     },
   ],
+  [
+    "But that run was lucky",
+    ({ text }) => {
+      const [, met = 0, of = 0] = / in (?:none|only (\d+)) of (\d+) runs/.exec(text) ?? [];
+      return 2 * Number(met) < Number(of) || "most runs meet the goal";
+    },
+  ],
   ["(?:Then|But|And|Also,) (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   [
     String.raw`(?:With|Without|Even without) .+?, ((?:all|no|just as many|about|the goals?|the system|the \d[\d.,]*|\d[\d.,]*) (?:(?!: ).)*would (?:probably )?have .+)`,
@@ -695,7 +702,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "With the scale-up, some servers of (\\S+) got no connection to (\\S+)",
+    "The autoscaler added servers of (\\S+), and some of them got no connection to (\\S+)",
     ({ own }, from, to) =>
       (own as { timeline?: Entry[] }).timeline?.some(
         ({ part, text }) => part === from && String(text).startsWith(`no connection to ${to} `),
