@@ -70,8 +70,8 @@ ${UP}`;
 
 test("A fix of a collapse gets as many seeds as its own, shorter runs allow.", async () => {
   const all = await sentencesOf(STORM, "to: 6min");
-  expect(all).toContainEqual(matching(/^What would help: a queue of /));
   expect(all).not.toContainEqual(matching(/^What would help: 6 servers of rules .+ This meets the goal/));
+  expect(all).toContainEqual(matching(/^What would help: a queue of /));
 }, 240_000);
 
 test("A fix that other seeds refute is named among the changes that were tried.", async () => {

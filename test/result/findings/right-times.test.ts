@@ -42,14 +42,14 @@ test("A mild outage after a severe one has its own beginning and end.", async ()
 traffic:
   balance: {background: [{from: 0s, to: 8min, rate: 40/s}]}
   transfer: {background: [{from: 0s, to: 8min, rate: 8/s}]}
-requests: {balance: {does: [call: bank/balance]}, transfer: {does: [call: bank/transfer]}}
+requests: {balance: {does: [call: bank-api/balance]}, transfer: {does: [call: bank-api/transfer]}}
 services:
-  bank: {servers: 3, threads: 30, cores: 2, does: {balance: [logic: 5ms, call: auth], transfer: [logic: 10ms, call: auth, call: fraud]}, calls: {auth: {timeout: 500ms, retries: 1}, fraud: {timeout: 2s}}}
+  bank-api: {servers: 3, threads: 30, cores: 2, does: {balance: [logic: 5ms, call: auth, read: 1], transfer: [logic: 10ms, call: auth, call: fraud, write: 1]}, calls: {auth: {timeout: 500ms, retries: 1}, fraud: {timeout: 2s}}}
   auth: {servers: 1, threads: 30, cores: 2, does: [logic: 5ms], start: {takes: 15s}}
 partners: {fraud: {serviceTime: 200ms}}
 faults:
-  - {kind: loseServers, service: auth, at: 1min, for: 10s}
-  - {kind: grayPartner, partner: fraud, failures: 40%, at: 4min, for: 2min}`,
+  - {name: auth OOM, kind: loseServers, service: auth, at: 1min, for: 10s}
+  - {name: fraud flaky, kind: grayPartner, partner: fraud, failures: 40%, at: 4min, for: 2min}`,
     "to: 8min",
   );
   expect(first).toMatch(
