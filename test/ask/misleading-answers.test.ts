@@ -61,7 +61,7 @@ test("A waiting room spreads every rush.", async () => {
     `{name: r${at}, at: ${at}s, frames: [{after: 0s, rate: 100/s}, {after: 5s, rate: 100/s}]}`;
   expect(await answerAbout(RUSHES([5, 35].map(rush).join()), "cure")).toContainEqual(
     matching(
-      /^What would help: a waiting room that spreads each rush of “play” requests, provided that .* This meets the goal “up”\./,
+      /^What would help: a waiting room that spreads each rush of “play” requests, provided that .* This probably meets the goal “up”\./,
     ),
   );
 });
