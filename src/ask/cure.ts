@@ -1,7 +1,7 @@
 import { cross, greatest, least } from "d3-array";
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
-import { goalsText } from "../result/findings/verdict-text.ts";
+import { goalsText, isAboutGoal } from "../result/findings/verdict-text.ts";
 import { changesIn } from "../result/listed.ts";
 import { plainText } from "../result/message.ts";
 import { scenarioValue } from "../result/resolved.ts";
@@ -71,6 +71,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ...shown.flatMap(({ cure, outcome }) => [
       ...[...cure.goals, ...(cure.unconfirmedGoals ?? [])],
       ...outcome.goalsThatAre("edge"),
+      ...missed.filter((goal) => isAboutGoal(cure.unsettled, goal)),
     ]),
   ];
   const never = missed.filter((goal) => !perhaps.includes(goal) && !own.isUnprovable(goal));

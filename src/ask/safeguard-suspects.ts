@@ -1,5 +1,4 @@
 import { hasLastingOutage } from "../result/findings/harms.ts";
-import { RETRIES_MIN } from "../result/findings/moments/traffic.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { sumAt } from "../result/message.ts";
@@ -10,6 +9,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { needsSets, serviceOf } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { coldCaches } from "./setting-changes/cold-caches.ts";
+import { COSTLY_ATTEMPTS } from "./setting-changes/queues-and-retries.ts";
 import { slowReturnMs } from "./slow-return.ts";
 import { type Suspect, suspectOf } from "./suspects.ts";
 
@@ -85,13 +85,13 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
   const ofServices = Object.entries(services).flatMap(([from, service]) =>
     Object.entries(service.calls).flatMap(([to, { retries = 0 } = {}]) => {
       const { calls = 0, tries = 0 } = result.services?.[to] ?? {};
-      return retries > 0 && tries > RETRIES_MIN * calls
+      return retries > 0 && tries > COSTLY_ATTEMPTS * calls
         ? { from, set: `services.${from}.calls.${to}.retries=0` }
         : [];
     }),
   );
   const total = (name: string) => sumAt(result, "totals", "*", name).value;
-  const hasClientRetries = client.retries > 0 && total("attempts") > RETRIES_MIN * total("offered");
+  const hasClientRetries = client.retries > 0 && total("attempts") > COSTLY_ATTEMPTS * total("offered");
   const all = [...ofServices, ...(hasClientRetries ? [{ from: "clients", set: "client.retries=0" }] : [])];
   const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
   const sets = all.map(({ set }) => set);

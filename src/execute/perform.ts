@@ -47,7 +47,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       isRetrying,
       mayRetry,
       isBusy,
-      doUsersRetry,
+      hasUserRetries,
       caveats = [],
       encode,
     } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
@@ -67,7 +67,7 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       ...(isRetrying === true && { isRetrying }),
       ...(mayRetry === true && { mayRetry }),
       ...(isBusy === true && { isBusy }),
-      ...(doUsersRetry === true && { doUsersRetry }),
+      ...(hasUserRetries === true && { hasUserRetries }),
       ...(caveats.length > 0 && { caveats }),
     };
     return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
@@ -88,7 +88,7 @@ interface RunData {
   isRetrying?: boolean;
   mayRetry?: boolean;
   isBusy?: boolean;
-  doUsersRetry?: boolean;
+  hasUserRetries?: boolean;
   caveats?: Caveat[];
   /** The text of result.json. */
   encode: () => string;
@@ -109,7 +109,7 @@ async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): P
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
     isBusy: hasServiceAbove(result, BUSY),
-    doUsersRetry: hasRetriesByUsers(result),
+    hasUserRetries: hasRetriesByUsers(result),
     caveats: caveatsOf(result),
     encode: () => encodeResult(result),
   };

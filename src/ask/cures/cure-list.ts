@@ -28,6 +28,8 @@ export interface Found {
   readonly isFeltByUsers?: boolean;
   /** Its overrides in a trouble that lasts longer, if they differ. */
   readonly setsIfLonger?: Overrides;
+  /** For a setting that was fitted with few seeds: its larger values, the smallest first. */
+  readonly larger?: readonly { readonly sets: Overrides; readonly how: Partial<Cure> }[];
   /** For sizes: the factor, and other sizes with the same effect, most expensive last. */
   readonly way?: ResizeFix;
   readonly others?: readonly ResizeFix[];

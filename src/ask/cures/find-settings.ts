@@ -72,18 +72,16 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
         continue;
       }
       const refuses = changes[0]?.refuses;
-      const cost = (billOf(trials.scenarioAt(sets))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
-      const how = {
-        what: changesText(changes),
-        ...(cost > 0 && { cost }),
-        ...(condition && { condition }),
-        ...(isQuick &&
-          changes.some(({ less }) => less !== undefined && less.to > less.from + 1) && { isUntuned: true }),
-        ...(refuses && { refuses: [...refuses] }),
-      };
+      const how = descriptionOf(search, variant, condition);
+      const larger = (fitted.includes(variant) ? fitted.slice(fitted.indexOf(variant) + 1) : []).map(
+        (one) => ({
+          sets: one.sets,
+          how: descriptionOf(search, one, condition),
+        }),
+      );
       const place = way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]);
       const isFeltByUsers = changes.some((change) => change.isFeltByUsers === true);
-      const found = { place, isFeltByUsers, setsIfLonger: setsIfLonger(variant) };
+      const found = { place, isFeltByUsers, larger, setsIfLonger: setsIfLonger(variant) };
       if (list.add(outcome, how, found, refuses)) break;
       // Without a note, a change that helps with the first seed would be listed as useless.
       const harm = rejectionOf(list.own, outcome, refuses);
@@ -94,6 +92,24 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
   // The search has ended at a change that met the goals with the first seed. Other seeds may have rejected that change.
   const rest = all.filter(({ what }) => ![...list.tried].some((tried) => tried.startsWith(what)));
   if (list.left.length > 0 && !isQuick && rest.length < all.length) await findSettings(search, rest);
+}
+
+/** A fix as a cure records it, with its price. */
+function descriptionOf(
+  { trials, scenario, isQuick }: CureSearch,
+  { changes, sets }: SettingFix,
+  condition: string | undefined,
+) {
+  const refuses = changes[0]?.refuses;
+  const cost = (billOf(trials.scenarioAt(sets))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
+  return {
+    what: changesText(changes),
+    ...(cost > 0 && { cost }),
+    ...(condition && { condition }),
+    ...(isQuick &&
+      changes.some(({ less }) => less !== undefined && less.to > less.from + 1) && { isUntuned: true }),
+    ...(refuses && { refuses: [...refuses] }),
+  };
 }
 
 /** Fixes that leave threads blocked for good, with the time-outs that they lack. */

@@ -82,8 +82,8 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
     after.closeGoals.some(isEndangered) ||
     // Users of mobile networks retry on any day, which a long run cannot afford to find out.
     (after.isQuick &&
-      after.replications[0]?.doUsersRetry === true &&
-      !before?.replications[0]?.doUsersRetry) ||
+      after.replications[0]?.hasUserRetries === true &&
+      !before?.replications[0]?.hasUserRetries) ||
     isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
     isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.some)
   );

@@ -12,27 +12,41 @@ const MARGINS = [1.2, 1.5];
  * the cure as it is.
  */
 export async function withSafetyMargin(search: CureSearch, found: Found): Promise<Found> {
-  const { trials, scenario, list, coarse } = search;
-  const { way, cure } = found;
-  const [lever] = way?.levers ?? [];
+  const { trials, list, coarse } = search;
+  const { own } = list;
+  const { cure } = found;
   const { unconfirmedGoals = [] } = cure;
   const isRefuted = cure.missedByChance !== undefined || cure.mostlyMissed !== undefined;
-  if (way === undefined || lever === undefined || !isRefuted || unconfirmedGoals.length === 0) return found;
-  const { own } = list;
-  const size = new Sizing(trials, scenario, own, list.isKept);
-  const fitted = advisedAmount(lever, way.factor) / lever.count;
-  for (const factor of MARGINS.map((margin) => margin * fitted)) {
-    const sets = size.setsOf(way.levers, factor);
+  if (!isRefuted || unconfirmedGoals.length === 0) return found;
+  for (const { sets, how, way, mayHarm = true } of largerThan(search, found)) {
     const outcome = trials.isValid(sets)
       ? await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS_MAX })
       : undefined;
     const goals = list.missed.filter((goal) => outcome?.stateOf(goal) === "kept");
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
-    if (way.levers.some((one) => size.mayHarm(one)) && (await harmsQuietDay(search, sets, coarse))) break;
-    const how = size.recordOf({ ...way, factor }, way.factor);
+    if (mayHarm && (await harmsQuietDay(search, sets, coarse))) break;
     const safer = cureRecord(await trials.result(), own, outcome, { ...how, goals });
-    return { ...found, cure: safer, outcome, way: { ...way, factor }, others: [] };
+    return { ...found, cure: safer, outcome, setsIfLonger: sets, others: [], ...(way && { way }) };
   }
   return found;
+}
+
+type Larger = NonNullable<Found["larger"]>[number] & Pick<Found, "way"> & { readonly mayHarm?: boolean };
+
+/** Larger values of the size or setting of a cure, the smallest first. */
+function largerThan({ trials, scenario, list }: CureSearch, { way, larger = [] }: Found): readonly Larger[] {
+  const [lever] = way?.levers ?? [];
+  if (way === undefined || lever === undefined) return larger;
+  const size = new Sizing(trials, scenario, list.own, list.isKept);
+  const fitted = advisedAmount(lever, way.factor) / lever.count;
+  return MARGINS.map((margin) => {
+    const more = { ...way, factor: margin * fitted };
+    return {
+      sets: size.setsOf(way.levers, more.factor),
+      how: size.recordOf(more, way.factor),
+      way: more,
+      mayHarm: way.levers.some((one) => size.mayHarm(one)),
+    };
+  });
 }

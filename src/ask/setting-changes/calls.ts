@@ -19,18 +19,12 @@ import {
   timeoutFor,
   timeoutsBelowDelay,
 } from "./blocking-calls.ts";
+import { breakerChanges, USUAL_BREAKER } from "./breakers.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit } from "./trouble.ts";
 
 /** Threads for each core of a service that only computes. */
 const THREADS_OF_CORE = 2;
-/** The time for which a breaker is advised to stay open, as in Hystrix [ms]. */
-const OPEN_MS = 5000;
-/** The time that is tried if that is too long [ms]. */
-const OPEN_MIN_MS = 1000;
-
-/** A circuit breaker that opens at a lower failure rate, or after fewer calls, is too sensitive. */
-const BREAKS = { failures: 0.5, minCalls: 20 };
 
 /** Pools, timeouts, circuit breakers and retries of services that wait for others. */
 export function callChanges(scenario: Scenario, result: Result): SettingChange[] {
@@ -53,29 +47,6 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
       ),
     ];
   });
-  const breakers = Object.entries(services).flatMap(([from, { calls }]) =>
-    Object.entries(calls).flatMap(([to, { breaker } = {}]): SettingChange[] => {
-      const key = `services.${from}.calls.${to}.breaker`;
-      return breaker === undefined || breaker.failures >= BREAKS.failures
-        ? []
-        : [
-            {
-              what: `opening the breaker from ${from} to ${to} only when ${percentText(BREAKS.failures)} of the calls fail instead of ${percentText(breaker.failures)}${breaker.minCalls === BREAKS.minCalls ? "" : ` (after at least ${BREAKS.minCalls} calls)`}`,
-              sets: [`${key}.failures=${share.print(BREAKS.failures)}`, `${key}.minCalls=${BREAKS.minCalls}`],
-            },
-          ];
-    }),
-  );
-  const pauses = Object.entries(services).flatMap(([from, { calls }]) =>
-    Object.entries(calls).flatMap(([to, of]): SettingChange[] => {
-      const { open = 0 } = of?.breaker ?? {};
-      const hasOpened = result.timeline.some(({ part }) => part === `${from} > ${to}`);
-      return (hasOpened && open > 2 * OPEN_MS ? [OPEN_MS, OPEN_MIN_MS] : []).map((ms) => ({
-        what: `a breaker that tries ${callsText({ from, to })} again after ${durationText(ms)} instead of ${durationText(open)}`,
-        sets: [`services.${from}.calls.${to}.breaker.open=${duration.print(ms)}`],
-      }));
-    }),
-  );
   const again = Object.entries(services).flatMap(([name, { calls }]) =>
     Object.entries(calls).flatMap(([to, of]) =>
       (of?.retries ?? 0) > 0 ? [{ to, set: `services.${name}.calls.${to}.retries=0` }] : [],
@@ -87,8 +58,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
   });
   return [
     ...terms,
-    ...breakers,
-    ...pauses,
+    ...breakerChanges(scenario, result),
     ...shortTimeouts(scenario, result).map(longer),
     ...(again.length === 0
       ? []
@@ -114,9 +84,9 @@ export const missingBreakers = (scenario: Scenario): SettingChange[] =>
         ? undefined
         : {
             what: (from) =>
-              `a circuit breaker that stops ${callsText({ from, to })} while ${percentText(BREAKS.failures)} of them fail`,
+              `a circuit breaker that stops ${callsText({ from, to })} while ${percentText(USUAL_BREAKER.failures)} of them fail`,
             sets: [
-              `services.${from}.calls.${to}.breaker={failures: ${share.print(BREAKS.failures)}, minCalls: ${BREAKS.minCalls}, open: ${duration.print(OPEN_MS)}}`,
+              `services.${from}.calls.${to}.breaker={failures: ${share.print(USUAL_BREAKER.failures)}, minCalls: ${USUAL_BREAKER.minCalls}, open: ${duration.print(USUAL_BREAKER.openMs)}}`,
             ],
           },
     ),

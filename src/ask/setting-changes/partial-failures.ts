@@ -7,11 +7,17 @@ import { usersTimeout } from "../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { kindsOfWork, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
-import { type BlockingCalls, blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
+import {
+  type BlockingCalls,
+  blockingCalls,
+  callsTo,
+  partsLosingCalls,
+  timeoutFor,
+} from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 import { isDatabase, isEssential } from "./essential-work.ts";
-import { failsNowAndThen, partsHit } from "./trouble.ts";
+import { partsHit } from "./trouble.ts";
 
 /** After this many failed calls in a row, callers avoid a server for a while. */
 const AVOIDED = { failures: 3, restMs: 30_000 };
@@ -75,7 +81,7 @@ export function lostCallChanges(scenario: Scenario, result: Result): SettingChan
     if (!hit.has(to)) return [];
     return [...retriesAfterTimeouts(scenario, calls), ...earlierRetries(scenario, calls)].map((change) => ({
       ...change,
-      ...conditionOfRepeats(scenario, to),
+      ...conditionOfRetries(scenario, to),
     }));
   });
 }
@@ -85,25 +91,46 @@ export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
   [...partsHit({ faults: scenario.faults.filter(failsSomeAtOnce) })].flatMap((to) =>
     [1, 2, 3]
       .flatMap((retries) => retriesOf(callsTo(scenario, to), retries))
-      .map((change) => ({ ...change, ...conditionOfRepeats(scenario, to) })),
+      .map((change) => ({ ...change, ...conditionOfRetries(scenario, to) })),
   );
 
-/** Whether a fault fails under half of the calls to a part, or takes some of its servers, so that the next attempt may reach another one. */
+/** Whether a fault fails some of the calls to a part, or takes some of its servers, so that the next attempt may reach another one. */
 function failsSomeAtOnce(fault: Fault): boolean {
   const hasErrors = "failures" in fault && (fault.failures ?? 0) > 0;
-  return areSomeBad(fault) ? fault.kind === "loseServers" || hasErrors : failsNowAndThen(fault) && hasErrors;
+  if (areSomeBad(fault)) return fault.kind === "loseServers" || hasErrors;
+  const isSlow =
+    ("slower" in fault && fault.slower !== undefined) || ("delay" in fault && fault.delay !== undefined);
+  return hasErrors && !isSlow && failingShare(fault) <= FAILING.max;
 }
 
 const areSomeBad = (fault: Fault): boolean =>
   (fault.kind === "grayService" || fault.kind === "loseServers") && (fault.servers ?? 0) > 0;
 
-/** Whether a fault loses single calls, so that the next attempt probably succeeds. */
+/** Whether a fault loses single calls, so that the next attempt may succeed. */
 const areSomeLost = (fault: Fault): boolean =>
-  (fault.kind === "degradeCalls" && (fault.loss ?? 0) > 0 && (fault.loss ?? 0) <= LOST_MAX) ||
-  (fault.kind === "grayService" && (fault.silent ?? 0) > 0 && (fault.silent ?? 0) <= LOST_MAX);
+  partsLosingCalls({ faults: [fault] }).size > 0 && failingShare(fault) <= FAILING.max;
 
-/** If more calls are lost, a retry is often lost, too, and doubles the load. */
-const LOST_MAX = 0.4;
+/** The share of its calls that a fault fails or loses. */
+function failingShare(fault: Fault): number {
+  if (fault.kind === "degradeCalls") return fault.loss ?? 0;
+  const isGray = fault.kind === "grayService" || fault.kind === "grayPartner";
+  return isGray ? (fault.failures ?? 0) + (fault.silent ?? 0) : 0;
+}
+
+/** Shares of failing calls. From `many` on, retries about double the load of a part. Beyond `max`, most of them fail, too. */
+const FAILING = { many: 0.5, max: 0.7 };
+
+/** A fault fails the same share of calls at any load. A real part that is overloaded would fail more of them. */
+function conditionOfRetries(scenario: Scenario, to: string): Pick<SettingChange, "condition"> {
+  const faults = scenario.faults.filter((fault) => !areSomeBad(fault) && failingShare(fault) >= FAILING.many);
+  const condition = [
+    conditionOfRepeats(scenario, to).condition ?? [],
+    partsHit({ faults }).has(to) ? `more calls do not make ${to} fail more often` : [],
+  ]
+    .flat()
+    .join(", and that ");
+  return condition === "" ? {} : { condition };
+}
 
 const passiveChecks = (name: string): string =>
   `services.${name}.health.passive={failures: ${AVOIDED.failures}, rest: ${duration.print(AVOIDED.restMs)}}`;

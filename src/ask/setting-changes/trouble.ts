@@ -135,7 +135,7 @@ export function areAllSetsHit(scenario: Scenario): boolean {
 }
 
 /** Whether a part answers most calls as usual, so that nobody would switch to a standby. */
-export function failsNowAndThen(fault: Fault): boolean {
+function failsNowAndThen(fault: Fault): boolean {
   if (fault.kind !== "grayService" && fault.kind !== "grayPartner") return false;
   const { failures = 0, silent = 0, slower, delay } = fault;
   return slower === undefined && delay === undefined && failures + silent > 0 && failures + silent < 0.5;

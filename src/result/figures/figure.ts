@@ -150,7 +150,7 @@ export const replicationSchema = z.strictObject({
   /** Whether a service was so busy at some time that waits differ much from seed to seed. */
   isBusy: z.literal(true).optional(),
   /** Whether users sent many requests again. Their retries hide failures from all counts of requests. */
-  doUsersRetry: z.literal(true).optional(),
+  hasUserRetries: z.literal(true).optional(),
   caveats: z.array(caveatSchema).optional(),
   /** Loads of parts without a limit in the scenario. */
   needs: z.array(needSchema).optional(),
