@@ -70,6 +70,8 @@ const faultHarm = z.strictObject({
   kind: z.enum(["unanswered", "putOff", "late", "again", "stale", "slow"]),
   /** The step or queue with nearly all of the harm. */
   of: z.string().optional(),
+  /** For slow answers: a longer time that most of them took at least. */
+  mostOverMs: z.number().optional(),
   /** 0 if the fault hurt nobody. */
   count,
   /** The count by window, without empty windows at both ends. */

@@ -36,6 +36,8 @@ interface FaultCounts {
 const AFTERMATH_MS = 10_000;
 /** Answers that take longer than this are slow for a user [ms]. */
 const SLOW_MS = 1000;
+/** Round times that say how slow most of these answers were, the longest first [ms]. */
+const SLOWER_MS = [60, 30, 20, 15, 10, 7, 5, 3, 2].map((seconds) => 1000 * seconds);
 /** A step names the harm if it has at least this share of it. */
 const NEARLY_ALL = 0.9;
 
@@ -81,11 +83,16 @@ export function harmOfFault(
   ];
   const worst = all.reduce((most, harm) => (sum(harm.counts) > sum(most.counts) ? harm : most));
   if (sum(worst.counts) > 0) return withTotal(worst);
-  const slow = params.steps.map((step, at) => ({
-    step,
-    counts: real(slowAnswers(inPartWindows(latencies.clientWindows[at] as LatencyWindows), series, span)),
-  }));
-  return withTotal({ kind: "slow", ...inParts, ...ofMainStep(slow) });
+  const slow = params.steps.map((step, at) => {
+    const windows = inPartWindows(latencies.clientWindows[at] as LatencyWindows);
+    return { step, windows, counts: real(slowAnswers(windows, series, span)) };
+  });
+  const main = ofMainStep(slow);
+  const named = slow.filter(({ step }) => step === (main.of ?? step));
+  const countOver = (ms: number) =>
+    sum(named.flatMap(({ windows, counts }) => counts.map((count, w) => count && windows.count(w, ms))));
+  const mostOverMs = SLOWER_MS.find((ms) => 2 * params.k * countOver(ms) > sum(main.counts));
+  return withTotal({ kind: "slow", ...inParts, ...main, ...(mostOverMs && { mostOverMs }) });
 }
 
 const sum = (counts: Counts): number => counts.reduce((total, count) => total + count, 0);

@@ -134,7 +134,7 @@ budgets:
   expect(first).toMatch(
     /^What would help: two changes together\. First, passive health checks .+ Second, \d+ servers of app .+ meets the goal “up”/,
   );
-  expect(second).toMatch(/ The unanswered requests are left out of the goal “fast”\.$/);
+  expect(second).toMatch(/ Only answered requests count for the goal “fast”\.$/);
 }, 120_000);
 
 test("A pool leaves room for a rolling update, and the autoscaler that uses up connections is a cause.", async () => {

@@ -194,11 +194,11 @@ export function mayRetryUnderStress(result: Result): boolean {
   const callees = [...names, ...Object.keys(result.series.parts.partners ?? {})];
   const areCallsRetried = names.some((from) => callees.some((to) => isRetried(from, to)));
   if (areCallsRetried && result.incidents?.length) return true;
-  const doUsersRetry = coreStepsOf(result).some(
+  const mayUsersRetry = coreStepsOf(result).some(
     (step) =>
       Number(
         scenarioValue(result, "requests", step, "retries") ?? scenarioValue(result, "client", "retries"),
       ) > 0,
   );
-  return (areCallsRetried || doUsersRetry) && hasServiceAbove(result, FULL);
+  return (areCallsRetried || mayUsersRetry) && hasServiceAbove(result, FULL);
 }

@@ -17,21 +17,34 @@ export function keptConnectionsText(result: Result, set: readonly string[]): Sen
       ];
 }
 
-/** Why more servers do harm, if these overrides keep an autoscaler at its minimum, or raise the limit that its new servers run into. */
-export function refusedServersText(result: Result, set: readonly string[]): Sentence[] {
-  for (const from of Object.keys(result.services ?? {})) {
-    const min = scenarioValue(result, "services", from, "scaling", "min");
-    const timeline = result.timeline.filter(({ part }) => part === from);
-    const [to] = connectionRefusers({ ...result, timeline });
-    const isAfterScaleUp =
-      timeline.find(({ kind }) => kind === "scale" || kind === "connections")?.kind === "scale";
-    const change = set.length === 1 ? set.join() : "";
-    const isOfScaling =
-      change === `services.${from}.scaling.max=${min}` || change.startsWith(`services.${to}.maxConnections=`);
-    if (to !== undefined && isOfScaling && isAfterScaleUp)
-      return [
+/**
+ * Why more servers do harm, if these overrides raise the limit that an autoscaler's new servers run into, or keep the autoscaler at its minimum.
+ * Of two such causes, the limit has the sentence.
+ */
+export function refusedServersText(result: Result, [change = "", ...others]: readonly string[]): Sentence[] {
+  const [, name, key, value] = /^services\.([^.]+)\.(scaling\.max|maxConnections)=(.+)/.exec(change) ?? [];
+  if (name === undefined || others.length > 0) return [];
+  const isLimitTried = (to: string) =>
+    result.reruns?.some(
+      ({ set }) => set.length === 1 && set[0]?.startsWith(`services.${to}.maxConnections=`),
+    );
+  const isMinimum = value === String(scenarioValue(result, "services", name, "scaling", "min"));
+  const isAbout = (from: string, to: string) =>
+    key === "maxConnections" ? to === name : from === name && isMinimum && !isLimitTried(to);
+  const [from, to] =
+    Object.keys(result.services ?? {})
+      .map((from) => [from, refuserAfterScaleUp(result, from)] as const)
+      .find(([from, to]) => to !== undefined && isAbout(from, to)) ?? [];
+  return from === undefined || to === undefined
+    ? []
+    : [
         msg`The autoscaler added servers of ${{ name: from }}, and some of them got no connection to ${{ name: to }}.`,
       ];
-  }
-  return [];
+}
+
+/** The part that refused connections to a service only after the service had been scaled. */
+function refuserAfterScaleUp(result: Result, service: string): string | undefined {
+  const timeline = result.timeline.filter(({ part }) => part === service);
+  const first = timeline.find(({ kind }) => kind === "scale" || kind === "connections");
+  return first?.kind === "scale" ? connectionRefusers({ ...result, timeline })[0] : undefined;
 }

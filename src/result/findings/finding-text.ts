@@ -46,6 +46,7 @@ import {
 import type { Finding, FindingOf } from "./finding.ts";
 import { goalsFindingText } from "./goals-text.ts";
 import type { HarmAtTime } from "./harm-at-time.ts";
+import { lostBetween } from "./moments/losses.ts";
 import { effectText, remedy } from "./remedy-text.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -170,7 +171,10 @@ function during(result: Result, finding: FindingOf<"during">): Sentence {
   // A reader would add these requests to those of the first sentence.
   const isAll =
     harm.kind === "unanswered" && !hasAftermath && finding.count.value === unansweredRequests(result).value;
-  return msg`${when}, ${many} ${harmClause(result, harm)}${isAll ? ", and none at other times" : othersText(finding)}.`;
+  const { mostOverMs } = harm;
+  const most =
+    mostOverMs === undefined ? [] : msg`, most of them over ${withText(constant(mostOverMs), durationText)}`;
+  return msg`${when}, ${many} ${harmClause(result, harm)}${most}${isAll ? ", and none at other times" : othersText(finding)}.`;
 }
 
 /** "Not a cause: the slow partner sms. Without that, just as many requests would have gone unanswered." */
@@ -289,7 +293,13 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     sentences.push(
       msg`At worst, between ${withTimeText(result, peak.fromMs)} and ${withTimeText(result, peak.toMs)}, ${lost({ ...peak, steps })}.`,
     );
-  if (during.length < spells.length) sentences.push(["More went unanswered after the traffic had ended."]);
+  if (during.length < spells.length) {
+    const end = sumAt(result, "clock", "toMs");
+    const more = lostBetween(result, end.value, result.clock.endedMs + result.series.stepWindowMs);
+    sentences.push(
+      msg`After the traffic had ended at ${withTimeText(result, end)}, ${count(more)} more ${inNumber(more, ["requests"])} went unanswered.`,
+    );
+  }
   if (rest !== undefined)
     sentences.push(
       msg`In the last ${withText(rest.forMs, (ms) => durationText(ms))} of the traffic, ${shareText(rest.share)} ${kinds(result, steps)} still went unanswered.`,

@@ -229,7 +229,7 @@ export type Finding = {
       readonly what: Sentence;
       readonly happened: Sentence | undefined;
       readonly faults: readonly number[];
-      readonly harm: Pick<FaultHarm, "kind" | "of">;
+      readonly harm: Pick<FaultHarm, "kind" | "of" | "mostOverMs">;
       readonly count: SourcedNumber;
       /** As in `HarmAtTime`. */
       readonly hasAftermath: boolean;

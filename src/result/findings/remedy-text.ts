@@ -171,7 +171,7 @@ export function conditionsText(
         ]),
     ...(finding.ofAnswers.length === 0
       ? []
-      : [msg`The unanswered requests are left out of ${{ name: goalsText(finding.ofAnswers) }}.`]),
+      : [msg`Only answered requests count for ${{ name: goalsText(finding.ofAnswers) }}.`]),
     ...(stillFailing.steps.length === 0
       ? []
       : [

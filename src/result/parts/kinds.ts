@@ -235,6 +235,7 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "calls a second",
     how: "at its rate limit",
     used: "used",
+    lost: { ...CROWDED_OUT, how: "at its rate limit" },
     blamed: "the rate limit of *",
     larger: [amount("partners.*.limit", "rate limit of *", { blamed: "the rate limit of *" })],
   },

@@ -13,6 +13,7 @@ import { lossWords, unprocessedMessages } from "../../undelivered.ts";
 import { count, inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { isAfterTraffic } from "../finding-text.ts";
+import { GAP_MS } from "../outage-times.ts";
 import { lostBetween, type Trouble } from "./losses.ts";
 import { answeredIn, moment, requests, startOf, windowAt } from "./moment.ts";
 
@@ -69,7 +70,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   // The first finding leaves out the few losses after an outage.
   const main = lost?.spells.at(-1)?.toMs ?? at;
   const since = lostBetween(result, main.value, at.value);
-  const hasTail = at.value - main.value > WINDOW_MS && since.value > 0;
+  const hasTail = at.value - main.value > GAP_MS && since.value > 0;
   const tail = answeredIn(result, { span: [windowAt(result, main.value), end] });
   if (!isNearlyAll && hasTail && tail.value > LOSS_SHARES.most)
     return [moment(result, main, "end", ["Most requests are answered again"])];

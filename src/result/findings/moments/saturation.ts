@@ -390,9 +390,11 @@ function whileSaturated(load: PartLoad, [from, to]: readonly [number, number]): 
   return [from, range(from + 1, to).find((window) => !wasSaturated(load, window)) ?? to];
 }
 
-/** "up to 60 %", "nearly all" */
+/** "up to 60 %", "at worst, nearly all" */
 const atMost = (share: number): string =>
-  lossShareText(share).startsWith("about") ? `up to ${percentText(share, 2)}` : lossShareText(share);
+  lossShareText(share).startsWith("about")
+    ? `up to ${percentText(share, 2)}`
+    : `at worst, ${lossShareText(share)}`;
 
 /** A part may reject a few requests long before its threads are blocked. The text is about the first window in which they are. */
 function blockedFrom(result: Result, { load, window, metric, above }: SaturatedPart): number {

@@ -663,7 +663,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    "The unanswered requests are left out of the goals? (.+)",
+    "Only answered requests count for the goals? (.+)",
     (compared, list) =>
       lostOf(compared.changed) > 0
         ? areGoals(compared, list, (goal) => goal.figure === "latency" && isWithin(goal))

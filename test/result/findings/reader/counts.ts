@@ -140,7 +140,7 @@ export function areTimesWhole(own: Json, text: string): Verdict {
   const lostUntil = (endMs?: number) =>
     sum(spells.map(([, when = ""]) => inTimes(own, when, kinds, endMs).lost));
   const endMs = trafficEndOf(own);
-  const told = text.includes("More went unanswered after the traffic had ended.")
+  const told = text.includes("After the traffic had ended at ")
     ? lostUntil(endMs) + between(own, endMs, Number.POSITIVE_INFINITY, kinds).lost
     : lostUntil();
   const part = told / lostOf(own, kinds);
@@ -520,8 +520,14 @@ export const COUNTS: readonly Form<Json>[] = [
       }) || "each fault had requests",
   ],
   [
-    "More went unanswered after the traffic had ended",
-    (own) => between(own, own.clock.toMs, Number.POSITIVE_INFINITY).lost > 0 || "none failed then",
+    `After the traffic had ended at ${TIME}, ${COUNT} more requests? went unanswered`,
+    (own, time, count) => {
+      const { lost } = between(own, own.clock.toMs, Number.POSITIVE_INFINITY);
+      const isAtEnd = Math.abs(msAt(own, time) - own.clock.toMs) < 1000;
+      return (
+        (isAtEnd && lost > 0 && Math.abs(numberIn(count) - lost) <= 0.051 * lost) || `${lost} failed then`
+      );
+    },
   ],
   [
     `(?:But f|F)rom ${TIME} (?:on, all|to ${TIME},) (.+) (?:had to wait: no answer came|failed) for (.+)`,

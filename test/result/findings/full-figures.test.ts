@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { steady } from "../../ask/some-minutes.ts";
+import { matching, sentencesOf } from "./claims-of.ts";
+
+test("Answers that take many seconds are not told only as slower than one.", async () => {
+  const all = await sentencesOf(`traffic: {route: ${steady(15, 1)}}
+requests: {route: {does: [call: geocoder]}}
+partners: {geocoder: {serviceTime: 100ms}}
+faults: [{kind: grayPartner, partner: geocoder, delay: 4s, at: 20s, for: 20s}]`);
+  expect(all).toContainEqual(matching(/ route requests took over 1 s, most of them over 3 s\.$/));
+});
+
+test("A partner that refuses calls above its rate limit is not called overloaded.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {login: {background: [{from: 0s, to: 23s, rate: 4/s}, {from: 23s, to: 50s, rate: 30/s}]}}
+requests: {login: {does: [call: sms]}}
+partners: {sms: {serviceTime: 50ms, limit: 10/s, whenFull: refuse}}`);
+  expect(all).toContainEqual(matching(/^12:00:2\d sms is at its rate limit/));
+});
+
+test("Retries are a cause of a lasting outage, even if a long calm time came before it.", async () => {
+  const all = await sentencesOf(
+    `client: {timeout: {wifi: 2s, cellular: 2s}, retries: 1}
+traffic: {route: ${steady(40, 3)}}
+requests: {route: {does: [call: router]}}
+services: {router: {threads: 1, queue: 200, does: [wait: 18ms]}}
+faults: [{kind: grayService, service: router, slower: 4, at: 2min, for: 10s}]
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    "to: 3min, drain: 10s",
+  );
+  expect(all).toContainEqual(matching(/^Cause: the retries by clients\. /));
+});
