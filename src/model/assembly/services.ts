@@ -160,10 +160,13 @@ export function watchServices(
           : pool.shards;
       const allowed = counterIncrease(() => pool.allowed.sumMs(0, sim.now));
       const passed = counterIncrease(() => sim.now);
-      // Calls of a lost server end slightly later than the server.
-      record.level("poolUtilisation", () =>
-        Math.min(1, used() / Math.max(1, (allowed() / passed() || pool.max) * each() * there())),
-      );
+      record.level("poolUtilisation", () => {
+        const [size, pools, serversMs] = [allowed() / passed() || pool.max, each(), there()];
+        // A pool may have no limit, and its service no server.
+        const capacityMs = pools * serversMs === 0 ? 0 : size * pools * serversMs;
+        // Calls of a lost server end slightly later than the server.
+        return Math.min(1, used() / Math.max(1, capacityMs));
+      });
       record.share("poolCrowdedShare", () => [pool.crowded, link.tries]);
       if (!pool.waits) record.share("poolRefusedShare", () => [pool.crowded, link.tries]);
       record.ratio("poolWaitMeanMs", () => [pool.waiting.sumMs(0, sim.now), link.tries]);
