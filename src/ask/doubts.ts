@@ -136,7 +136,9 @@ export async function withUnluckySeed(
       ...cure,
       ...likely,
       ...(isLucky && { usuallyUnanswered }),
-      ...(mostly.length > 0 && { mostlyMissed: { goals: mostly, met, of: runs.length } }),
+      ...(mostly.length > 0 && {
+        mostlyMissed: { goals: mostly, met, ...withoutVerdict(outcome, mostly), of: runs.length },
+      }),
       ...(missedByChance && { missedByChance }),
       ...(alsoUnchanged && { alsoUnchanged }),
       goals: cure.goals.filter((goal) => !goals.includes(goal)),
@@ -171,18 +173,28 @@ export function missedByChanceIn(
   const missing = range(all.replications.length).filter((run) =>
     [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => missedGoals.includes(id)),
   );
-  const open = missing.filter((run) => !missedGoals.some((id) => all.isBeyondIn(run, id)));
-  const { budgets = [] } = all.replications[open[0] ?? -1] ?? {};
-  const why = budgets.flatMap(
-    (figure) => (missedGoals.includes(figure.id) && unsettledIn([figure])?.why) || [],
-  )[0];
   return (
     unlucky[0] && {
       goals: missedGoals,
       runs: missing.length,
-      ...(why !== undefined && { open: { runs: open.length, why } }),
+      ...withoutVerdict(all, missedGoals),
       of: all.replications.length,
       seed: unlucky[0].seed,
     }
   );
 }
+
+/** The number of runs that count as missing these goals only because they have no verdict, and the reason of the first one. */
+function withoutVerdict(all: TrialOutcome, goals: readonly string[]): Pick<MissedByChance, "open"> {
+  const open = all.replications.filter(
+    (_, run) =>
+      [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => goals.includes(id)) &&
+      !goals.some((id) => all.isBeyondIn(run, id)),
+  );
+  const [why] = (open[0]?.budgets ?? []).flatMap(
+    (figure) => (goals.includes(figure.id) && unsettledIn([figure])?.why) || [],
+  );
+  return why === undefined ? {} : { open: { runs: open.length, why } };
+}
+
+type MissedByChance = NonNullable<Result["missedByChance"]>;

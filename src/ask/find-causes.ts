@@ -41,7 +41,7 @@ import {
 import { explainHarm, hidesSecondFault, smallestGroup, type Together } from "./together.ts";
 import { longRequestsUnderSuspicion, trafficUnderSuspicion } from "./traffic-suspects.ts";
 import type { Trials } from "./trials.ts";
-import { slowCallsUnderSuspicion } from "./work-suspects.ts";
+import { longWorkUnderSuspicion, slowCallsUnderSuspicion } from "./work-suspects.ts";
 
 /** If a finding is not confirmed, the search is repeated at a scale this many times as fine. */
 const FINER = 4;
@@ -390,6 +390,7 @@ function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: Span): S
       ...rulesUnderSuspicion(scenario, result),
       ...longRequestsUnderSuspicion(scenario, result),
       ...slowCallsUnderSuspicion(scenario, result),
+      ...longWorkUnderSuspicion(scenario, result),
       // Saturated parts that waited for others, and those that were nearly saturated.
       ...partsUnderSuspicion(
         scenario,

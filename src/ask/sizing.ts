@@ -46,7 +46,7 @@ export function advisableSizes(scenario: Scenario, result: Result): (size: SizeP
 
 /**
  * Sizes for goals that nothing else meets: the servers of slowed services, although more of them are slow, too, and the cores of a service that is a
- * single machine, as databases are, and the rate limits of partners.
+ * single machine, as databases are, the rate limits of partners, and the connections to a slow partner.
  */
 export function lastResorts(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
   const slowed = partsSlowed(scenario, result);
@@ -54,6 +54,7 @@ export function lastResorts(scenario: Scenario, result: Result): (size: SizePara
     key === `services.${name}.servers`
       ? slowed.has(name)
       : key === `partners.${name}.limit` ||
+        (key === `partners.${name}.connections` && slowed.has(name)) ||
         (key === `services.${name}.cores` && (scenario.services?.[name]?.servers ?? 1) === 1);
 }
 

@@ -5,7 +5,7 @@ import type { Result } from "../result/result.ts";
 import type { Operation, WorkStep } from "../scenario/flow/operations.ts";
 import { meanMs, quantileMs, timesNeeded } from "../scenario/flow/times.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { kindsOfWork } from "../scenario/services/work.ts";
+import { kindsOfWork, serviceOf } from "../scenario/services/work.ts";
 import { duration } from "../scenario/units/unit.ts";
 import { type Suspect, suspectOf } from "./suspects.ts";
 
@@ -27,9 +27,8 @@ export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Sus
   const { services = {}, partners = {} } = scenario;
   const times = timesNeeded(scenario, meanMs);
   const ofServices = [...kindsOfWork(services)].map(([called, { service, work }]) => {
-    const path = ["services", service, "does", ...called.split("/").slice(1)].join(".");
     const isCalled = (result.services?.[service]?.calls ?? 0) > 0;
-    return { called, slow: isCalled ? slowWorkOf(times, service, work, path) : [] };
+    return { called, slow: isCalled ? slowWorkOf(times, service, work, pathOfWork(called)) : [] };
   });
   const ofPartners = Object.entries(partners).map(([called, { serviceTime }]) => ({
     called,
@@ -51,6 +50,39 @@ export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Sus
   });
   return [...ofMixtures, ...ofSpreads];
 }
+
+/** A single step is suspected from this share of a goal's limit on. */
+const LARGE = 0.25;
+
+/** The long steps of work and calls to partners, if requests miss a goal on latency even without any waiting. */
+export function longWorkUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const { services = {}, partners = {}, requests = {}, budgets } = scenario;
+  const { ofWork } = timesNeeded(scenario, meanMs);
+  const limitMs = min(budgets, (budget) => {
+    const isMissed = result.goals?.some((goal) => goal.id === budget.id && isBeyond(goal));
+    if (budget.figure !== "latency" || !isMissed) return undefined;
+    return ofWork(requests[budget.step]?.does ?? []) > (budget.max ?? 0) ? budget.max : undefined;
+  });
+  const suspect = (law: Operation["wait"], what: string, path: string): Suspect[] =>
+    law === undefined || limitMs === undefined || meanMs(law) < LARGE * limitMs
+      ? []
+      : [suspectOf(`the ${durationText(meanMs(law), 2)} that ${what}`, [`${path}=1ms`])];
+  return [
+    ...Object.entries(partners).flatMap(([name, { serviceTime }]) =>
+      suspect(serviceTime, `a call to ${name} takes`, `partners.${name}.serviceTime`),
+    ),
+    ...[...kindsOfWork(services)].flatMap(([called, { work }]) =>
+      work.flatMap((step, i) => [
+        ...suspect(step.logic, `${called} computes for a call`, `${pathOfWork(called)}.${i}.logic`),
+        ...suspect(step.wait, `${called} waits in a call`, `${pathOfWork(called)}.${i}.wait`),
+      ]),
+    ),
+  ];
+}
+
+/** "services.web.does.buy" for "web/buy" */
+const pathOfWork = (called: string): string =>
+  ["services", serviceOf(called), "does", ...called.split("/").slice(1)].join(".");
 
 const tailOf = (called: string, share: number, time: string, set: string): Suspect =>
   suspectOf(`the slow tail of ${called} (${percentText(share)} of its calls take ${time})`, [set]);

@@ -37,7 +37,12 @@ export const cureSchema = z.strictObject({
   probablyMissed: z.array(z.string()).optional(),
   /** The unconfirmed goals that are beyond their limits in most of many runs, the number of runs that meet all of them, and the number of all runs. */
   mostlyMissed: z
-    .strictObject({ goals: z.array(z.string()), met: z.number().optional(), of: z.number() })
+    .strictObject({
+      goals: z.array(z.string()),
+      met: z.number().optional(),
+      open: missedByChanceSchema.shape.open,
+      of: z.number(),
+    })
     .optional(),
   /** The median number of unanswered requests in these runs, if the run's own seed has far fewer. */
   usuallyUnanswered: z.number().nonnegative().optional(),

@@ -97,6 +97,9 @@ export function inRegion(scenario: Scenario, lever: SizeParameter, region: strin
 const isOfAllSets = (name: string | undefined, { queues }: Scenario): boolean =>
   queuesByName(queues).get(name ?? "")?.isShared === true;
 
+/** Further digits of a new amount are errors of rounding, which a printed command would show. */
+const DIGITS = 12;
+
 /** The scenario with another number. If each region has its own number, they keep their proportions. */
 export function resized(
   scenario: Scenario,
@@ -117,7 +120,7 @@ export function resized(
       : count;
     for (const { value, put } of places) {
       const more = (value * to) / from;
-      put(isCounted ? Math.max(Math.min(1, value), Math.round(more)) : more);
+      put(isCounted ? Math.max(Math.min(1, value), Math.round(more)) : Number(more.toPrecision(DIGITS)));
     }
   }
   for (const { value, put } of size.shared === undefined ? [] : placesAt(changed, size.shared, name)) {

@@ -57,3 +57,53 @@ budgets: [{id: p95, figure: latency, step: feed, quantile: 95%, max: 1s}]`,
   );
   expect(first).toMatch(/^What would help: a minimum of 6 servers of api .+ This meets the goal “p95”/);
 });
+
+test("A time-out for retries stays well above the delay of the bad network, and names the risk for money.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `traffic: {pay: ${steady(30)}}
+requests: {pay: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 30, does: [logic: 5ms, call: ledger], calls: {ledger: {timeout: 5s}}}
+  ledger: {servers: 2, threads: 20, does: [logic: 15ms]}
+faults: [{kind: degradeCalls, from: api, to: ledger, loss: 10%, delay: 100ms, at: 1min, for: 90s}]
+budgets: [{id: fast, figure: latency, step: pay, quantile: 99%, max: 1s}]`,
+  );
+  expect(first).toMatch(
+    /^What would help: a time-out of [2-9]\d0 ms and .+ ledger recognises a repeated call\./,
+  );
+});
+
+test("More consumers come with more connections to their slow partner.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `traffic: {event: ${steady(20)}}
+requests: {event: {does: [publish: hooks]}}
+partners: {crm: {serviceTime: 200ms, connections: 8}}
+queues: {hooks: {consumers: 6, calls: crm}}
+faults: [{kind: grayPartner, partner: crm, slower: 5, at: 30s, for: 1min}]
+budgets: [{id: prompt, figure: queueAge, queue: hooks, max: 10s}]`,
+  );
+  expect(first).toMatch(
+    / connections to crm instead of 8, and \d+ consumers of hooks .+ meets the goal “prompt”/,
+  );
+});
+
+test("Runs that lack a verdict only because of assumed retries are not told as bad luck.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic: {ride: ${steady(15, 5)}, track: ${steady(60, 5)}}
+requests: {ride: {does: [call: api/ride]}, track: {does: [call: api/track]}}
+services:
+  api: {servers: 3, cores: 1, threads: 20, health: {every: 5s}, does: {ride: [logic: 20ms, call: maps], track: [logic: 20ms]}, calls: {maps: {timeout: 4s}}}
+partners: {maps: {serviceTime: 150ms}}
+faults:
+  - {kind: loseServers, service: api, servers: 2, at: 1min, for: 1min}
+  - {kind: grayPartner, partner: maps, failures: 40%, at: 3min, for: 1min}
+budgets: [{id: rides, figure: availability, steps: [ride], min: 99%}, {id: tracking, figure: availability, steps: [track], min: 99%}]`,
+    5,
+  );
+  expect(all).toContainEqual(
+    matching(/ 19 of 20 runs gave no verdict on the goal “rides”\. .+ if users retry/),
+  );
+});

@@ -86,12 +86,13 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   const pools = crowded.filter(
     ({ key }) => key.endsWith(".pool") && lacked.some(({ name }) => key.startsWith(`services.${name}.`)),
   );
+  // More consumers may use up the connections to a slow partner, which had enough before.
+  const isWorthTrying = (lever: SizeParameter) =>
+    isOffered(lever) ? isUsed(lever) : lever.key.endsWith(".connections") && isLastResort(lever);
   const rounds = [
     { levers: [...lacked, ...pools], factor: MORE },
     { levers: [...lacked, ...crowded], factor: MOST },
-    ...(isQuick
-      ? []
-      : [{ levers: sizeParametersOf(scenario).filter(isOffered).filter(isUsed), factor: MOST }]),
+    ...(isQuick ? [] : [{ levers: sizeParametersOf(scenario).filter(isWorthTrying), factor: MOST }]),
     { levers: last, factor: MORE },
     { levers: cores, factor: MORE },
   ];

@@ -1,4 +1,4 @@
-import { group } from "d3-array";
+import { group, max } from "d3-array";
 import { listText } from "../../result/listed.ts";
 import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
 import { maxAt } from "../../result/message.ts";
@@ -7,7 +7,7 @@ import type { Result } from "../../result/result.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { callsOf } from "../../scenario/flow/operations.ts";
 import { quantileMs } from "../../scenario/flow/times.ts";
-import { isActiveFault } from "../../scenario/names.ts";
+import { activeFaults, isActiveFault } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
@@ -134,13 +134,24 @@ export const callsTo = (scenario: Scenario, to: string): BlockingCalls[] =>
 
 /** Text and overrides of a time-out that is long enough for usual answers. The overrides are empty if the calls have a shorter one. */
 export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCalls) {
-  const enoughMs = Math.max(TIMEOUT_MIN, enoughFor(scenario, to));
+  const enoughMs = Math.max(TIMEOUT_MIN, enoughFor(scenario, to), enoughForNetwork(scenario, to));
   const isLong = terms?.timeout === undefined || terms.timeout > enoughMs;
   const ms = isLong ? enoughMs : (terms?.timeout ?? enoughMs);
   return {
     ...{ ms, text: durationText(ms) },
     sets: isLong ? [`services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`] : [],
   };
+}
+
+/** Calls over a network that delays them for a while get this multiple of their mean time then. */
+const DELAYED_MARGIN = 2.5;
+
+/** A time-out that the calls which a bad network delivers stay well below [ms]. One just above their delay would fail all of them on a slightly worse day. */
+function enoughForNetwork(scenario: Scenario, to: string): number {
+  const delayMs = max(activeFaults(scenario), (fault) =>
+    fault.kind === "degradeCalls" && fault.to === to && fault.loss ? fault.delay : undefined,
+  );
+  return delayMs ? twoDigits(DELAYED_MARGIN * (usualMs(scenario, to) + delayMs)) : 0;
 }
 
 /** When calls count as failed, after the name of the part that they call: "fails or exceeds a new time-out of 300 ms". */

@@ -43,9 +43,16 @@ export const isDatabase = (name: string, { services = {}, faults }: Scenario): b
   services[name]?.maxConnections !== undefined ||
   faults.some((fault) => fault.kind === "lockTable" && fault.service === name);
 
-/** Usual names of services and work that decide who may do what, find addresses, or keep money. An answer without them would let everybody in, or book nothing. */
-const INDISPENSABLE =
-  /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission|keycloak|okta|cognito|sso\b|ldap|fraud|sanction|kyc|ledger|payment|billing|wallet|dns\b|opa\b|policy|[bs]crypt|argon|password|csrf|virus)/i;
+/** Usual names of services and work that decide who may do what, or find addresses. */
+const GUARDS =
+  /(?:^|[-_])(?:o?auth(?!ors?\b)|login|identity|permission|keycloak|okta|cognito|sso\b|ldap|fraud|sanction|kyc|dns\b|opa\b|policy|[bs]crypt|argon|password|csrf|virus)/i;
+
+/** Usual names of services that keep money. */
+export const keepsMoney = (name: string): boolean =>
+  /(?:^|[-_])(?:ledger|payment|billing|wallet)/i.test(name);
+
+/** An answer without such a service or work would let everybody in, or book nothing. */
+const isIndispensable = (name: string): boolean => GUARDS.test(name) || keepsMoney(name);
 
 /** The named parts of the work of services that answers may do without, and whether the scenario says so. */
 export const dispensableParts = (scenario: Scenario) =>
@@ -54,7 +61,7 @@ export const dispensableParts = (scenario: Scenario) =>
     const spec = scenario.services?.[service];
     const steps = (spec === undefined ? [] : listsOf(spec)).flat().filter((step) => step.part === part);
     const isDispensable = steps.every(
-      ({ optional, ...step }) => optional ?? !(INDISPENSABLE.test(part) || isEssential([step], scenario)),
+      ({ optional, ...step }) => optional ?? !(isIndispensable(part) || isEssential([step], scenario)),
     );
     return isDispensable ? [{ key, service, part, isOptional: steps.every(({ optional }) => optional) }] : [];
   });
@@ -67,7 +74,7 @@ export function needOf(from: string, to: string, scenario: Scenario): Need {
   const work = calls.map((call) => ({ call: call.to }));
   // A fallback is called instead of other work, which it does for the request.
   if (work.length === 0 || isEssential(work, scenario) || isDatabase(to, scenario)) return "always";
-  if (INDISPENSABLE.test(to)) return "always";
+  if (isIndispensable(to)) return "always";
   const shares = Object.values(requests).map(({ does }) => shareOfOnlyCall(does, from, to, scenario));
   const most = Math.max(0, ...shares);
   return most > ALL ? "always" : most > 0 ? "someAnswer" : "perhaps";

@@ -16,7 +16,7 @@ import {
 } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
-import { isDatabase, isEssential } from "./essential-work.ts";
+import { isDatabase, isEssential, keepsMoney } from "./essential-work.ts";
 import { partsHit } from "./trouble.ts";
 
 /** After this many failed calls in a row, callers avoid a server for a while. */
@@ -186,11 +186,11 @@ const earlierRetries = (scenario: Scenario, calls: readonly BlockingCalls[]): Se
     calls.filter(({ terms }) => (terms?.retries ?? 0) > 0),
   );
 
-/** The work whose answer was lost or late may have been done. That matters if it changes data, or reaches a partner or a database. */
+/** The work whose answer was lost or late may have been done. That matters if it changes data, or reaches a partner, a database or a service that keeps money. */
 export function conditionOfRepeats(scenario: Scenario, to: string): Pick<SettingChange, "condition"> {
   const kinds = [...kindsOfWork(scenario.services ?? {})].filter(([, { service }]) => service === to);
   const calls = [to, ...kinds.map(([called]) => called)].map((call) => ({ call }));
-  return isEssential(calls, scenario) || isDatabase(to, scenario)
+  return isEssential(calls, scenario) || isDatabase(to, scenario) || keepsMoney(to)
     ? { condition: `${to} recognises a repeated call` }
     : {};
 }

@@ -112,11 +112,14 @@ export const partsBeyondHelp = (scenario: Scenario, result: Result): ReadonlySet
       .flatMap((fault) => faultTarget(fault).names),
   );
 
-/** Names of the services that faults slow down. */
+/** Names of the services and partners that faults slow down. */
 export const partsSlowed = (scenario: Scenario, result: Result): ReadonlySet<string> =>
   new Set(
     faultsOfLosses(scenario, result)
-      .filter(isSlowing)
+      .filter(
+        (fault) =>
+          isSlowing(fault) || (fault.kind === "grayPartner" && (fault.slower ?? fault.delay) !== undefined),
+      )
       .flatMap((fault) => faultTarget(fault).names),
   );
 

@@ -208,7 +208,7 @@ export const possibleCause = (result: Result, finding: FindingOf<"harmless">): S
     [
       msg`Possible cause: ${joined(finding.what, " and ")}.`,
       finding.missed.length > 0
-        ? msg`Without it in this run, ${sameText(result, finding)}.`
+        ? msg`In this run, ${sameText(result, finding)} without it, too.`
         : ["In this run, it made no clear difference."],
       ...otherSeedText(finding),
     ],

@@ -1,22 +1,13 @@
-import {
-  joined,
-  type Key,
-  minus,
-  msg,
-  type Sentence,
-  type SourcedNumber,
-  sumAt,
-  withText,
-} from "../message.ts";
+import { joined, type Key, minus, msg, type Sentence, sumAt, withText } from "../message.ts";
 import type { Result } from "../result.ts";
 import { TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import { isBeyond } from "./slow-answers.ts";
 import { goalsText } from "./verdict-text.ts";
 
-/** "6 of 20 runs", of a result with `missedByChance`, or of its cure at this path. */
-export function unluckyRunsText(result: Result, ...path: Key[]): Sentence {
-  const runs = (name: string) => withText(sumAt(result, ...path, "missedByChance", name), String);
+/** "6 of 20 runs", of a result with `missedByChance`. */
+export function unluckyRunsText(result: Result): Sentence {
+  const runs = (name: string) => withText(sumAt(result, "missedByChance", name), String);
   return msg`${runs("runs")} of ${runs("of")} runs`;
 }
 
@@ -61,39 +52,37 @@ export function chanceText(result: Result): Sentence {
 /** How often the cure at this index misses goals that it meets with the run's seed; undefined if it never does. */
 export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["chance"] {
   const { mostlyMissed, missedByChance, alsoUnchanged } = result.cures?.[at] ?? {};
-  const [mostly, sometimes] = [mostlyMissed?.goals ?? [], missedByChance?.goals ?? []];
-  const goals = [...mostly, ...sometimes];
+  const mostly = mostlyMissed?.goals ?? [];
+  const goals = [...mostly, ...(missedByChance?.goals ?? [])];
   if (goals.length === 0) return undefined;
-  const runs = (of: string, name: string) => sumAt(result, "cures", at, of, name);
-  const metText = (ids: readonly string[], met: SourcedNumber | undefined, of: SourcedNumber) =>
-    msg`With other random numbers, this change met ${{ name: goalsText(ids) }} in ${met === undefined ? "few" : withText(met, (some) => (some === 0 ? "none" : `only ${some}`))} of ${withText(of, String)} runs.`;
-  const { open } = missedByChance ?? {};
   const sentences = [
-    // Older results lack the number of runs that meet the goals.
-    mostlyMissed &&
-      metText(
-        mostly,
-        mostlyMissed.met === undefined ? undefined : runs("mostlyMissed", "met"),
-        runs("mostlyMissed", "of"),
-      ),
-    // A run whose figure is within the limit has not missed the goal, even if it has no verdict.
-    missedByChance &&
-      (open?.runs === missedByChance.runs
-        ? msg`With this change, ${unluckyRunsText(result, "cures", at)} gave no verdict on ${{ name: goalsText(sometimes, undefined, "or") }}. For example, ${{ name: open.why }}.`
-        : metText(
-            sometimes,
-            minus(runs("missedByChance", "of"), runs("missedByChance", "runs")),
-            runs("missedByChance", "of"),
-          )),
+    ...(["mostlyMissed", "missedByChance"] as const).flatMap((kind) => runsOfCureText(result, at, kind)),
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.
-    alsoUnchanged && msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`,
+    ...(alsoUnchanged
+      ? [msg`The unchanged system can miss ${{ name: goalsText(alsoUnchanged) }}, too.`]
+      : []),
   ];
-  return {
-    goals,
-    mostly,
-    text: joined(
-      sentences.filter((one) => one !== undefined),
-      " ",
-    ),
-  };
+  return { goals, mostly, text: joined(sentences, " ") };
+}
+
+/** In how many runs a cure met some goals; or in how many it had no verdict, if these are most of the others. */
+function runsOfCureText(result: Result, at: number, kind: "mostlyMissed" | "missedByChance"): Sentence[] {
+  const counted = result.cures?.[at]?.[kind];
+  if (counted === undefined) return [];
+  const runs = (...path: Key[]) => sumAt(result, "cures", at, kind, ...path);
+  const { goals, open, of } = counted;
+  const all = withText(runs("of"), String);
+  const met = "runs" in counted ? minus(runs("of"), runs("runs")) : runs("met");
+  if (open !== undefined && 2 * open.runs > of - met.value) {
+    const missed = minus(minus(runs("of"), met), runs("open", "runs"));
+    return [
+      msg`With this change, ${withText(runs("open", "runs"), String)} of ${all} runs gave no verdict on ${{ name: goalsText(goals, undefined, "or") }}. For example, ${{ name: open.why }}.${missed.value === 0 ? [] : msg` The change missed ${goals.length === 1 ? "that goal" : "one of these goals"} in ${withText(missed, String)} of the other runs.`}`,
+    ];
+  }
+  // Older results lack the number of runs that meet the goals.
+  const isCounted = "runs" in counted || counted.met !== undefined;
+  const some = isCounted ? withText(met, (count) => (count === 0 ? "none" : `only ${count}`)) : "few";
+  return [
+    msg`With other random numbers, this change met ${{ name: goalsText(goals) }} in ${some} of ${all} runs.`,
+  ];
 }

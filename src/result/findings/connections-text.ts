@@ -3,13 +3,16 @@ import { connectionRefusers } from "../parts/bottlenecks.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 
+/** Whether calls that time out keep their connections, so that their pool opens further ones. */
+export function keepsConnections(result: Result, from: string, to: string): boolean {
+  const term = (key: string) => scenarioValue(result, "services", from, "calls", to, key);
+  return term("pool") !== undefined && term("timeout") !== undefined && term("cancel") !== true;
+}
+
 /** Why a part in trouble can run out of connections although the pools of its callers are small, if these overrides raise its limit. */
 export function keptConnectionsText(result: Result, set: readonly string[]): Sentence[] {
   const [, to = ""] = /^services\.([^.]+)\.maxConnections=[^,]+$/.exec(set.join()) ?? [];
-  const from = Object.keys(result.services ?? {}).find((name) => {
-    const term = (key: string) => scenarioValue(result, "services", name, "calls", to, key);
-    return term("pool") !== undefined && term("timeout") !== undefined && term("cancel") !== true;
-  });
+  const from = Object.keys(result.services ?? {}).find((name) => keepsConnections(result, name, to));
   return from === undefined || !result.incidents?.some(({ part }) => part === to)
     ? []
     : [

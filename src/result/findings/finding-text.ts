@@ -25,7 +25,7 @@ import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { unansweredRequests } from "../unanswered.ts";
-import { lossWords } from "../undelivered.ts";
+import { lossWords, unprocessedMessages } from "../undelivered.ts";
 import { cause, moreText, outcomeAndGoals, possibleCause, sameText } from "./cause-text.ts";
 import { chanceText } from "./chance-text.ts";
 import { onlyWaitsText, overText } from "./change-text.ts";
@@ -200,7 +200,10 @@ function confirmedText(finding: FindingOf<"certainty">): string {
 export const wasWere = ({ value }: SourcedNumber): string => (value === 1 ? "was" : "were");
 
 /** Follows the count of late messages, which includes the missing ones. */
-function missingText(result: Result, { missing, queue }: FindingOf<"late">): Sentence {
+function missingText(result: Result, { missing, queue, isNeverHandled }: FindingOf<"late">): Sentence {
+  const { lost = 0, dead = 0 } = result.books?.[queue] ?? {};
+  if (isNeverHandled && lost === 0 && dead >= unprocessedMessages(result, queue).value)
+    return [` ${dead === 1 ? "It" : "They"} went to the dead-letter queue.`];
   if (missing === undefined) return [];
   const how = lossWords(result, queue) ?? "still not handled at the end";
   return msg` Of these messages, ${count(missing)} ${wasWere(missing)} ${how}, and the other messages arrived late.`;
@@ -269,7 +272,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill && spells[0] !== undefined)
     sentences.push(
-      msg`Hardly any of the other ${kinds(result, steps)} had an answer by ${withTimeText(result, spells[0].toMs)}.`,
+      msg`Nearly all ${kinds(result, steps)} that did not fail had to wait until at least ${withTimeText(result, spells[0].toMs)}.`,
     );
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
     sentences.splice(

@@ -11,11 +11,10 @@ import {
   msg,
   type Sentence,
   type SourcedNumber,
-  sumAt,
   withText,
 } from "../message.ts";
 import { durationText } from "../number-text.ts";
-import type { Goal, Result } from "../result.ts";
+import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { mayBeLuckyRun } from "./caveat.ts";
 import { missedInRunsText } from "./chance-text.ts";
@@ -54,11 +53,9 @@ function outlastedText(result: Result, missed: readonly string[]): Sentence {
       budgetOf(result, one)?.fault !== undefined &&
       shortestMs > (one.max ?? shortestMs),
   );
-  const allowed = (one: Goal) =>
-    withText(sumAt(result, "goals", result.goals?.indexOf(one) ?? 0, "max"), (ms) => durationText(ms));
   return goal === undefined || hasPackets(result)
     ? []
-    : msg` ${{ name: capitalised(goalsText([goal.id])) }} allows ${allowed(goal)} from the start of the fault, and the fault itself lasts longer.`;
+    : msg` For ${{ name: goalsText([goal.id]) }}, the time counts from the start of the fault, not from its end.`;
 }
 
 function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<"goals">): Sentence {

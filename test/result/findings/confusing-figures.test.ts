@@ -15,7 +15,7 @@ requests: {slots: {does: [call: db]}}
 services: {db: {threads: 10, does: [logic: 8ms]}}
 faults: [{kind: grayService, name: failover, service: db, failures: 100%, at: 10s, for: 15s}]
 budgets: [{id: back, figure: recovery, fault: failover, max: 10s}]`);
-  expect(all).toContainEqual(matching(/ The goal “back” allows 10 s from the start of the fault, /));
+  expect(all).toContainEqual(matching(/ For the goal “back”, the time counts from the start of the fault, /));
 }, 120_000);
 
 test("A full pool is not dated after the rejections that it caused.", async () => {

@@ -30,3 +30,24 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(all).toContainEqual(matching(/^Cause: the retries by clients\. /));
 });
+
+test("Calls that take longer than a goal allows without any waiting are its cause.", async () => {
+  const all = await sentencesOf(`traffic: {check: ${steady(15, 1)}}
+requests: {check: {does: [call: kyc]}}
+services: {kyc: {threads: 50, does: [logic: 1ms, wait: 300ms, call: register]}}
+partners: {register: {serviceTime: 350ms}}
+budgets: [{id: fast, figure: latency, step: check, clock: service, quantile: 90%, max: 500ms}]`);
+  for (const what of ["350 ms that a call to register takes", "300 ms that kyc waits in a call"])
+    expect(all).toContainEqual(
+      matching(new RegExp(`^Cause: the ${what}\\. Without that, no check requests `)),
+    );
+});
+
+test("Messages that were given up are said to be dead letters.", async () => {
+  const all = await sentencesOf(`traffic: {post: ${steady(15, 1)}}
+requests: {post: {does: [publish: mails]}}
+partners: {smtp: {serviceTime: 10ms}}
+queues: {mails: {consumers: 20, calls: smtp, retries: 0}}
+faults: [{kind: grayPartner, partner: smtp, failures: 100%, at: 20s, for: 20s}]`);
+  expect(all).toContainEqual(matching(/ were never handled\. They went to the dead-letter queue\.$/));
+});

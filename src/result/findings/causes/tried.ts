@@ -91,10 +91,13 @@ export function stillMissed({ goals = [] }: Result, { missed, closeGoals = [] }:
   return clearly.flatMap(({ id, isKept }) => (isAnyLeft && isKept !== null ? [id] : []));
 }
 
-export function isHelping({ comparison: { effect, measure, worse }, goals }: Tried): boolean {
+export function isHelping({ comparison, goals }: Tried): boolean {
+  const { effect, measure, worse, before, limit, sameLost } = comparison;
   // Answers that fail instead of being slow are no gain.
   const isTraded = measure === "slow" && worse.some(({ how }) => how === "unanswered");
-  return goals.length > 0 ? effect !== "worse" : effect === "better" && !isTraded;
+  // A few long waits that no goal counts explain nothing of a larger outage.
+  const isBesideOutage = measure === "slow" && limit === undefined && (sameLost?.value ?? 0) > before.value;
+  return goals.length > 0 ? effect !== "worse" : effect === "better" && !isTraded && !isBesideOutage;
 }
 
 /** Another seed may have the opposite effect. If it has about the same harm either way, a change that ends this run's harm still shows a cause. */

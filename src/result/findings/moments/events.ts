@@ -1,11 +1,13 @@
 import { groups } from "d3-array";
 import { hasLateCredits, lateText } from "../../late-messages.ts";
 import type { Window } from "../../loss-windows.ts";
-import { countAt, minus, msg, sumAt, withText } from "../../message.ts";
+import { countAt, joined, minus, msg, sumAt, withText } from "../../message.ts";
 import { countText, durationText } from "../../number-text.ts";
+import { connectionRefusers } from "../../parts/bottlenecks.ts";
 import { pairText } from "../../parts/kinds.ts";
 import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
+import { keepsConnections } from "../connections-text.ts";
 import type { Moment } from "../finding.ts";
 import { failedChecksText } from "./left-out.ts";
 import { endsOf, eventAt, moment } from "./moment.ts";
@@ -91,7 +93,15 @@ export function refusedConnections(result: Result): Moment[] {
         (event) => event.kind === "scale" && event.part === part && event.atMs === at.value,
       );
     const which = areStarting ? ", counting those that are still starting" : "";
-    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}${which}`, later, part);
+    const [to = ""] = connectionRefusers({ ...result, timeline: since });
+    // Without new servers, a reader who adds up the pools would not see who has the other connections.
+    const isScaled = result.timeline.some((event) => event.kind === "scale" && event.part === part);
+    const why =
+      keepsConnections(result, part, to) && !isScaled && result.services?.[to]?.timedOut
+        ? ["calls that time out keep their connections"]
+        : [];
+    const detail = joined([later, why].filter(({ length }) => length > 0));
+    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}${which}`, detail, part);
   });
 }
 

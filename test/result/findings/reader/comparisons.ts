@@ -194,7 +194,7 @@ const OUTCOMES: readonly Form<Compared>[] = [
     },
   ],
   [
-    `${GOALS} would have been missed`,
+    `(?:In this run, )?${GOALS} would have been missed(?: without it, too)?`,
     (compared, list) => areGoals(compared, list, (goal) => !isWithin(goal)),
   ],
 ];
@@ -335,17 +335,23 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   [
     "With this change, (\\d+) of (\\d+) runs gave no verdict on (.+)",
     async ({ own, set, simulate }, runs, of, list) => {
-      let open = 0;
-      for (let n = 1; n <= Number(of); n++) {
-        const { goals = [] } = await simulate(
-          set,
-          n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k },
-        );
-        const isOpen = (goal: Goal) =>
-          goal.isKept !== false && (goal.value === null || isWithin(goal)) && goal.unsettled !== undefined;
-        open += Number(goals.some((goal) => isOpen(goal) && list.includes(`“${goal.id}”`)));
-      }
+      const isOpen = (goal: Goal) =>
+        goal.isKept !== false && (goal.value === null || isWithin(goal)) && goal.unsettled !== undefined;
+      const open = (await goalsOfSeeds({ own, set, simulate }, Number(of))).filter((goals) =>
+        goals.some((goal) => isOpen(goal) && list.includes(`“${goal.id}”`)),
+      ).length;
       return open === Number(runs) || `${open} runs have no verdict`;
+    },
+  ],
+  [
+    "The change missed (?:that goal|one of these goals) in (\\d+) of the other runs",
+    async ({ own, set, text, simulate }, runs) => {
+      const [, of = "", list = ""] = /of (\d+) runs gave no verdict on (.+?)\. For example/.exec(text) ?? [];
+      const all = await goalsOfSeeds({ own, set, simulate }, Number(of));
+      const isMissed = (goal: Goal) =>
+        list.includes(`“${goal.id}”`) && goal.value !== null && !isWithin(goal);
+      const missed = all.filter((goals) => goals.some(isMissed)).length;
+      return missed === Number(runs) || `${missed} runs miss a goal`;
     },
   ],
   // The sentence before it has counted these runs.
@@ -357,19 +363,11 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   [
     "With other random numbers, this change met the goals? (.+) in (?:none|only (\\d+)) of (\\d+) runs",
     async ({ own, set, simulate }, list, runs, of) => {
-      let met = 0;
-      for (let n = 1; n <= Number(of); n++) {
-        const { goals = [] } = await simulate(
-          set,
-          n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k },
-        );
-        const named = goals.filter(({ id }) => idsIn(list).ids.includes(id));
-        met += Number(
-          named.every(
-            (goal) => goal.isKept !== false && (goal.value === null || isWithin(goal)) && !goal.unsettled,
-          ),
-        );
-      }
+      const isMet = (goal: Goal) =>
+        goal.isKept !== false && (goal.value === null || isWithin(goal)) && !goal.unsettled;
+      const met = (await goalsOfSeeds({ own, set, simulate }, Number(of))).filter((goals) =>
+        goals.filter(({ id }) => idsIn(list).ids.includes(id)).every(isMet),
+      ).length;
       return met === Number(runs || 0) || `${met} runs meet them`;
     },
   ],
@@ -725,4 +723,17 @@ export async function needsStandby(own: Json, list: string, simulate: Simulate):
     if (lostOf(alone) === 0 && alone.goals?.every(isWithin)) return `the faults of ${part} do no harm`;
   }
   return true;
+}
+
+/** The goals of the runs with a change, for the first seeds. */
+async function goalsOfSeeds(
+  { own, set, simulate }: Pick<Compared, "own" | "set" | "simulate">,
+  seeds: number,
+): Promise<Goal[][]> {
+  const all: Goal[][] = [];
+  for (let n = 1; n <= seeds; n++) {
+    const other = n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k };
+    all.push((await simulate(set, other)).goals ?? []);
+  }
+  return all;
 }

@@ -191,9 +191,10 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `Hardly any of the other .+ had an answer by ${TIME}`,
+    `Nearly all .+ that did not fail had to wait until at least ${TIME}`,
     (own, end) => {
-      const { text = "" } = own.findings?.find((one) => one.text.includes(" had an answer by ")) ?? {};
+      const { text = "" } =
+        own.findings?.find((one) => one.text.includes(" that did not fail had to wait ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
       const [from = 0, to = 0] = when.split(" to ").map((time) => msAt(own, time));
       const { answered, offered, lost } = between(own, from, to, kindsIn(own, who));
@@ -375,6 +376,12 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
+    "(?:It|They) went to the dead-letter queue",
+    ({ books = {} }) =>
+      Object.values(books).some(({ dead = 0, missing = 0 }) => missing > 0 && dead >= missing) ||
+      "no queue has given up all of its missing messages",
+  ],
+  [
     `${COUNT} of ${COUNT} (.+?) were answered .+`,
     (own, some, all, who) =>
       isPart(own, [some, all], degradedOf(own, kindsIn(own, who)), offeredOf(own, kindsIn(own, who))),
@@ -446,11 +453,14 @@ export const COUNTS: readonly Form<Json>[] = [
     (own, value, id, limit) => isFigure(own, id, value, limit),
   ],
   [
-    "The goal “(.+)” allows (.+) from the start of the fault, and the fault itself lasts longer",
-    ({ goals = [], incidents = [] }, id, time) =>
-      (goals.some((goal) => goal.id === id && goal.max === msIn(time)) &&
-        incidents.every(({ atMs, untilMs }) => Number(untilMs) - atMs > msIn(time))) ||
-      "it has another limit, or a fault is shorter",
+    "For the goal “(.+)”, the time counts from the start of the fault, not from its end",
+    ({ scenario }, id) => {
+      const { budgets = [] } = scenario.resolved as {
+        budgets?: { id: string; figure: string; fault?: string }[];
+      };
+      const { figure, fault } = budgets.find((budget) => budget.id === id) ?? {};
+      return (figure === "recovery" && fault !== undefined) || "that is no goal on the recovery from a fault";
+    },
   ],
   [
     "Some seconds before the fault were below that share, too",
