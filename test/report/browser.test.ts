@@ -7,6 +7,8 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { renderCheck } from "../../src/report/check/check-page.ts";
 import { renderReport } from "../../src/report/report.ts";
+import { run } from "../../src/run/run.ts";
+import { scenarioOf } from "../laws/small-night.ts";
 import { launch, openPage, present } from "./chromium.ts";
 import { drawnGala } from "./drawn.ts";
 import { fixtureResult } from "./fixture.ts";
@@ -301,6 +303,26 @@ describe.runIf(present)("the report in a real Chromium", () => {
     const { page, wrongs } = await openPage(browser, check, { viewport: { width: 390, height: 900 } });
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
     expect(wrongs).toEqual([]);
+    await page.close();
+  });
+
+  test.each([1200, 390])("the note on a database without free connections wraps at %i px", async (width) => {
+    const file = join(folder, "connections.html");
+    const result = await run(
+      scenarioOf(`version: 1
+name: few connections
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 30s}
+traffic: {get: {background: [{from: 0s, to: 30s, rate: 40/s}]}}
+requests: {get: {does: [call: web]}}
+services:
+  web: {servers: 4, threads: 20, does: [call: db], calls: {db: {pool: 5, whenFull: wait, timeout: 1s}}}
+  db: {threads: none, cores: 1, maxConnections: 8, does: [logic: 200ms]}`),
+    );
+    writeFileSync(file, renderReport(result));
+    const { page } = await openPage(browser, file, { viewport: { width, height: 900 } });
+    expect(await page.locator("#fullest").textContent()).toContain("holds its connection");
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
     await page.close();
   });
 
