@@ -113,21 +113,16 @@ const replacesServers = (setting: Found, { cure, outcome, way }: Found): boolean
   outcome.goalsThatAre("kept").length < outcome.readings.size &&
   reducedHarms(setting.outcome, outcome).length === 0;
 
-/** Whether a cure only adds a change to another one, which then misses a goal that the other meets, and loses more requests. */
-const isBetterAlone = ({ cure: part }: Found, { cure }: Found): boolean =>
-  isWithin(part, cure) &&
-  part.unanswered < cure.unanswered &&
-  part.goals.some((goal) => cure.missed?.includes(goal));
-
-/** Whether a cure only adds a change to another one, and gains nothing by it. */
-const isEnoughAlone = ({ cure: part, outcome: alone }: Found, { cure, outcome }: Found): boolean =>
-  isWithin(part, cure) &&
-  part.caveat === cure.caveat &&
-  part.goals.join() === cure.goals.join() &&
-  part.missed?.join() === cure.missed?.join() &&
-  part.closeGoals?.join() === cure.closeGoals?.join() &&
-  cure.unanswered > 0 &&
-  reducedHarms(alone, outcome).length === 0;
+/** Whether a cure only adds a change to another one, and then fares worse, or gains nothing by it. */
+function isEnoughAlone({ cure: part, outcome: alone }: Found, { cure, outcome }: Found): boolean {
+  if (!isWithin(part, cure)) return false;
+  const isBetter =
+    part.unanswered < cure.unanswered && part.goals.some((goal) => cure.missed?.includes(goal));
+  const verdictOf = ({ caveat, goals, missed, closeGoals }: Found["cure"]) =>
+    JSON.stringify([caveat, goals, missed, closeGoals]);
+  const isAlike = verdictOf(part) === verdictOf(cure) && reducedHarms(alone, outcome).length === 0;
+  return isBetter || (isAlike && cure.unanswered > 0);
+}
 
 /** Whether larger sizes still lose requests, and leave a part saturated at the end of the run. */
 export const leavesOverload = ({ way, outcome }: Found): boolean =>
@@ -144,7 +139,7 @@ const endsOverload = ({ cure, outcome }: Found, other: Found): boolean =>
   reducedHarms(other.outcome, outcome).includes("unanswered");
 
 /** The ways in which a cure makes another one needless. */
-const REPLACES = [replacesServers, isBetterValue, isBetterAlone, isEnoughAlone, endsOverload];
+const REPLACES = [replacesServers, isBetterValue, isEnoughAlone, endsOverload];
 
 /** Returns the place of a cure in the order in which changes are tried. Larger sizes that cost nothing come before changes that users feel. */
 function placesOf(found: readonly Found[]): (cure: Found) => number {

@@ -729,8 +729,8 @@ export async function needsStandby(own: Json, list: string, simulate: Simulate):
 async function goalsOfSeeds(
   { own, set, simulate }: Pick<Compared, "own" | "set" | "simulate">,
   seeds: number,
-): Promise<Goal[][]> {
-  const all: Goal[][] = [];
+): Promise<(readonly Goal[])[]> {
+  const all: (readonly Goal[])[] = [];
   for (let n = 1; n <= seeds; n++) {
     const other = n === 1 ? undefined : { seed: `${own.seed}/${n}`, k: own.scale.k };
     all.push((await simulate(set, other)).goals ?? []);
