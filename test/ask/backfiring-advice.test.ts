@@ -151,9 +151,13 @@ services:
     calls: {db: {pool: 20, whenFull: wait, timeout: 2s}}
   db: {threads: none, maxConnections: 97, cores: 4, does: [logic: 6ms]}`;
   expect((await answerTo("cure", system, 2))[0]).toMatch(/^What would help: a pool of 7 connections /);
-  expect(await answerTo("why", system, 2)).toContainEqual(
+  const causes = await answerTo("why", system, 2);
+  expect(causes).toContainEqual(
+    matching(/^Cause: the autoscaler’s scale-up of web\. Without that, [^.]+\.$/),
+  );
+  expect(causes).toContainEqual(
     matching(
-      /^Cause: the autoscaler’s scale-up of web\..+ The autoscaler added servers of web, and some of them got no connection to /,
+      /^Cause: the limit of 97 connections to db\..+ The autoscaler added servers of web, and some of them got no connection to /,
     ),
   );
 }, 120_000);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { matching } from "../result/findings/claims-of.ts";
+import { matching, sentencesOf } from "../result/findings/claims-of.ts";
 import { answerTo, steady } from "./some-minutes.ts";
 
 test("A breaker that stops the calls to all shards for one of them is split.", async () => {
@@ -105,5 +105,20 @@ budgets: [{id: rides, figure: availability, steps: [ride], min: 99%}, {id: track
   );
   expect(all).toContainEqual(
     matching(/ 19 of 20 runs gave no verdict on the goal “rides”\. .+ if users retry/),
+  );
+});
+
+test("A minimum of servers whose pools exceed a connection limit comes with smaller pools.", async () => {
+  const all = await sentencesOf(
+    `traffic: {result: {background: [{from: 0s, to: 2min, rate: 10/s}, {from: 30s, to: 90s, rate: 45/s}]}}
+requests: {result: {does: [call: portal]}}
+services:
+  portal: {servers: 2, cores: 1, threads: 30, start: {takes: 60s}, scaling: {target: 70%, min: 2, max: 6}, does: [logic: 60ms, call: db], calls: {db: {pool: 10, whenFull: wait, timeout: 2s}}}
+  db: {threads: none, cores: 2, maxConnections: 45, does: [logic: 10ms]}
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    "to: 2min, drain: 20s",
+  );
+  expect(all).toContainEqual(
+    matching(/^What would help: a minimum of 5 servers .+ includes a pool of only \d /),
   );
 });

@@ -110,7 +110,7 @@ requests: {login: {does: [call: idp]}}
 services: {idp: {servers: 2, threads: 50, cores: 2, does: [logic: 180ms]}}`,
   );
   expect(cause).toMatch(/^Cause: the burst /);
-  expect(moment).toMatch(/^The timeline shows the overload at 10:01:\d\d: idp is saturated/);
+  expect(moment).toMatch(/^The overload shows from 10:01:\d\d on \(idp is saturated/);
 }, 120_000);
 
 test("The cause of a collapse says that retries bring the system down without it, too.", async () => {

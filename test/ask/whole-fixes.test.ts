@@ -127,5 +127,8 @@ faults: [{kind: grayPartner, partner: insurer, silent: 60%, at: 1min, for: 70s}]
 budgets: [{id: looks, figure: availability, steps: [look], min: 99.5%}, {id: refills, figure: availability, steps: [refill], min: 95%}]`,
     4,
   );
-  expect(all.filter((text) => text.startsWith("What would help: a time-out of "))).toHaveLength(1);
+  expect(all.filter((text) => text.startsWith("What would help: a time-out of "))).toEqual([
+    matching(/: a time-out of 4.1 s for calls from web to insurer\. Then 110 requests /),
+    matching(/: a time-out of 4.1 s and one retry for calls to insurer\. .+ Then 34 requests /),
+  ]);
 }, 120_000);

@@ -47,6 +47,8 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
       .filter((goal) => cure.outcome.missedInRun.includes(goal) && !own.missedInRun.includes(goal)).length;
   // Changes that meet no goal are sorted by their losses.
   const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.people("unanswered"));
+  const isAboutAge = missed.some((goal) => own.isOf("queueAge", goal));
+  const lateBy = (cure: Found) => (isAboutAge && worthOf(cure) <= 0 ? cure.outcome.people("late") : 0);
   // A change may meet the goal of one kind of requests at as high a cost to another kind.
   const losesMore = ({ outcome, cure: { unansweredBy = {} } }: Found) =>
     Number(
@@ -56,7 +58,7 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
         ),
     );
   const inOrder = (a: Found, b: Found) =>
-    worthOf(b) - worthOf(a) || losesMore(a) - losesMore(b) || lostBy(a) - lostBy(b);
+    worthOf(b) - worthOf(a) || losesMore(a) - losesMore(b) || lostBy(a) - lostBy(b) || lateBy(a) - lateBy(b);
   const placeOf = placesOf(found);
   const cures = found
     .filter((one) => !found.some((other) => REPLACES.some((replaces) => replaces(other, one))))

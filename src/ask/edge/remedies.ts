@@ -1,8 +1,11 @@
+import { sort } from "d3-array";
+import { isWithin } from "../../result/findings/causes/tried.ts";
 import type { Result } from "../../result/result.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { resizeOverrides, undersizedParameters } from "../lacking.ts";
 import type { Overrides } from "../overrides.ts";
+import type { SettingChange } from "../setting-changes/change.ts";
 import { settingChanges } from "../setting-changes/changes.ts";
 import { conditionOf } from "../sizing.ts";
 
@@ -27,7 +30,10 @@ export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
   const changes = settingChanges(scenario, down).filter(
     ({ sets }) => !sets.some((set) => set.startsWith("traffic.")),
   );
-  const free = changes.map(({ what, condition, sets }) => ({
+  // If a part of a change is enough, the whole change is not advised.
+  const hasPart = ({ sets: set }: SettingChange) =>
+    changes.some((other) => isWithin({ set: other.sets }, { set }));
+  const free = sort(changes, hasPart).map(({ what, condition, sets }) => ({
     what,
     condition,
     sets,

@@ -3,11 +3,13 @@ import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { harmfulScaleDowns } from "../../run/settling/scale-down.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
+import { sizeParametersOf } from "../../scenario/levers.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ServiceSpec, serverCount, serviceOf } from "../../scenario/services/work.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
-import { lostServers, partsWithoutHeadroom } from "../lacking.ts";
+import { lostServers, partsWithoutHeadroom, poolsToMatch } from "../lacking.ts";
+import type { Overrides } from "../overrides.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit } from "./trouble.ts";
 
@@ -143,6 +145,16 @@ export function idleScalingRules(scenario: Scenario, result: Result): string[] {
   });
 }
 
+/** Smaller pools, if even the minimum of a scaling rule would need more connections than a database takes. */
+function poolsForMinimum(scenario: Scenario, name: string, count: number): Overrides {
+  const { services = {} } = scenario;
+  const isTooMany = Object.entries(services[name]?.calls ?? {}).some(
+    ([to, { pool = 0 } = {}]) => count * pool > (services[to]?.maxConnections ?? Number.POSITIVE_INFINITY),
+  );
+  const servers = sizeParametersOf(scenario).find(({ key }) => key === `services.${name}.servers`);
+  return isTooMany && servers ? poolsToMatch(scenario, { ...servers, keepsMax: true }, count) : [];
+}
+
 /** Minimum numbers of servers where a rule stopped too many or started them too late, or a fault took some, and rules that measure something else. */
 function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const stopping = harmfulScaleDowns(scenario, result).map(({ name }) => name);
@@ -167,6 +179,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
         ...(typeof service.servers === "number" && (service.servers < count || stopping.includes(name))
           ? [`services.${name}.servers=${count}`]
           : []),
+        ...poolsForMinimum(scenario, name, count),
       ],
     });
     const most = Math.max(

@@ -112,7 +112,7 @@ const LISTED = {
   /** Goals that have no proven cause, but are met with some seeds without a suspect. */
   metInSome: (all, change = "") => `${capitalised(change)}, some runs would have met ${goals(all)}.`,
   /** The moment at which a burst overloaded the first part. */
-  brokeFirst: ([moment], at) => `The timeline shows the overload at ${at}: ${moment}.`,
+  brokeFirst: ([moment], at) => `The overload shows from ${at} on (${moment}).`,
   /** Changes that a search has tried. */
   tried: (all) => triedText(all, TRIED_MAX),
   /** Values or changes that decide no goal. */

@@ -76,12 +76,14 @@ function runsOfCureText(result: Result, at: number, kind: "mostlyMissed" | "miss
   if (open !== undefined && 2 * open.runs > of - met.value) {
     const missed = minus(minus(runs("of"), met), runs("open", "runs"));
     return [
-      msg`With this change, ${withText(runs("open", "runs"), String)} of ${all} runs gave no verdict on ${{ name: goalsText(goals, undefined, "or") }}. For example, ${{ name: open.why }}.${missed.value === 0 ? [] : msg` The change missed ${goals.length === 1 ? "that goal" : "one of these goals"} in ${withText(missed, String)} of the other runs.`}`,
+      msg`With this change, ${withText(runs("open", "runs"), String)} of ${all} runs gave no verdict on ${{ name: goalsText(goals, undefined, "or") }}. In one of them, ${{ name: open.why }}.${missed.value === 0 ? [] : msg` The change missed ${goals.length === 1 ? "that goal" : "one of these goals"} in ${withText(missed, String)} of the other runs.`}`,
     ];
   }
   // Older results lack the number of runs that meet the goals.
   const isCounted = "runs" in counted || counted.met !== undefined;
-  const some = isCounted ? withText(met, (count) => (count === 0 ? "none" : `only ${count}`)) : "few";
+  if (isCounted && met.value === 0)
+    return [msg`This change missed ${{ name: goalsText(goals, undefined, "or") }} in each of ${all} runs.`];
+  const some = isCounted ? msg`only ${withText(met, String)}` : "few";
   return [
     msg`With other random numbers, this change met ${{ name: goalsText(goals) }} in ${some} of ${all} runs.`,
   ];

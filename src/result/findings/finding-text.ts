@@ -12,6 +12,7 @@ import {
   joined,
   msg,
   plainText,
+  plus,
   type Sentence,
   type SourcedNumber,
   sumAt,
@@ -24,7 +25,7 @@ import { keysSentence, needsTold, whenSlowedText } from "../parts/needs.ts";
 import type { FaultHarm, Result, Step } from "../result.ts";
 import { isRough } from "../significance.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
-import { unansweredRequests } from "../unanswered.ts";
+import { lostIn, unansweredRequests } from "../unanswered.ts";
 import { lossWords, unprocessedMessages } from "../undelivered.ts";
 import { cause, moreText, outcomeAndGoals, possibleCause, sameText } from "./cause-text.ts";
 import { chanceText } from "./chance-text.ts";
@@ -46,7 +47,7 @@ import {
 import type { Finding, FindingOf } from "./finding.ts";
 import { goalsFindingText } from "./goals-text.ts";
 import type { HarmAtTime } from "./harm-at-time.ts";
-import { lostBetween } from "./moments/losses.ts";
+import { windowAt } from "./moments/moment.ts";
 import { effectText, remedy } from "./remedy-text.ts";
 import { goalsText } from "./verdict-text.ts";
 
@@ -298,7 +299,11 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
     );
   if (during.length < spells.length) {
     const end = sumAt(result, "clock", "toMs");
-    const more = lostBetween(result, end.value, result.clock.endedMs + result.series.stepWindowMs);
+    const more = stepsOf(result)
+      .map((step) =>
+        lostIn(result, step, [windowAt(result, end.value), result.series.steps[step].inFlight.length]),
+      )
+      .reduce(plus);
     sentences.push(
       msg`After the traffic had ended at ${withTimeText(result, end)}, ${count(more)} more ${inNumber(more, ["requests"])} went unanswered.`,
     );

@@ -133,8 +133,12 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   // With random arrivals, a backlog also grows if consumers can do exactly as much as comes.
   if (CERTAINLY_MORE * (leastRps - heldBackRps(queue, scenario, flow)) <= capacityRps) return undefined;
   const partner = partners.get(calls);
+  // Requests that fail at an overloaded service publish nothing, so the run may show a lower rate.
+  const isHeldBack = servicesAsked(scenario, flow).some(
+    (one) => !behind.has(one.id) && one.leastRps > one.capacityRps && !isHelped(one.id, scenario),
+  );
   if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
-    return overloadText({ id: queue, leastRps, capacityRps, isTemporary: false });
+    return `${isHeldBack ? "once all requests are answered, " : ""}${overloadText({ id: queue, leastRps, capacityRps, isTemporary: false })}`;
   // The partner is full before the consumers are, so more of them would not help.
   const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
   const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));

@@ -51,3 +51,21 @@ queues: {mails: {consumers: 20, calls: smtp, retries: 0}}
 faults: [{kind: grayPartner, partner: smtp, failures: 100%, at: 20s, for: 20s}]`);
   expect(all).toContainEqual(matching(/ were never handled\. They went to the dead-letter queue\.$/));
 });
+
+test("The health check that ends the harm of a bad server has its moment.", async () => {
+  const all = await sentencesOf(`client: {retries: 0}
+traffic: {scan: ${steady(30, 1)}}
+requests: {scan: {does: [call: tickets]}}
+services: {tickets: {servers: 3, threads: 20, health: {every: 5s}, does: [wait: 20ms]}}
+faults: [{kind: grayService, service: tickets, servers: 1, failures: 100%, at: 10s, for: 45s}]`);
+  expect(all).toContainEqual(matching(/^12:00:2\d A server of tickets fails its health checks/));
+});
+
+test("A rate of messages that the run does not reach is told with its condition.", async () => {
+  const all = await sentencesOf(`traffic: {upload: ${steady(30, 1)}}
+requests: {upload: {does: [call: scanner, publish: index]}}
+services: {scanner: {threads: 2, queue: 5, does: [wait: 80ms]}}
+queues: {index: {consumers: 2, serviceTime: 75ms}}
+budgets: [{id: indexed, figure: queueAge, queue: index, max: 5s}]`);
+  expect(all).toContainEqual(matching(/once all requests are answered, index receives 30\/s /));
+});

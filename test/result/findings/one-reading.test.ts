@@ -104,7 +104,7 @@ budgets:
   - {id: reserve-fast, figure: latency, step: reserve, max: 1s}`),
     "why",
   );
-  expect(all.map((text) => text.split(" ")[0])).toEqual(["Cause:", "Leaving", "Leaving", "Cause:"]);
+  expect(all.map((text) => text.split(" ")[0])).toEqual(["Cause:", "Leaving", "Leaving", "Cause:", "Cause:"]);
 });
 
 test("Requests that begin between two windows have the second in which they begin.", async () => {

@@ -9,7 +9,7 @@ import { scenarioValue } from "../../resolved.ts";
 import type { Result } from "../../result.ts";
 import { keepsConnections } from "../connections-text.ts";
 import type { Moment } from "../finding.ts";
-import { failedChecksText } from "./left-out.ts";
+import { failedChecksText, isOneOut } from "./left-out.ts";
 import { endsOf, eventAt, moment } from "./moment.ts";
 
 type Event = Result["timeline"][number];
@@ -53,13 +53,18 @@ export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
   );
 }
 
-/** When health checks first took out servers of a service that no fault had hit: checks that need another part, or a free thread. */
+/**
+ * When health checks first took out servers of a service that no fault had hit: checks that need another part, or a free thread. Also when they took
+ * out a single bad server, which ends its harm before its fault.
+ */
 export function failedChecks(result: Result): Moment[] {
   const { incidents = [] } = result;
-  const isUnhit = ({ part }: Event) =>
+  const isNews = ({ part }: Event) =>
     scenarioValue(result, "services", part) !== undefined &&
-    !incidents.some((fault) => fault.kind === "loseIdc" || endsOf(fault.part).at(-1) === part);
-  return firstEvents(result, ["mask"], ({ part }) => part, isUnhit).map(({ at, part }) =>
+    incidents
+      .filter((fault) => fault.kind === "loseIdc" || endsOf(fault.part).at(-1) === part)
+      .every(({ kind }) => kind === "grayService" && isOneOut(result, part));
+  return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
     moment(result, at, "broke", failedChecksText(result, part), [], part),
   );
 }

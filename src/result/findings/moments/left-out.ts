@@ -48,7 +48,7 @@ const areRestarted = (result: Result, name: string): boolean =>
   scenarioValue(result, "services", name, "health", "restart") === true;
 
 /** A plural would read as a cascade. The series has means of windows, so the timeline has to agree. It lacks servers that are restarting. */
-function isOneOut(result: Result, name: string): boolean {
+export function isOneOut(result: Result, name: string): boolean {
   const { serversLeftOut } = result.series.parts.services?.[name] ?? {};
   return (
     !areRestarted(result, name) &&

@@ -346,7 +346,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   [
     "The change missed (?:that goal|one of these goals) in (\\d+) of the other runs",
     async ({ own, set, text, simulate }, runs) => {
-      const [, of = "", list = ""] = /of (\d+) runs gave no verdict on (.+?)\. For example/.exec(text) ?? [];
+      const [, of = "", list = ""] =
+        /of (\d+) runs gave no verdict on (.+?)\. In one of them/.exec(text) ?? [];
       const all = await goalsOfSeeds({ own, set, simulate }, Number(of));
       const isMissed = (goal: Goal) =>
         list.includes(`“${goal.id}”`) && goal.value !== null && !isWithin(goal);
@@ -355,13 +356,13 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   // The sentence before it has counted these runs.
-  ["For example, .+", ({ text }) => text.includes("gave no verdict on") || "no runs were named"],
+  ["In one of them, .+", ({ text }) => text.includes("gave no verdict on") || "no runs were named"],
   [
     "The file does not set `client\\.retries`, so retries were assumed",
     ({ text }) => text.includes("if users retry") || "no goal depends on retries",
   ],
   [
-    "With other random numbers, this change met the goals? (.+) in (?:none|only (\\d+)) of (\\d+) runs",
+    "(?:With other random numbers, this change met|This change missed) the goals? (.+) in (?:each|only (\\d+)) of (\\d+) runs",
     async ({ own, set, simulate }, list, runs, of) => {
       const isMet = (goal: Goal) =>
         goal.isKept !== false && (goal.value === null || isWithin(goal)) && !goal.unsettled;
@@ -514,7 +515,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   [
     "But that run was lucky",
     ({ text }) => {
-      const [, met = 0, of = 0] = / in (?:none|only (\d+)) of (\d+) runs/.exec(text) ?? [];
+      const [, met = 0, of = 0] = / in (?:each|only (\d+)) of (\d+) runs/.exec(text) ?? [];
       return 2 * Number(met) < Number(of) || "most runs meet the goal";
     },
   ],

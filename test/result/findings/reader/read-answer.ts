@@ -74,7 +74,7 @@ function verdictOnFinding(
   if (kind === "limit") return isLimit(asked, text);
   if (kind === "recovery") return isRecovery(asked, text, set);
   if (kind === "brokeFirst")
-    return isMoment(asked, text.replace(/^The timeline shows the overload at (\S+): (.+)\.$/, "$1 $2"));
+    return isMoment(asked, text.replace(/^The overload shows from (\S+) on \((.+)\)\.$/, "$1 $2"));
   if (kind === "messages") return losesMessages(asked, text, set ?? []);
   if (kind === "inTime") return isInTime(asked, text, before);
   if (set === undefined && !["standby", "otherSeeds", "unanswered", "late", "twice"].includes(kind))
