@@ -273,7 +273,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill && spells[0] !== undefined)
     sentences.push(
-      msg`Nearly all ${kinds(result, steps)} that did not fail had to wait until at least ${withTimeText(result, spells[0].toMs)}.`,
+      msg`Until ${withTimeText(result, spells[0].toMs)}, nearly all ${kinds(result, steps)} either failed or waited.`,
     );
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
     sentences.splice(

@@ -69,3 +69,11 @@ queues: {index: {consumers: 2, serviceTime: 75ms}}
 budgets: [{id: indexed, figure: queueAge, queue: index, max: 5s}]`);
   expect(all).toContainEqual(matching(/once all requests are answered, index receives 30\/s /));
 });
+
+test("Throttling that gets worse is told with its peak as a peak.", async () => {
+  const all =
+    await sentencesOf(`traffic: {page: {background: [{from: 0s, to: 1min, rate: 11/s}, {from: 30s, to: 1min, rate: 20/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {threads: 20, cores: 500m, does: [logic: 40ms]}}`);
+  expect(all).toContainEqual(matching(/ throttles its servers in up to (9\d|100) % of the CFS periods$/));
+});

@@ -1,14 +1,14 @@
 import { listText } from "../../listed.ts";
-import { lossShareText } from "../../losses.ts";
 import { maxAt, msg, withText } from "../../message.ts";
+import { percentText } from "../../number-text.ts";
 import type { Result } from "../../result.ts";
 import type { Moment } from "../finding.ts";
 import { moment, startOf } from "./moment.ts";
 
 /** Throttling is reported from this share of throttled periods on. With less, hardly 1 request in 100 waits for the next period. */
 const THROTTLED_MIN = 0.05;
-/** Parts of the largest share that fit the words "up to", and "nearly all". */
-const [SIMILAR, NEARLY] = [0.5, 0.8];
+/** The part of the largest share that fits the words "up to". */
+const SIMILAR = 0.5;
 
 /** Services whose servers often used up their CPU limit, the most throttled first. */
 export function throttledServices({ series }: Result): string[] {
@@ -19,7 +19,7 @@ export function throttledServices({ series }: Result): string[] {
   return [...new Set(parts.sort((a, b) => b.most - a.most).map(({ name }) => name))];
 }
 
-const upToText = (share: number): string => `${lossShareText(share).replace("about", "up to")} of the`;
+const upToText = (share: number): string => `up to ${percentText(share, 2)} of the`;
 
 /** When servers were first throttled in many periods of their CPU limit. */
 export function throttled(result: Result): Moment[] {
@@ -29,10 +29,7 @@ export function throttled(result: Result): Moment[] {
   if (first === "") return [];
   const most = maxAt(result, "series", "parts", "services", "*", "throttledShare");
   // The sentence tells the largest share, so its time is that of a similar one.
-  const least = Math.max(
-    THROTTLED_MIN,
-    most.value * (lossShareText(most.value).startsWith("about") ? SIMILAR : NEARLY),
-  );
+  const least = Math.max(THROTTLED_MIN, SIMILAR * most.value);
   const windows = Object.values(services).flatMap(({ throttledShare = [] }) => {
     const window = throttledShare.findIndex((share) => (share ?? 0) >= least);
     return window < 0 ? [] : [window];

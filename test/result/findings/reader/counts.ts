@@ -191,10 +191,9 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `Nearly all .+ that did not fail had to wait until at least ${TIME}`,
+    `Until ${TIME}, nearly all .+ either failed or waited`,
     (own, end) => {
-      const { text = "" } =
-        own.findings?.find((one) => one.text.includes(" that did not fail had to wait ")) ?? {};
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" either failed or waited")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
       const [from = 0, to = 0] = when.split(" to ").map((time) => msAt(own, time));
       const { answered, offered, lost } = between(own, from, to, kindsIn(own, who));
