@@ -6,9 +6,9 @@ import { build } from "rolldown";
 const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
 const { version } = JSON.parse(readFileSync(pathOf("../../package.json"), "utf8"));
 
-/** Parts of vega that no chart uses, such as geographic maps, selections and word clouds. */
+/** Parts of vega that no chart uses, such as geographic maps, readers of CSV, selections and word clouds. */
 const UNUSED =
-  /^(?:d3-geo|topojson-client|d3-force|d3-delaunay|vega-(?:crossfilter|force|geo|hierarchy|label|projection|regression|selections|voronoi|wordcloud))$/;
+  /^(?:d3-geo|topojson-client|d3-dsv|d3-force|d3-delaunay|vega-(?:crossfilter|force|geo|hierarchy|label|projection|regression|selections|voronoi|wordcloud))$/;
 const NOTHING = "\0nothing";
 
 /** Colour palettes that vega parses at its start. The charts define their own colours, so these are replaced by empty lists. */
