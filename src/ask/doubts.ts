@@ -169,14 +169,10 @@ export function missedByChanceIn(
     .map(({ seed }, run) => ({ seed, missed: missedIn(run).filter((id) => goals.includes(id)) }))
     .filter(({ missed }) => missed.length > 0);
   const missedGoals = goals.filter((id) => unlucky.some(({ missed }) => missed.includes(id)));
-  // A run that is too close to call must not count as one that meets the goal.
-  const missing = range(all.replications.length).filter((run) =>
-    [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => missedGoals.includes(id)),
-  );
   return (
     unlucky[0] && {
       goals: missedGoals,
-      runs: missing.length,
+      runs: runsMissing(all, missedGoals).length,
       ...withoutVerdict(all, missedGoals),
       of: all.replications.length,
       seed: unlucky[0].seed,
@@ -184,16 +180,17 @@ export function missedByChanceIn(
   );
 }
 
+/** Indices of the runs that miss one of these goals. A run that is too close to call must not count as one that meets the goal. */
+const runsMissing = (all: TrialOutcome, goals: readonly string[]): number[] =>
+  range(all.replications.length).filter((run) =>
+    [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => goals.includes(id)),
+  );
+
 /** The number of runs that count as missing these goals only because they have no verdict, and the reason of the first one. */
 function withoutVerdict(all: TrialOutcome, goals: readonly string[]): Pick<MissedByChance, "open"> {
-  const open = all.replications.filter(
-    (_, run) =>
-      [...all.clearlyMissedIn(run), ...all.goalsMissedIn(run)].some((id) => goals.includes(id)) &&
-      !goals.some((id) => all.isBeyondIn(run, id)),
-  );
-  const [why] = (open[0]?.budgets ?? []).flatMap(
-    (figure) => (goals.includes(figure.id) && unsettledIn([figure])?.why) || [],
-  );
+  const open = runsMissing(all, goals).filter((run) => !goals.some((id) => all.isBeyondIn(run, id)));
+  const { budgets = [] } = all.replications[open[0] ?? -1] ?? {};
+  const [why] = budgets.flatMap((figure) => (goals.includes(figure.id) && unsettledIn([figure])?.why) || []);
   return why === undefined ? {} : { open: { runs: open.length, why } };
 }
 

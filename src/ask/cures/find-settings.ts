@@ -72,11 +72,11 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
         continue;
       }
       const refuses = changes[0]?.refuses;
-      const how = descriptionOf(search, variant, condition);
+      const how = recordOf(search, variant, condition);
       const larger = (fitted.includes(variant) ? fitted.slice(fitted.indexOf(variant) + 1) : []).map(
         (one) => ({
           sets: one.sets,
-          how: descriptionOf(search, one, condition),
+          how: recordOf(search, one, condition),
         }),
       );
       const place = way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]);
@@ -95,7 +95,7 @@ export async function findSettings(search: CureSearch, all: readonly SettingChan
 }
 
 /** A fix as a cure records it, with its price. */
-function descriptionOf(
+function recordOf(
   { trials, scenario, isQuick }: CureSearch,
   { changes, sets }: SettingFix,
   condition: string | undefined,

@@ -18,19 +18,17 @@ interface Breaker {
   readonly to: string;
   readonly key: string;
   readonly terms: NonNullable<NonNullable<ServiceSpec["calls"][string]>["breaker"]>;
-  readonly hasOpened: boolean;
 }
 
 /** Circuit breakers that stop fewer of the calls that would succeed. */
 export function breakerChanges({ services = {} }: Scenario, { timeline }: Result): SettingChange[] {
   const all = Object.entries(services).flatMap(([from, { calls }]) =>
     Object.entries(calls).flatMap(([to, { breaker: terms } = {}]): Breaker[] => {
-      const hasOpened = timeline.some(({ part }) => part === `${from} > ${to}`);
       const key = `services.${from}.calls.${to}.breaker`;
-      return terms === undefined ? [] : [{ from, to, key, terms, hasOpened }];
+      return terms === undefined ? [] : [{ from, to, key, terms }];
     }),
   );
-  const opened = all.filter(({ hasOpened }) => hasOpened);
+  const opened = all.filter(({ from, to }) => timeline.some(({ part }) => part === `${from} > ${to}`));
   return [
     ...opened.flatMap((breaker) => ((services[breaker.to]?.shards ?? 1) > 1 ? perShard(breaker) : [])),
     ...all.flatMap((breaker) => lessSensitive(breaker, USUAL_BREAKER.failures)),
