@@ -1,20 +1,14 @@
 import type { Executor } from "../execute/executor.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
-import { hasRetries } from "../result/findings/caveat.ts";
-import { comparisonOf } from "../result/findings/finding.ts";
-import { findingsOf, firstFindings } from "../result/findings/findings.ts";
-import { hasLastingOutage } from "../result/findings/harms.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result, Tried } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { trialRecord } from "./answer-details.ts";
-import { SEEDS_MAX } from "./base-run.ts";
 import { type Cures, cure } from "./cure.ts";
 import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
-import { withUnluckySeed } from "./doubts.ts";
 import { why } from "./find-causes.ts";
 import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
@@ -25,7 +19,6 @@ import { onsetOfLosses } from "./setting-changes/trouble.ts";
 import { Sizing } from "./sizing.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
 import { RunFailed, RunLimitError, Stopped, Trials } from "./trials.ts";
-import { seedsForChance } from "./verdict-of-seeds.ts";
 import { wentWrong } from "./went-wrong.ts";
 import { triesOf } from "./why.ts";
 
@@ -39,17 +32,6 @@ const LONG = { events: 5e6, confirmed: 2 };
 /** Maximum number of events of both searches. Most need far fewer. */
 export const searchedEvents = ({ events }: Result): number =>
   Math.max(WHY.events, (1.5 + WHY.faultsMax) * events) + Math.max(CURE.events, CURE.times * events);
-
-/** Number of other seeds with which the first causes and the first fix are tried again, by the events of the run: larger systems get fewer. */
-const OTHER_SEEDS = [
-  { events: 5e4, seeds: 2 },
-  { events: 6e5, seeds: 1 },
-];
-
-/** Number of other seeds for the fix of an outage that lasts to the end. Chance often decides whether a system collapses. */
-const AFTER_COLLAPSE = 3;
-/** Number of other seeds for the cause of a collapse, and for a fix that meets a goal which chance decides without the cause, too. */
-const IN_DOUBT = 6;
 
 /** Searches for causes after a failed run, within its event budget. `hongbao ask why` searches longer and is more certain. */
 export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Rerun[]> {
@@ -67,52 +49,6 @@ export async function causesOfRun(own: Result, asked: SearchSetup): Promise<Reru
     if ([RunLimitError, Stopped, RunFailed].some((kind) => error instanceof kind)) return [];
     throw error;
   }
-}
-
-/** Tries the causes and fixes that a reader sees first with other seeds, too. */
-export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<Result> {
-  const usual = OTHER_SEEDS.find(({ events }) => own.events <= events)?.seeds ?? 0;
-  // The report shows all fixes, and after a collapse any of them may have been lucky.
-  const fixes = (hasLastingOutage(own) ? findingsOf : firstFindings)(own, ["help"]);
-  const shown = [...firstFindings(own, ["why"]), ...fixes].flatMap(
-    (finding) => comparisonOf(finding)?.set.join(" ") ?? [],
-  );
-  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX).slice(1));
-  const tried = async <One extends Rerun | Cure>(one: One, seeds: number, k = own.scale.k): Promise<One> => {
-    if (usual === 0 || !shown.includes(one.set.join(" "))) return one;
-    const before = await trials.runIfAffordable({ sets: [], k, seeds });
-    const after = await trials.runIfAffordable({ sets: one.set, k, seeds });
-    const others = (before && after?.beside(before)) ?? [];
-    return others.length === 0 ? one : { ...one, others };
-  };
-  const hasCollapsed = hasLastingOutage(own);
-  // A fault may only have set off a collapse that retries also bring about by themselves.
-  const forCauses =
-    hasCollapsed && hasRetries(own) ? Math.max(usual, Math.min(IN_DOUBT, seedsForChance(own))) : usual;
-  const reruns =
-    own.reruns && (await Promise.all(own.reruns.map((rerun) => tried(rerun, forCauses, rerun.k))));
-  const shaky = (reruns ?? []).flatMap(({ missed, others = [] }) =>
-    others.flatMap((other) => other.missed ?? []).filter((goal) => !missed.includes(goal)),
-  );
-  const seedsFor = ({ goals }: Cure) =>
-    goals.some((goal) => shaky.includes(goal)) ? IN_DOUBT : hasCollapsed ? AFTER_COLLAPSE : usual;
-  // A fix is held to as many seeds as a run with that fix would be.
-  const confirmed = async (cure: Cure): Promise<Cure> => {
-    const found = await tried(cure, seedsFor(cure));
-    if (found === cure || cure.goals.length + (cure.closeGoals?.length ?? 0) === 0) return found;
-    const first = await trials.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
-    // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
-    const isInDoubt =
-      hasCollapsed || cure.fitsOnlyThis || cure.closeGoals?.length || cure.caveat || first?.mayBeLucky;
-    if (!isInDoubt && !own.goals?.some(({ id }) => cure.goals.includes(id))) return found;
-    // A run without the collapse has far fewer events.
-    const seeds = 1 + seedsForChance(first?.replications[0] ?? own);
-    const all = trialsOf(own, asked, {}, seedsOf(own.seed, SEEDS_MAX));
-    const kept = own.goals?.flatMap(({ id, isKept }) => (isKept === true ? id : [])) ?? [];
-    return (await withUnluckySeed(all, found, { kept }, seeds))?.cure ?? found;
-  };
-  const cures = own.cures && (await Promise.all(own.cures.map(confirmed)));
-  return { ...own, ...(reruns && { reruns }), ...(cures && { cures }) };
 }
 
 interface Found {

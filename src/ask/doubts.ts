@@ -96,11 +96,10 @@ export async function withUnluckySeed(
   if (outcome === undefined || outcome.replications.length < SEEDS) return undefined;
   const { replications: runs } = outcome;
   // A size is fitted to the first seed, which may have been a lucky one.
-  const missedShare = (goal: string) =>
-    mean(runs, (_, run) => Number(outcome.goalsMissedIn(run).includes(goal))) ?? 0;
+  const missedShare = (goal: string) => shareMissing(outcome, goal);
   const mostly = wanted.filter((goal) => missedShare(goal) > 1 / 2);
   const claimed = [...narrow, ...cure.goals.filter((goal) => !added.includes(goal))];
-  const often = [...claimed.filter((goal) => missedShare(goal) >= OFTEN), ...undecided];
+  const often = [...oftenMissedIn(outcome, claimed), ...undecided];
   const rest = [...new Set([...wanted, ...stillKept])].filter((goal) => !mostly.includes(goal));
   const missedByChance = missedByChanceIn(outcome, rest, often);
   const goals = [...mostly, ...(missedByChance?.goals ?? [])];
@@ -114,11 +113,10 @@ export async function withUnluckySeed(
   const probable = [...neverMissed, ...rarelyMissed];
   const likely = probable.length > 0 && { closeGoals: [...new Set([...closeGoals, ...probable])] };
   if (goals.length === 0) return likely ? { outcome, cure: { ...cure, ...likely } } : undefined;
-  // Each goal needs a seed with which a reader can see it missed.
-  const unlucky = [
-    ...new Set(goals.flatMap((goal) => missedByChanceIn(outcome, [goal], often)?.seed ?? [])),
-  ].filter((one) => !others.some((other) => other.seed === one));
-  const unchanged = await trials.on([], unlucky).runIfAffordable({ sets: [], k, seeds: unlucky.length });
+  const unlucky = unluckySeeds(outcome, goals, often).filter((one) =>
+    others.every(({ seed }) => seed !== one),
+  );
+  const { unchanged, others: more } = await besideUnchanged(trials, outcome, unlucky);
   const alsoUnchanged =
     unchanged &&
     missedByChanceIn(
@@ -143,13 +141,33 @@ export async function withUnluckySeed(
       ...(alsoUnchanged && { alsoUnchanged }),
       goals: cure.goals.filter((goal) => !goals.includes(goal)),
       unconfirmedGoals: wanted.filter((goal) => unconfirmedGoals.includes(goal) || goals.includes(goal)),
-      others: [...others, ...(unchanged ? outcome.beside(unchanged) : [])],
+      others: [...others, ...more],
     },
   };
 }
 
 /** A goal is not "probably" met if this share of the runs miss it, however narrowly. */
 export const OFTEN = 0.2;
+
+const shareMissing = (all: TrialOutcome, goal: string): number =>
+  mean(all.replications, (_, run) => Number(all.goalsMissedIn(run).includes(goal))) ?? 0;
+
+export const oftenMissedIn = (all: TrialOutcome, goals: readonly string[]): string[] =>
+  goals.filter((goal) => shareMissing(all, goal) >= OFTEN);
+
+/** For each of these goals, a seed with which a reader can see it missed. */
+export const unluckySeeds = (
+  all: TrialOutcome,
+  goals: readonly string[],
+  often: readonly string[],
+): string[] => [...new Set(goals.flatMap((goal) => missedByChanceIn(all, [goal], often)?.seed ?? []))];
+
+/** The unchanged runs with some seeds of a trial, and how users fared with its change and without it. */
+export async function besideUnchanged(trials: Trials, changed: TrialOutcome, seeds: readonly string[]) {
+  const trial = { sets: [], k: changed.trial.k, seeds: seeds.length };
+  const unchanged = await trials.on([], seeds).runIfAffordable(trial);
+  return { unchanged, others: unchanged ? changed.beside(unchanged) : [] };
+}
 
 /**
  * The goals that some run of a trial clearly misses, and the number of runs that are beyond their limits; undefined if there are none.

@@ -141,7 +141,7 @@ async function loadedArchitecture(
       return curesOfRun(result, { ...(await changeable(options)), ...how });
     },
     withOtherSeeds: async (options, result, executor, signal) => {
-      const { withOtherSeeds } = await import("../ask/by-itself.ts");
+      const { withOtherSeeds } = await import("../ask/other-seeds.ts");
       return withOtherSeeds(result, { ...(await changeable(options)), executor, signal });
     },
     trace: {

@@ -45,6 +45,6 @@ test("Beside a missed goal, undecided ones are named.", async () => {
   const near = { ...goal, id: "near", isKept: null, between: [0.9, 0.96] as [number, number] };
   const goals = [{ ...goal, isKept: false }, near];
   expect(textsOn("what", { ...result, goals })).toContain(
-    "Goal missed: core (1 of 2). The goal “near” is undecided: this run meets it, but a verdict needs more than one run.",
+    "Goal missed: core (1 of 2). The goal “near” is undecided: this run meets it, but another run may miss it.",
   );
 });

@@ -5,8 +5,9 @@ import { InputError } from "../../src/scenario/input-error.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { explained, refuted } from "../result/findings/claims-of.ts";
+import { explained, refuted, simulator } from "../result/findings/claims-of.ts";
 import { missedInLongerRun } from "../result/findings/longer-run.ts";
+import { missedWithNewSeeds } from "../result/findings/new-seeds.ts";
 import { variedSystem } from "../result/findings/varied-system.ts";
 
 /**
@@ -26,7 +27,7 @@ const GALLERY_MS = 7_200_000;
 /**
  * Prints the sentences about a system, and returns those that are refuted.
  *
- * @param text the file of a random system, which is also run for longer
+ * @param text the file of a random system, which is also run for longer, and with new seeds
  */
 async function wrongIn(
   name: string,
@@ -36,7 +37,8 @@ async function wrongIn(
 ): Promise<string[]> {
   const own = await explained(read, hasCures);
   const longer = text === undefined ? [] : await missedInLongerRun(text, own);
-  const wrong = [...(await refuted(own, read)), ...longer].map((claim) => `WRONG: ${claim}`);
+  const lucky = text !== undefined && hasCures ? await missedWithNewSeeds(own, simulator(read)) : [];
+  const wrong = [...(await refuted(own, read)), ...longer, ...lucky].map((claim) => `WRONG: ${claim}`);
   const sentences = own.findings.map(({ text }: { text: string }) => text);
   process.stdout.write(`${[`${name}:`, ...sentences, ...wrong].join("\n  ")}\n`);
   return wrong;

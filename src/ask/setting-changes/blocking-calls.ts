@@ -138,7 +138,11 @@ export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCall
   const isLong = terms?.timeout === undefined || terms.timeout > enoughMs;
   const ms = isLong ? enoughMs : (terms?.timeout ?? enoughMs);
   return {
-    ...{ ms, text: durationText(ms) },
+    ...{
+      ms,
+      text: durationText(ms),
+      isShortened: isLong && terms?.timeout !== undefined && terms.timeout !== NO_LIMIT,
+    },
     sets: isLong ? [`services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`] : [],
   };
 }
@@ -155,8 +159,12 @@ function enoughForNetwork(scenario: Scenario, to: string): number {
 }
 
 /** When calls count as failed, after the name of the part that they call: "fails or exceeds a new time-out of 300 ms". */
-export const failsText = (limits: readonly ReturnType<typeof timeoutFor>[]): string =>
-  `fails or exceeds ${limits.some(({ sets }) => sets.length > 0) ? "a new" : "its"} time-out of ${listText([...new Set(limits.map(({ text }) => text))])}`;
+export function failsText(limits: readonly ReturnType<typeof timeoutFor>[]): string {
+  const changed = limits.filter(({ sets }) => sets.length > 0);
+  const which =
+    changed.length === 0 ? "its" : changed.every(({ isShortened }) => isShortened) ? "a shorter" : "a new";
+  return `fails or exceeds ${which} time-out of ${listText([...new Set(limits.map(({ text }) => text))])}`;
+}
 
 /** Names of the parts whose calls faults lose, so that only a time-out ends them. */
 export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): ReadonlySet<string> =>

@@ -73,7 +73,8 @@ function runsOfCureText(result: Result, at: number, kind: "mostlyMissed" | "miss
   const { goals, open, of } = counted;
   const all = withText(runs("of"), String);
   const met = "runs" in counted ? minus(runs("of"), runs("runs")) : runs("met");
-  if (open !== undefined && 2 * open.runs > of - met.value) {
+  // A reader would miss that the change meets the goals in most runs.
+  if (open !== undefined && 2 * open.runs > of - met.value && open.runs > TENTH * of) {
     const missed = minus(minus(runs("of"), met), runs("open", "runs"));
     return [
       msg`With this change, ${withText(runs("open", "runs"), String)} of ${all} runs gave no verdict on ${{ name: goalsText(goals, undefined, "or") }}. In one of them, ${{ name: open.why }}.${missed.value === 0 ? [] : msg` The change missed ${goals.length === 1 ? "that goal" : "one of these goals"} in ${withText(missed, String)} of the other runs.`}`,

@@ -162,8 +162,8 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   if (doubt === undefined) return [];
   const { before, after } = doubt;
   const isOfSome = only !== undefined && measure === "unanswered";
-  const nounOf = (some: SourcedNumber) =>
-    msg`${inNumber(some, [COUNTED[measure]])}${isOfSome ? ` of ${only.length > 1 ? "those kinds" : "that kind"}` : ""}`;
+  const ofKinds = isOfSome ? ` of ${only.length > 1 ? "those kinds" : "that kind"}` : "";
+  const nounOf = (some: SourcedNumber) => msg`${inNumber(some, [COUNTED[measure]])}${ofKinds}`;
   const counted = nounOf(before);
   if (hasSeedWithoutHarm(comparison))
     return [
@@ -178,8 +178,13 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   const [is, was] = pairOf(after, before);
   const [what, unchanged, changed] =
     of === "cause" ? ["cause", "with", "without"] : ["change", "without", "with"];
+  const inOtherRun = (counted: Sentence) =>
+    msg`depends on chance: another run had ${counted} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`;
+  if (of === "remedy" && 2 * after.value < before.value && measure !== "answered")
+    return [msg`The size of the gain ${inOtherRun(msg`${after.value === 0 ? "no" : is} ${nounOf(after)}`)}`];
+  // After a verdict, a bare "effect" would seem to be that on the goal.
   return [
-    msg`The ${of === "remedy" && 2 * after.value < before.value && measure !== "answered" ? "size of the gain" : `effect of this ${what}`} depends on chance: another run had ${after.value === 0 ? "no" : is} ${nounOf(after)} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`,
+    msg`The effect of this ${what} on ${COUNTED[measure]}${ofKinds} ${inOtherRun(after.value === 0 ? ["none"] : [is])}`,
   ];
 }
 

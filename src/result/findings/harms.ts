@@ -338,13 +338,13 @@ function whyUndecided(result: Result, goals: readonly Goal[]): string | undefine
     const isWithin = value >= (min ?? value) && value <= (max ?? value);
     if (isMissedByFar(goal)) return `this run misses ${them} by far, but has too few requests to be sure`;
     const note = unansweredNote(result, goal, isWithin);
-    // More runs may follow, and give that verdict.
-    return `this run ${isWithin ? "meets" : "misses"} ${them}${note}, but a verdict needs more than one run`;
+    // A count of other runs may follow, and must fit these words.
+    const [here, there] = isWithin ? ["meets", "miss"] : ["misses", "meet"];
+    return `this run ${here} ${them}${note}, but another run may ${there} ${them}`;
   });
   if (new Set(reasons).size === 1) return reasons[0];
   const far = open.filter((goal) => goal.unsettled === undefined && isMissedByFar(goal)).map(({ id }) => id);
-  if (far.length > 0)
-    return `this run misses ${goalsText(far)} by far, but a verdict needs more than one run`;
+  if (far.length > 0) return `this run misses ${goalsText(far)} by far, but has too few requests to be sure`;
   // A queue that grows may have nothing to do with the causes that follow.
   const { id, unsettled } = open.find((goal) => goal.unsettled !== undefined) ?? {};
   if (unsettled !== undefined) return unsettled.includes(`“${id}”`) ? unsettled : `for “${id}”, ${unsettled}`;

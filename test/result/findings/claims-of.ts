@@ -1,6 +1,7 @@
 import { expect } from "vitest";
-import { causesOfRun, curesOfRun, withOtherSeeds } from "../../../src/ask/by-itself.ts";
+import { causesOfRun, curesOfRun } from "../../../src/ask/by-itself.ts";
 import { withGoals } from "../../../src/ask/goals.ts";
+import { withOtherSeeds } from "../../../src/ask/other-seeds.ts";
 import { withVerdictOfSeeds } from "../../../src/ask/verdict-of-seeds.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
 import { encodeResult } from "../../../src/result/encode.ts";

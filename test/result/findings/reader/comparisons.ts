@@ -542,7 +542,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `The (?:effect of this (?:cause|change)|size of the gain) depends on chance: another run had (?:no|${COUNT}) .+ with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
+    `The (?:effect of this (?:cause|change) on [a-z ]+|size of the gain) depends on chance: another run had (?:no|none|${COUNT}) (?:.+ )?with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
     async (compared, now, was) => {
       const all = await withOtherSeeds(compared);
       return (

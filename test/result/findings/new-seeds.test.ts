@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { steady } from "../../ask/some-minutes.ts";
+import { scenarioOf } from "../../laws/small-night.ts";
+import { explained, matching, refuted, simulator } from "./claims-of.ts";
+import { missedWithNewSeeds } from "./new-seeds.ts";
+
+/** The sentences about a system. Neither its own runs nor new seeds may refute one of them. */
+async function confirmedSentences(text: string, minutes: number): Promise<string[]> {
+  const head = `version: 1\nname: small\ndefaults: neutral\nrun: {from: 2026-05-04 10:00, to: ${minutes}min}`;
+  const read = (set: readonly string[]) => scenarioOf(`${head}\n${text}`, set);
+  const own = await explained(read, true);
+  expect(await missedWithNewSeeds(own, simulator(read))).toEqual([]);
+  expect(await refuted(own, read)).toEqual([]);
+  return own.findings.map((finding: { text: string }) => finding.text);
+}
+
+test("A goal that half of the seeds miss without a cause is not called probably met.", async () => {
+  const all = await confirmedSentences(
+    `traffic: {call: ${steady(45, 5)}}
+requests: {call: {does: [call: app]}}
+services:
+  app: {servers: 3, cores: 2, threads: 30, start: {takes: 30s, slower: 3, for: 40s}, does: [logic: {exponential: 90ms}]}
+faults: [{kind: restartServers, name: release, service: app, maxSurge: 0, maxUnavailable: 1, at: 1min}]
+budgets:
+  - {id: up, figure: availability, steps: [call], min: 99.9%}
+  - {id: fast, figure: latency, step: call, max: 800ms}`,
+    5,
+  );
+  expect(all).toContainEqual(matching(/^Cause: .+ met “fast” in this run, but not in every run\./));
+}, 240_000);
+
+test("A fix that only the report shows is tried with other seeds, too.", async () => {
+  const all = await confirmedSentences(
+    `traffic:
+  api: ${steady(40, 4)}
+  report: {background: [{from: 0s, to: 4min, rate: 0.2/s}, {from: 1min, to: 3min, rate: 2/s}]}
+requests: {api: {does: [call: app/api]}, report: {does: [call: app/report]}}
+services:
+  app: {servers: 2, cores: 2, threads: 30, does: {api: [logic: 8ms, call: db/row], report: [logic: 50ms, call: db/scan]}, calls: {db: {pool: 10, whenFull: wait, timeout: 10s}}}
+  db: {is: database, threads: none, cores: 2, maxConnections: 60, does: {row: [logic: 5ms], scan: [logic: 1.5s]}}
+budgets:
+  - {id: api-fast, figure: latency, step: api, max: 600ms}
+  - {id: api-up, figure: availability, steps: [api], min: 99%}`,
+    4,
+  );
+  expect(all).toContainEqual(matching(/^What would help: admitting .+ “api-up” in only \d of 8 runs\./));
+}, 240_000);
