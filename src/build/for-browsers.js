@@ -67,6 +67,9 @@ export default {
   encodingExists(name) { try { return decoder(name) !== undefined; } catch { return false; } },
 };`;
 
+/** The only generator of seedrandom that the engine uses. */
+const GENERATORS = "\0generators";
+
 const forBrowsers = {
   name: "for-browsers",
   resolveId(wanted, importer) {
@@ -75,12 +78,17 @@ const forBrowsers = {
     // Vega-lite depends on an older version.
     if (wanted === "vega-expression") return this.resolve(wanted, pathOf("../what-if/vega.js"));
     if (wanted === "vega-transforms") return TRANSFORMS;
+    if (wanted === "seedrandom") return GENERATORS;
     if (wanted === "iconv-lite") return CODE_PAGES;
     if (wanted === "d3-scale-chromatic") return PALETTES;
     return UNUSED.test(wanted) ? NOTHING : inBrowsers(wanted, importer);
   },
   load(id) {
     if (id === CODE_PAGES) return DECODER;
+    if (id === GENERATORS) {
+      const file = pathOf("../../node_modules/seedrandom/lib/tychei.js");
+      return `import tychei from ${JSON.stringify(file)}; export default { tychei };`;
+    }
     if (id === TRANSFORMS)
       return TRANSFORM_NAMES.map((name) => {
         const file = pathOf(`../../node_modules/vega-transforms/src/${name}.js`);

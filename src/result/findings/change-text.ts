@@ -131,7 +131,7 @@ export const verdict = (text: string): Sentence[] => (text === "" ? [] : [msg`Th
 
 const COUNTED = {
   unanswered: "unanswered requests",
-  answered: "answers",
+  answered: "answered requests",
   late: "late messages",
   missing: "missing messages",
   slow: "slow answers",

@@ -14,8 +14,8 @@ const MET = new RegExp(
 /** Goals that a cause or a fix is said to meet, although most runs with new seeds miss them. */
 export async function missedWithNewSeeds(own: Json, simulate: Simulate): Promise<string[]> {
   const wrong: string[] = [];
-  for (const { kind, text, set } of own.findings ?? []) {
-    if (set === undefined || !["cause", "tooSmall", "remedy"].includes(kind)) continue;
+  for (const { text, set } of own.findings ?? []) {
+    if (set === undefined) continue;
     const lists = [...text.matchAll(MET)].map(([, after, before]) => after ?? before).join();
     const met = (own.goals ?? []).map(({ id }) => id).filter((id) => lists.includes(`“${id}”`));
     const missed: string[] = [];
