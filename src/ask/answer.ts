@@ -43,8 +43,16 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
     ),
   ];
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
-  for (const { id, min = 0 } of assumed)
-    records.push(...answerRecords({ kind: "assumedGoal", goal: id, min, isOfCore }));
+  for (const { id, min = 0 } of assumed) {
+    // The scenario file does not have this goal, so its first mention needs the explanation.
+    const first = records.findIndex(({ text }) => text.includes(`“${id}”`));
+    const next = records.findIndex(({ kind }, at) => first >= 0 && at > first && kind !== "alike");
+    records.splice(
+      next < 0 ? records.length : next,
+      0,
+      ...answerRecords({ kind: "assumedGoal", goal: id, min, isOfCore }),
+    );
+  }
   const [headline = "", ...told] = records.map(({ text }) => text);
   return {
     format: ASKED_FORMAT,

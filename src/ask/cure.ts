@@ -1,6 +1,7 @@
 import { cross, greatest, least } from "d3-array";
 import type { Cure } from "../result/cures.ts";
 import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { outlastedGoals } from "../result/findings/goals-text.ts";
 import { goalsText, isAboutGoal } from "../result/findings/verdict-text.ts";
 import { changesIn } from "../result/listed.ts";
 import { plainText } from "../result/message.ts";
@@ -91,6 +92,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       } as const;
     }),
     { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
+    { kind: "outlasted", all: outlastedGoals(result, never) },
     // A retry that is advised for a part's errors must not be advised against as well.
     ...riskyFindings(
       risky.filter(({ set }) => !shown.some(({ cure }) => shareKey(cure.set, [set]))),

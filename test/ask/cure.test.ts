@@ -74,7 +74,7 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
   expect(priced.text.headline).toMatch(
-    / It costs 1,\d+ EUR\/month more\. The effect of this change on answered requests depends on chance: another run had .+, and as many without it\.$/,
+    / It costs 1,\d+ EUR\/month more\. With other random numbers, this change had no effect on answered requests: .+, and as many without it\.$/,
   );
   expect(priced.text.told[0]).toMatch(
     /^Also worth trying for the goals? “.+”: about 6\d sets instead of 48\.$/,

@@ -27,7 +27,7 @@ test("If only some time-outs meet a goal, the answer has their range, and names 
   });
   const { headline, told, settings } = await asked("settings", { trials, scenario });
   const [, from, to] =
-    /a time-out of [\d.]+ s for calls to acquirer instead of 5 s \(([\d.]+) s to ([\d.]+) s also worked\)\. .*This meets the goal “core”, but still misses “never”\. The effect of this change on answered requests depends on chance: another run had .+, and as many without it\.$/.exec(
+    /a time-out of [\d.]+ s for calls to acquirer instead of 5 s \(([\d.]+) s to ([\d.]+) s also worked\)\. .*This meets the goal “core”, but still misses “never”\. With other random numbers, this change had no effect on answered requests: .+, and as many without it\.$/.exec(
       headline,
     ) ?? [];
   expect(Number(from)).toBeGreaterThanOrEqual(1.9);
@@ -101,7 +101,7 @@ test("A better time-out costs nothing, so this cure comes first.", async () => {
   });
   const { headline, told, settings } = await asked("cure", { trials, scenario });
   expect(headline).toMatch(
-    /^What would help: a time-out of 1\.3 s for calls to acquirer instead of 5 s\. .*This meets the goal “core”, but still misses “never”\. The effect of this change on answered requests depends on chance: another run had .+, and as many without it\.$/,
+    /^What would help: a time-out of 1\.3 s for calls to acquirer instead of 5 s\. .*This meets the goal “core”, but still misses “never”\. With other random numbers, this change had no effect on answered requests: .+, and as many without it\.$/,
   );
   expect(told).toEqual(["No fix was found for the goal “never”.", expect.stringMatching(/^Tried: /)]);
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", from: null }]);

@@ -26,6 +26,8 @@ export interface Found {
   /** Its place in the order in which changes are tried. */
   readonly place: number;
   readonly isFeltByUsers?: boolean;
+  /** Whether it misses a goal that was met, or loses most requests of a kind that fared better. */
+  readonly hasDrawback?: boolean;
   /** Its overrides in a trouble that lasts longer, if they differ. */
   readonly setsIfLonger?: Overrides;
   /** For a setting that was fitted with few seeds: its larger values, the smallest first. */
@@ -51,7 +53,7 @@ export class CureList {
   readonly found: Found[] = [];
   readonly own: TrialOutcome;
   readonly missed: readonly string[];
-  /** Goals that no change meets without a condition. */
+  /** Goals that no change meets without a condition, and without missing another goal. */
   open: readonly string[];
   /** Goals that no change meets at all. */
   unmet: readonly string[];
@@ -145,7 +147,15 @@ export class CureList {
     const isOnlyLate = lossOf(own) === "late" && own.totalOf("missing") === 0;
     if (goals.length === 0 && isOnlyLate && outcome.unsettled !== undefined) return false;
     const cure = cureRecord(this.result, own, outcome, { ...how, goals });
-    found.push({ ...more, cure, outcome, place });
+    const breaksGoal = cure.missed?.some((goal) => own.stateOf(goal) === "kept") === true;
+    const { worse = [] } = compareCure({ ...this.result, cures: [cure] }, 0) ?? {};
+    found.push({
+      ...more,
+      cure,
+      outcome,
+      place,
+      hasDrawback: breaksGoal || worse.some(({ isMost }) => isMost),
+    });
     // A change that ends slow answers leaves the unanswered requests of another fault to another change.
     const isOutageLeft =
       2 * outcome.people("unanswered") > own.people("unanswered") &&
@@ -153,7 +163,7 @@ export class CureList {
     const without = (goals: readonly string[]) =>
       goals.filter((goal) => !this.isKept(outcome, goal) || (goal === MOST_ANSWERED_GOAL && isOutageLeft));
     this.unmet = without(this.unmet);
-    if (how.condition !== undefined) return true;
+    if (how.condition !== undefined || breaksGoal) return true;
     this.open = without(this.open);
     // A change that meets all goals ends the search.
     if (missed.every((goal) => !this.open.includes(goal))) this.open = [];

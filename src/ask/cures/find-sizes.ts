@@ -30,7 +30,7 @@ import {
   sizeOf,
 } from "../sizing.ts";
 import { lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
-import type { CureSearch } from "./cure-list.ts";
+import type { CureSearch, Found } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 import { leavesOverload, NEARLY_PAID } from "./rank.ts";
 
@@ -105,8 +105,11 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
     for (const { levers: all, factor } of rounds) {
       const levers = all.map(fitted);
       // Larger pools before a saturated database only move the overload, so its cores are worth trying.
-      const complete = list.found.filter(({ cure }) => list.areAll(cure.goals));
-      const isOnlyMoved = all === last && list.found.some(leavesOverload) && complete.every(leavesOverload);
+      const complete = list.found.filter(
+        ({ cure }) => list.areAll(cure.goals) && cure.condition === undefined,
+      );
+      const movesHarm = (one: Found) => one.hasDrawback === true || leavesOverload(one);
+      const isOnlyMoved = all === last && list.found.some(movesHarm) && complete.every(movesHarm);
       const open = () => [...new Set([...(isOnlyMoved ? list.missed : []), ...list.open])];
       const goals = open().filter((goal) => !hopeless.includes(goal));
       if (goals.length === 0) continue;

@@ -33,6 +33,8 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
   return [
     ...badServerChanges(scenario, result),
     ...operators,
+    // A higher minimum of servers comes with smaller pools, which may be enough alone.
+    ...connectionChanges(scenario, result),
     ...scalingAndHealthChanges(scenario, result),
     ...warmUp,
     ...surgesWithWarmUp(operators, warmUp),
@@ -40,7 +42,6 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...lostCallChanges(scenario, result),
     ...failedCallChanges(scenario),
     ...missingTimeouts(scenario),
-    ...connectionChanges(scenario, result),
     ...callsOfSpares(scenario, result),
     ...campusFailovers(scenario, result),
     ...fasterFailovers(scenario, result),

@@ -101,6 +101,9 @@ const LISTED = {
   /** Goals that no change meets, unless it does other harm. */
   unmet: (all, tried) =>
     `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goals(all)}.`,
+  /** Goals on a recovery that a fault outlasts. */
+  outlasted: (all) =>
+    `The fault itself lasts longer than ${goals(all)} ${all.length === 1 ? "allows" : "allow"} for a recovery, which counts from the start of the fault.`,
   /** Goals that depend on none of the suspects. */
   unexplained: (all) => `No cause was found for missing ${goals(all)}.`,
   /** Goals that are missed without the causes that were found, too. */

@@ -18,7 +18,7 @@ import { repeatedMessages } from "../people-of.ts";
 import { textMember } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
-import { type Comparison, isRefuted } from "./comparison.ts";
+import { type Comparison, isRefuted, savedBy } from "./comparison.ts";
 import { areManyRequests, count, inNumber, kinds, lateWords, pairOf, TENTH } from "./count-text.ts";
 import type { Change, Worse } from "./run-pair.ts";
 import { goalsText } from "./verdict-text.ts";
@@ -163,29 +163,33 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   const { before, after } = doubt;
   const isOfSome = only !== undefined && measure === "unanswered";
   const ofKinds = isOfSome ? ` of ${only.length > 1 ? "those kinds" : "that kind"}` : "";
-  const nounOf = (some: SourcedNumber) => msg`${inNumber(some, [COUNTED[measure]])}${ofKinds}`;
-  const counted = nounOf(before);
+  // After a verdict, a bare "problem" or "effect" would seem to be about the goal.
+  const counted = `${COUNTED[measure]}${ofKinds}`;
   if (hasSeedWithoutHarm(comparison))
     return [
-      msg`${before.value === 0 ? "The problem itself" : "How bad it gets"} depends on chance: the unchanged system had ${count(comparison.before)} ${nounOf(comparison.before)} in this run, and ${before.value === 0 ? "none" : msg`only ${count(before)}`} in another run.`,
+      msg`The number of ${counted} depends on chance: the unchanged system had ${count(comparison.before)} in this run, and ${before.value === 0 ? "none" : msg`only ${count(before)}`} in another run.`,
     ];
   // Two counts would leave it to the reader to see that the cause is only a trigger.
   if (of === "cause" && isOnlyTrigger(comparison))
     return [
-      msg`But the system can also fail without it: a run with other random numbers still had ${count(after)} ${counted}.`,
+      msg`But the system can also fail without it: a run with other random numbers still had ${count(after)} ${inNumber(after, [COUNTED[measure]])}${ofKinds}.`,
     ];
   // The changed run comes first, as in the sentence about this run.
   const [is, was] = pairOf(after, before);
   const [what, unchanged, changed] =
     of === "cause" ? ["cause", "with", "without"] : ["change", "without", "with"];
-  const inOtherRun = (counted: Sentence) =>
-    msg`depends on chance: another run had ${counted} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`;
-  if (of === "remedy" && 2 * after.value < before.value && measure !== "answered")
-    return [msg`The size of the gain ${inOtherRun(msg`${after.value === 0 ? "no" : is} ${nounOf(after)}`)}`];
-  // After a verdict, a bare "effect" would seem to be that on the goal.
   return [
-    msg`The effect of this ${what} on ${COUNTED[measure]}${ofKinds} ${inOtherRun(after.value === 0 ? ["none"] : [is])}`,
+    msg`With other random numbers, this ${what} had ${effectWords(comparison, doubt)} on ${counted}: ${after.value === 0 ? "none" : is} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`,
   ];
+}
+
+/** The effect of a change with another seed, compared with that in this run. */
+function effectWords(own: Comparison, other: Pick<Change, "before" | "after">): string {
+  const saved = savedBy({ measure: own.measure, ...other });
+  if (Math.abs(saved) <= TENTH * other.before.value) return saved === 0 ? "no effect" : "little effect";
+  if (own.effect === "none") return "a clearer effect";
+  const ratio = saved / savedBy(own);
+  return ratio < 0 ? "the opposite effect" : ratio < 1 ? "less effect" : "more effect";
 }
 
 /** A harm that grows, or that is new. */
@@ -252,7 +256,12 @@ export function worseText(
 }
 
 /** Why a goal on the age of messages is met, although messages are late by the same limit. A message is late by the time at which its work is done. */
-export function onlyWaitsText(result: Result, met: readonly string[], queue?: string): Sentence[] {
+export function onlyWaitsText(
+  result: Result,
+  met: readonly string[],
+  queue?: string,
+  verdict = "",
+): Sentence[] {
   const goal = result.goals?.find((one) => {
     const watched = textMember(budgetOf(result, one) ?? {}, "queue");
     return (
@@ -264,7 +273,7 @@ export function onlyWaitsText(result: Result, met: readonly string[], queue?: st
   });
   return goal === undefined || hasPackets(result)
     ? []
-    : [msg`${{ name: capitalised(goalsText([goal.id])) }} counts only the wait for a consumer.`];
+    : [msg`${{ name: capitalised(goalsText([goal.id])) }}${verdict} counts only the wait for a consumer.`];
 }
 
 /** Why a change meets a goal on the age of messages, although it leaves some messages late. */

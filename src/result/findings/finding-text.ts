@@ -80,7 +80,7 @@ export function findingText(result: Result, finding: Finding): Sentence {
         ? ["never handled"]
         : msg`not handled within ${withText(finding.limitMs, (ms) => durationText(ms))}`;
       return capitaliseSentence(
-        msg`${late} ${messages(result, finding.queue)} ${wasWere(finding.count)} ${how}.${missingText(result, finding)}${otherLimitText(result, finding)}${onlyWaitsText(result, metGoals(result), finding.queue).flatMap((text) => [" ", ...text])}`,
+        msg`${late} ${messages(result, finding.queue)} ${wasWere(finding.count)} ${how}.${missingText(result, finding)}${otherLimitText(result, finding)}${onlyWaitsText(result, metGoals(result), finding.queue, " is met anyway, because it").flatMap((text) => [" ", ...text])}`,
       );
     }
     case "twice":
@@ -273,7 +273,7 @@ function unanswered(result: Result, finding: FindingOf<"unanswered">): Sentence 
       : during.map((spell, i) => msg`${times[i] ?? []}, ${lost(spell)}.`);
   if (finding.isStandstill && spells[0] !== undefined)
     sentences.push(
-      msg`Until ${withTimeText(result, spells[0].toMs)}, nearly all ${kinds(result, steps)} either failed or waited.`,
+      msg`Most other ${kinds(result, steps)} were kept waiting until ${withTimeText(result, spells[0].toMs)}.`,
     );
   if (finding.waitingSinceMs !== undefined && earlier === undefined)
     sentences.splice(

@@ -45,17 +45,23 @@ export function goalsFindingText(result: Result, finding: FindingOf<"goals">): S
 
 /** A reader who counts a recovery from the end of the fault would not see why its goal is missed. */
 function outlastedText(result: Result, missed: readonly string[]): Sentence {
+  const [goal] = outlastedGoals(result, missed);
+  return goal === undefined
+    ? []
+    : msg` For ${{ name: goalsText([goal]) }}, the time counts from the start of the fault, not from its end.`;
+}
+
+/** The missed goals that allow less time for a recovery than their fault lasts. */
+export function outlastedGoals(result: Result, missed: readonly string[]): string[] {
   const shortestMs = min(result.incidents ?? [], ({ atMs, untilMs }) => (untilMs ?? 0) - atMs) ?? 0;
-  const goal = result.goals?.find(
+  const goals = (hasPackets(result) ? [] : (result.goals ?? [])).filter(
     (one) =>
       one.figure === "recovery" &&
       missed.includes(one.id) &&
       budgetOf(result, one)?.fault !== undefined &&
       shortestMs > (one.max ?? shortestMs),
   );
-  return goal === undefined || hasPackets(result)
-    ? []
-    : msg` For ${{ name: goalsText([goal.id]) }}, the time counts from the start of the fault, not from its end.`;
+  return goals.map(({ id }) => id);
 }
 
 function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<"goals">): Sentence {

@@ -113,7 +113,7 @@ test("A standstill that all clients sit out misses a goal on recovery, and adds 
 
 test("A standstill that most clients sit out is not told as a partial outage.", async () => {
   const [first] = await sentencesOf(`${frozen("18s")}\n${UP}`);
-  expect(first).toMatch(/ to (\S+), .+ Until \1, nearly all .+ either failed or waited\./);
+  expect(first).toMatch(/ to (\S+), .+ Most other .+ were kept waiting until \1\./);
 });
 
 test.each([

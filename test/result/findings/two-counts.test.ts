@@ -19,7 +19,9 @@ budgets: [{id: soon, figure: queueAge, queue: thumbs, max: 10s}]`,
     "to: 3min",
   );
   expect(all).toContainEqual(
-    matching(/ not handled within 10 s\. The goal “soon” counts only the wait for a consumer\.$/),
+    matching(
+      / not handled within 10 s\. The goal “soon” is met anyway, because it counts only the wait for a consumer\.$/,
+    ),
   );
 });
 

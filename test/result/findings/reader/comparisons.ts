@@ -531,7 +531,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ["(?:With it|In that run), (.+)", (compared, outcome) => checked(OUTCOMES, compared, outcome)],
   ["(?:This|It) ((?:would|meets|probably|still|may still|newly) .+)", areVerdicts],
   [
-    `(?:The problem itself|How bad it gets) depends on chance: the unchanged system had ${COUNT} .+ in this run, and (?:none|only ${COUNT}) in another run`,
+    `The number of [a-z ]+ depends on chance: the unchanged system had ${COUNT} in this run, and (?:none|only ${COUNT}) in another run`,
     async (compared, many, few) => {
       const own = measureIn(compared)(compared.own);
       if (!isNear(many, own)) return `this run has ${own}`;
@@ -542,12 +542,21 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `The (?:effect of this (?:cause|change) on [a-z ]+|size of the gain) depends on chance: another run had (?:no|none|${COUNT}) (?:.+ )?with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
-    async (compared, now, was) => {
+    `With other random numbers, this (?:cause|change) had (no|little|less|more|a clearer|the opposite) effect on [a-z ]+: (?:none|${COUNT}) with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
+    async (compared, how, now, was) => {
       const all = await withOtherSeeds(compared);
+      const own = measureIn(compared)(compared.own) - measureIn(compared)(compared.changed);
+      const fits = ({ before, after }: (typeof all)[number]) =>
+        ({
+          no: before === after,
+          little: Math.abs(before - after) <= 0.1 * before,
+          less: Math.abs(before - after) < Math.abs(own) && (before - after) * own > 0,
+          "the opposite": (before - after) * own < 0,
+        })[how] ?? Math.abs(before - after) > (how === "more" ? Math.abs(own) : 0);
       return (
-        all.some(({ before, after }) => isNear(now || "0", after) && isNear(was || now || "0", before)) ||
-        JSON.stringify(all)
+        all.some(
+          (one) => isNear(now || "0", one.after) && isNear(was || now || "0", one.before) && fits(one),
+        ) || JSON.stringify(all)
       );
     },
   ],

@@ -191,9 +191,9 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    `Until ${TIME}, nearly all .+ either failed or waited`,
+    `Most other .+ were kept waiting until ${TIME}`,
     (own, end) => {
-      const { text = "" } = own.findings?.find((one) => one.text.includes(" either failed or waited")) ?? {};
+      const { text = "" } = own.findings?.find((one) => one.text.includes(" were kept waiting until ")) ?? {};
       const [, when = "", , who = ""] = new RegExp(SPELL).exec(text) ?? [];
       const [from = 0, to = 0] = when.split(" to ").map((time) => msAt(own, time));
       const { answered, offered, lost } = between(own, from, to, kindsIn(own, who));
@@ -595,7 +595,7 @@ export const COUNTS: readonly Form<Json>[] = [
       return (goals.find((goal) => goal.id === id)?.max ?? 0) > msIn(time) || "the goal allows no more";
     },
   ],
-  ["The goal “(.+)” counts only the wait for a consumer", isMetByWaits],
+  ["The goal “(.+)” is met anyway, because it counts only the wait for a consumer", isMetByWaits],
   // These sentences repeat members of the result, or tell what was tried.
   [
     "(?:At the end, .+ (?:were still owe|too much was in wallet)|The simulation assumes |A database needs that much |Not set in the file: |No verdict|At a scale |What was simulated |But (?:only |no |\\d).+ request|Judged alone, |Tried: ).+",

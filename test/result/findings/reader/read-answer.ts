@@ -207,6 +207,17 @@ const FORMS: readonly Form<Asked>[] = [
     (asked, goals, runs, of) => isMissedIn(asked, goals, Number(runs), of),
   ],
   ["No (?:fix was found|.+ that was tried is a fix) for (.+)", areMissed],
+  [
+    "The fault itself lasts longer than (.+) allows? for a recovery, which counts from the start of the fault",
+    ({ own: { goals = [], incidents = [] } }, list) =>
+      goals
+        .filter(({ id }) => list.includes(`“${id}”`))
+        .every(
+          ({ figure, max }) =>
+            figure === "recovery" &&
+            incidents.every(({ atMs, untilMs }) => (untilMs ?? 0) - atMs > (max ?? 0)),
+        ) || "a fault ends in time",
+  ],
   ["At the lower loads that were tried, some runs may still miss (.+), so no limit was found", areMissed],
   [
     "But (?:even|already) [^,]+ load, (?:(?:most|over a tenth) of the (.+?) requests go unanswered)?(?:, and )?(?:messages in the queues? (.+) are late or lost)?(?:, and )?(?:most answers are degraded)?\\. No goal notices that",

@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import { matching, sentencesOf } from "../result/findings/claims-of.ts";
+import { answerTo, steady } from "./some-minutes.ts";
+
+test("If smaller pools are enough for a connection limit, no servers are advised.", async () => {
+  const all = await sentencesOf(
+    `traffic: {api: {background: [{from: 0s, to: 5min, rate: 20/s}, {from: 60s, to: 240s, rate: 38/s}]}}
+requests: {api: {does: [call: app]}}
+services:
+  app: {servers: 3, threads: 50, cores: 1, start: {takes: 20s}, scaling: {by: cores, target: 50%, min: 3, max: 10}, does: [logic: 55ms, call: pg], calls: {pg: {pool: 20, whenFull: wait, timeout: 3s}}}
+  pg: {threads: none, maxConnections: 97, does: [wait: 10ms]}
+budgets: [{id: up, figure: availability, min: 99.9%}]`,
+    "to: 5min",
+  );
+  expect(all.find((text) => text.startsWith("What would help"))).toMatch(/^What would help: a pool of \d /);
+}, 240_000);
+
+test("A fix that misses another goal does not end the search.", async () => {
+  const all = await sentencesOf(
+    `traffic: {invoice: {background: [{from: 0s, to: 5min, rate: 5/s}, {from: 60s, to: 120s, rate: 30/s}]}}
+requests: {invoice: {does: [call: api]}}
+services: {api: {servers: 2, threads: 10, cores: 1, does: [logic: 10ms, write: 1, publish: mail]}}
+partners: {ses: {serviceTime: 200ms, limit: 14/s, whenFull: refuse}}
+queues: {mail: {consumers: 8, calls: ses, retries: 3, retryPause: 2s}}
+budgets: [{id: soon, figure: queueAge, queue: mail, max: 30s}, {id: all, figure: wrongRecords, of: mail, max: 0}]`,
+    "to: 5min",
+  );
+  expect(all.find((text) => text.startsWith("What would help"))).toMatch(/ times the rate limit of ses, /);
+}, 240_000);
+
+test("If a larger pool loses most requests of one kind, more cores of the database come first.", async () => {
+  const [first] = await answerTo(
+    "cure",
+    `traffic:
+  crud: ${steady(35, 4)}
+  report: {background: [{from: 0s, to: 4min, rate: 0.1/s}, {from: 60s, to: 150s, rate: 1.5/s}]}
+requests: {crud: {does: [call: app/crud]}, report: {timeout: 60s, retries: 0, does: [call: app/report]}}
+services:
+  app: {servers: 2, threads: 32, cores: 2, does: {crud: [logic: 5ms, call: db/small], report: [logic: 30ms, call: db/big]}, calls: {db: {pool: 10, whenFull: wait, timeout: 30s}}}
+  db: {threads: none, cores: 4, does: {small: [logic: 8ms], big: [logic: 3s]}}
+budgets: [{id: fast, figure: latency, step: crud, quantile: 95%, max: 500ms}]`,
+    4,
+  );
+  expect(first).toMatch(/^What would help: \d+ cores in each server of db /);
+}, 240_000);
+
+test("An answer explains the default goal at its first mention, and a goal that a fault outlasts.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic: {page: ${steady(20, 2)}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 3, threads: 8, cores: 2, start: {takes: 30s}, health: {needs: db, restart: true, whenMore: askNone, every: 5s}, does: [logic: 15ms, call: db], calls: {db: {timeout: 3s}}}
+  db: {threads: 100, cores: 4, does: [logic: 8ms]}
+faults: [{kind: grayService, name: stall, service: db, frozen: true, at: 30s, for: 20s}]
+budgets: [{id: back, figure: recovery, fault: stall, max: 10s}]`,
+    2,
+  );
+  const first = all.findIndex((text) => text.includes("“answered”"));
+  expect(all[first + 1]).toMatch(/ the goal “answered” was added/);
+  expect(all).toContainEqual(matching(/^The fault itself lasts longer than the goal “back” allows /));
+}, 240_000);
