@@ -15,7 +15,8 @@ import { QUESTIONS } from "./questions.ts";
 /** Answers a question about a scenario, as one document. */
 export async function answer(question: keyof typeof QUESTIONS, asked: Experiment): Promise<AskResult> {
   // A lucky run has no harm to explain, and every fix would seem useless in it.
-  const { unlucky, count } = "isAboutRun" in QUESTIONS[question] ? await otherSeedsOf(asked) : {};
+  const isAboutRun = "isAboutRun" in QUESTIONS[question];
+  const { unlucky, count } = isAboutRun ? await otherSeedsOf(asked) : {};
   const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky);
   const { trials, scenario, commandOf } = experiment;
   const { answer } = await QUESTIONS[question].load();
@@ -44,8 +45,8 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   ];
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   for (const { id, min = 0 } of assumed) {
-    // The scenario file does not have this goal, so its first mention needs the explanation.
-    const first = records.findIndex(({ text }) => text.includes(`“${id}”`));
+    // The scenario file does not have this goal, so the first cause or fix that names it needs the explanation.
+    const first = isAboutRun ? records.findIndex(({ text }) => text.includes(`“${id}”`)) : -1;
     const next = records.findIndex(({ kind }, at) => first >= 0 && at > first && kind !== "alike");
     records.splice(
       next < 0 ? records.length : next,

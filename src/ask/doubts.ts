@@ -59,7 +59,7 @@ export async function unluckyRuns(trials: Trials): Promise<Result["missedByChanc
 }
 
 /** Whether the unchanged run ends in an outage, and is quick enough to try its fixes with many seeds. */
-export const isQuickCollapse = async (trials: Trials, own: TrialOutcome): Promise<boolean> =>
+const isQuickCollapse = async (trials: Trials, own: TrialOutcome): Promise<boolean> =>
   own.isQuick && hasLastingOutage(await trials.result());
 
 /** The outcome of the same trial with more seeds, and with many if the system may collapse. */

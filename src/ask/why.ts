@@ -5,6 +5,7 @@ import { hasRetries } from "../result/findings/caveat.ts";
 import { comparisonOf } from "../result/findings/finding.ts";
 import { findingText } from "../result/findings/finding-text.ts";
 import { momentsOf } from "../result/findings/findings.ts";
+import { hasLastingOutage } from "../result/findings/harms.ts";
 import { brokeFirst } from "../result/findings/moments/broke-first.ts";
 import { listText } from "../result/listed.ts";
 import { plainText } from "../result/message.ts";
@@ -15,12 +16,13 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "./base-run.ts";
 import { sameGroup } from "./causes.ts";
-import { isQuickCollapse, undecidedIn } from "./doubts.ts";
+import { undecidedIn } from "./doubts.ts";
 import { type Why, type Without, why } from "./find-causes.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Suspect } from "./suspects.ts";
 import { goalsMetIn } from "./together.ts";
 import { type Trials, unlessRunLimit } from "./trials.ts";
+import { seedsForChance } from "./verdict-of-seeds.ts";
 import { wentWrong } from "./went-wrong.ts";
 
 /** The causes among the run's findings, then goals that none of them explains. */
@@ -157,14 +159,17 @@ export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetail
 /** A fault may only have set off a collapse that retries also bring about by themselves, with one seed in a few. */
 async function withSeedsOfCollapse(
   trials: Trials,
-  { own, result }: Why,
+  { result }: Why,
   tries: AnswerDetails["tries"],
 ): Promise<AnswerDetails["tries"]> {
-  if (!trials.hasRunsToSpare || !hasRetries(result) || !(await isQuickCollapse(trials, own))) return tries;
+  // At least as many seeds as `hongbao run` tries.
+  const seeds = Math.min(SEEDS_AT_LIMIT, 1 + seedsForChance(result));
+  if (!trials.hasRunsToSpare || seeds <= SEEDS || !hasRetries(result) || !hasLastingOutage(result))
+    return tries;
   const all = [];
   for (const attempt of tries) {
     const { sets, k } = attempt.outcome.trial;
-    const outcome = await trials.runIfAffordable({ sets, k, seeds: SEEDS_AT_LIMIT });
+    const outcome = await trials.runIfAffordable({ sets, k, seeds });
     all.push(outcome === undefined ? attempt : { ...attempt, outcome });
   }
   return all;

@@ -59,7 +59,7 @@ budgets: [{id: pages, figure: availability, min: 99%}]
     expect.objectContaining({ kind: "cause", faults: [0, 1], isEachEnough: true, goals: ["pages"] }),
   );
   expect(textsOn("why", result)).toEqual([
-    expect.stringMatching(/^Cause: .*\. Each of them does this harm by itself\. /),
+    expect.stringMatching(/^Cause: .*\. Each of them does most of the harm by itself\. /),
   ]);
 });
 
@@ -89,7 +89,7 @@ budgets: [{id: answers, figure: availability, min: 99%}]
   const own = await run(read([]));
   const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   expect(textsOn("why", { ...own, reruns })[0]).toMatch(
-    /^Cause: the burst .* \(“question 1”\), and the burst .* \(“question 2”\)\. Each of them does this harm by itself\. /,
+    /^Cause: the burst .* \(“question 1”\), and the burst .* \(“question 2”\)\. Each of them does most of the harm by itself\. /,
   );
 });
 

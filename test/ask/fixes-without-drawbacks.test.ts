@@ -44,6 +44,25 @@ budgets: [{id: fast, figure: latency, step: crud, quantile: 95%, max: 500ms}]`,
   expect(first).toMatch(/^What would help: \d+ cores in each server of db /);
 }, 240_000);
 
+const RETRIES = `traffic: {quote: ${steady(40, 5)}}
+client: {timeout: {wifi: 4s, cellular: 4s}, retries: 2}
+requests: {quote: {does: [call: bff]}}
+services:
+  bff: {servers: 2, threads: 100, cores: 2, does: [logic: 3ms, call: pricing], calls: {pricing: {timeout: 1500ms, retries: 2}}}
+  pricing: {servers: 2, threads: 100, cores: 2, does: [logic: 5ms, call: db], calls: {db: {timeout: 500ms, retries: 2}}}
+  db: {threads: 20, cores: 2, does: [logic: {exponential: 30ms}]}
+faults: [{kind: grayService, service: db, slower: 4, at: 1min, for: 20s}]
+budgets: [{id: back, figure: recovery, fault: grayService, max: 30s}]`;
+
+test("After a collapse, a run does not name the default goal, and `why` is no surer than the run.", async () => {
+  const ofRun = await sentencesOf(RETRIES, "to: 5min");
+  expect(ofRun).not.toContainEqual(matching(/“answered”/));
+  expect(ofRun).toContainEqual(matching(/^Cause: the retries .+ but not in every run\./));
+  const ofWhy = await answerTo("why", RETRIES, 5);
+  expect(ofWhy).toContainEqual(matching(/^Cause: the retries /));
+  expect(ofWhy).not.toContainEqual(matching(/^Cause: the retries .+ met the goal “back”\./));
+}, 480_000);
+
 test("An answer explains the default goal at its first mention, and a goal that a fault outlasts.", async () => {
   const all = await answerTo(
     "cure",

@@ -171,7 +171,12 @@ budgets:
   - {id: dash-up, figure: availability, steps: [dashboard], min: 99.9%}`,
     "to: 3min",
   );
-  expect(all).toContainEqual(matching(/ But most export requests would have gone unanswered: /));
+  const harmful = all.findIndex((text) =>
+    / But the remaining losses are most of the export requests: /.test(text),
+  );
+  const harmless = all.findIndex((text) => /^What would help: \d+ cores /.test(text));
+  expect(harmless).toBeGreaterThan(0);
+  expect(harmful).toBeGreaterThan(harmless);
 });
 
 test("Advice for servers in several regions says where they are.", async () => {

@@ -68,7 +68,7 @@ budgets:
   );
   expect(all).toContainEqual(
     matching(
-      /^Cause: the warm-up .+ had no unanswered requests of that kind without it, and [\d,]+ with it\.$/,
+      /^Cause: the warm-up .+ had more effect on unanswered requests of that kind: none without it, and [\d,]+ with it\.$/,
     ),
   );
 });

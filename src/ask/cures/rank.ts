@@ -50,7 +50,8 @@ export async function ranked(search: CureSearch): Promise<Found[]> {
   const isAboutAge = missed.some((goal) => own.isOf("queueAge", goal));
   const lateBy = (cure: Found) => (isAboutAge && worthOf(cure) <= 0 ? cure.outcome.people("late") : 0);
   // A change may meet the goal of one kind of requests at as high a cost to another kind.
-  const losesMore = ({ outcome, cure: { unansweredBy = {} } }: Found) =>
+  const losesMore = ({ outcome, hasDrawback, cure: { unansweredBy = {} } }: Found) =>
+    Number(hasDrawback === true) +
     Number(
       !isClearlyMore(own.lostCore, outcome.lostCore, own.trial.k) &&
         Object.entries(unansweredBy).some(([step, lost]) =>

@@ -33,7 +33,7 @@ export function cause(result: Result, finding: FindingOf<"cause">): Sentence {
     without,
     goals,
   } = finding;
-  const named = msg`${isAmbiguous ? "one or more of these: " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? `. Each of them ${without.effect === "none" ? "is enough to miss a goal" : "does this harm by itself"}` : ""}`;
+  const named = msg`${isAmbiguous ? "one or more of these: " : ""}${happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${isEachEnough ? `. Each of them ${without.effect === "none" ? "is enough to miss a goal" : "does most of the harm by itself"}` : ""}`;
   const then = outcomeAndGoals(result, without, goals);
   if (shortage?.isMain) return msg`Second cause: ${what}. Without that, and with ${shortage.more}, ${then}`;
   if (shortage !== undefined)

@@ -54,7 +54,8 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
   const { mostlyMissed, missedByChance, alsoUnchanged } = result.cures?.[at] ?? {};
   const mostly = mostlyMissed?.goals ?? [];
   const goals = [...mostly, ...(missedByChance?.goals ?? [])];
-  if (goals.length === 0) return undefined;
+  // Readers of a run do not know the default goal.
+  if (!result.goals?.some(({ id }) => goals.includes(id))) return undefined;
   const sentences = [
     ...(["mostlyMissed", "missedByChance"] as const).flatMap((kind) => runsOfCureText(result, at, kind)),
     // Without this sentence, the change would seem to endanger a goal that the run shows as met.

@@ -187,7 +187,7 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
 function effectWords(own: Comparison, other: Pick<Change, "before" | "after">): string {
   const saved = savedBy({ measure: own.measure, ...other });
   if (Math.abs(saved) <= TENTH * other.before.value) return saved === 0 ? "no effect" : "little effect";
-  if (own.effect === "none") return "a clearer effect";
+  if (own.effect === "none") return "a clear effect";
   const ratio = saved / savedBy(own);
   return ratio < 0 ? "the opposite effect" : ratio < 1 ? "less effect" : "more effect";
 }
@@ -230,9 +230,10 @@ export function worseText(
       measure === "unanswered" &&
       how === measure &&
       change.after.value === after.value;
-    if (areAllLeft && !change.isMost && change.before.value > 0) {
+    if (areAllLeft && change.before.value > 0) {
       const [is, was] = pairOf(change.after, change.before);
-      return msg`the remaining losses are all ${requestNoun(result, step)}, which fare worse: ${is} unanswered instead of ${was}.`;
+      const kind = requestNoun(result, step);
+      return msg`the remaining losses are ${change.isMost ? msg`most of the ${kind}` : msg`all ${kind}, which fare worse`}: ${is} unanswered instead of ${was}.`;
     }
     const fared = how === "unanswered" ? ["gone unanswered"] : msg`taken ${overText(change)}`;
     return increaseText(requestNoun(result, step), fared, change);

@@ -97,10 +97,11 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
   const met = goals.filter((goal) => !finding.chance?.goals.includes(goal));
   // "May still miss" would stand between a count that meets the goal and the sentence that says when it does.
   const undecided = finding.undecided.filter((goal) => !isAboutGoal(finding.unsettled, goal));
+  const byLosses = byLossesText(result, changed, finding.missed);
   const verdicts = [
     ...(onlyDelaysHarm(finding) ? [msg`However, ${{ name: finding.unsettled ?? "" }}.`] : []),
     ...verdict(verdictText("remedy", changed, met, finding.missed, undecided, finding.broken)),
-    ...byLossesText(result, changed, finding.missed),
+    ...byLosses,
     ...(finding.stillSlow === undefined
       ? []
       : [
@@ -114,10 +115,13 @@ export function effectText(result: Result, finding: FindingOf<"remedy"> | Findin
     changed.effect === "worse" && changed.worse.length > 0
       ? worseText(result, changed, beforeHarm)
       : counts(beforeHarm);
+  const stillLost = stillLostText(result, changed);
+  // After a count of hardly any slow answers, a missed goal would surprise without the losses that explain it.
+  const rest = byLosses.length > 0 ? [...stillLost, ...verdicts] : [...verdicts, ...stillLost];
   return joined(
     changed.effect === "better"
-      ? counts("Then", [...luckText(finding), ...verdicts, ...stillLostText(result, changed)])
-      : [...verdicts, ...harms, ...stillLostText(result, changed)],
+      ? counts("Then", [...luckText(finding), ...rest])
+      : [...verdicts, ...harms, ...stillLost],
     " ",
   );
 }

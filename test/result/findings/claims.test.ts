@@ -92,7 +92,7 @@ test("A wrong sum, a swapped cause, an early recovery, a harmless fault in a cau
     ...finding,
     text: finding.text.replace(
       /^Cause: provider was slow/,
-      "Cause: provider and shop. Each of them does this harm by itself",
+      "Cause: provider and shop. Each of them does most of the harm by itself",
     ),
     ...(finding.text.startsWith("Cause") && { set: ["faults.0.off=true", "faults.1.off=true"] }),
   }));

@@ -62,7 +62,7 @@ test("Two faults that are each enough alone are one cause, and neither is called
   const result = await withReruns(without([0], 1), without([1], 1), without([0, 1], 0));
   const [first = "", ...others] = whys(result);
   expect(first).toMatch(
-    /^Cause: the slow partner provider and the slow partner bank\. Each of them does this harm by itself\. Without them, /,
+    /^Cause: the slow partner provider and the slow partner bank\. Each of them does most of the harm by itself\. Without them, /,
   );
   expect(others).toEqual([]);
   expect(head(result)).toMatch(/^Trouble with provider and bank: /);

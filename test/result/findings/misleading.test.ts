@@ -23,7 +23,7 @@ test("Of three faults, only the two that are each enough are the cause, and need
     ),
   );
   expect(all).toContain(
-    "Cause: the failing partner bank and the failing partner card. Each of them does this harm by itself. Without them, all requests would have been answered.",
+    "Cause: the failing partner bank and the failing partner card. Each of them does most of the harm by itself. Without them, all requests would have been answered.",
   );
   expect(all).toContain("No sufficient fix was found. Consider a standby for bank and card (not simulated).");
   expect(all).toContainEqual(matching(/^Not a cause: the slow partner sms\. Without that, just as many /));

@@ -316,7 +316,9 @@ budgets: [{id: up, figure: availability, min: 99%}]`),
   );
   const answer = await ask("why");
   expect(answer.told).toContainEqual(
-    matching(/^Possible cause: the fault “drain” .+ had no unanswered requests without it, /),
+    matching(
+      /^Possible cause: the fault “drain” .+ had a clear effect on unanswered requests: none without it, /,
+    ),
   );
   expect(await refuted(answer)).toEqual([]);
 });

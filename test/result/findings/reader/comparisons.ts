@@ -298,7 +298,7 @@ export async function isConfirmed(compared: Compared): Promise<Verdict> {
 
 /** Sentences of a cause or a remedy. */
 export const COMPARISONS: readonly Form<Compared>[] = [
-  ["Each of them (?:does this harm by itself|is enough to miss a goal)", isEachEnough],
+  ["Each of them (?:does most of the harm by itself|is enough to miss a goal)", isEachEnough],
   [
     "But most requests were already failing, so it may still harm a healthy system",
     ({ own, set }) => {
@@ -413,9 +413,12 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `(?:But|And) the remaining losses are all (.+), which fare worse: ${COUNT} unanswered instead of ${COUNT}`,
-    (compared, who, now, was) => {
+    `(?:But|And) the remaining losses are (all|most of the) (.+?)(?:, which fare worse)?: ${COUNT} unanswered instead of ${COUNT}`,
+    (compared, many, who, now, was) => {
+      const { changed } = compared;
       const count = countOf(compared.own, who, "");
+      if (many !== "all" && count(changed) <= answeredOf(changed, kindsIn(changed, who)))
+        return "most are answered";
       return count(compared.changed) > count(compared.own)
         ? areCounts(compared, count, now, was)
         : "they fare no worse";
@@ -542,7 +545,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `With other random numbers, this (?:cause|change) had (no|little|less|more|a clearer|the opposite) effect on [a-z ]+: (?:none|${COUNT}) with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
+    `With other random numbers, this (?:cause|change) had (no|little|less|more|a clear|the opposite) effect on [a-z ]+: (?:none|${COUNT}) with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
     async (compared, how, now, was) => {
       const all = await withOtherSeeds(compared);
       const own = measureIn(compared)(compared.own) - measureIn(compared)(compared.changed);
