@@ -3,6 +3,7 @@ import type { AnswerFinding } from "../result/findings/answer-text.ts";
 import { hasLastingOutage } from "../result/findings/harms.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { isClearlyMore } from "../result/significance.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import { estimateLoad } from "../scenario/flow/flow.ts";
 import { usualMs } from "../scenario/patience.ts";
@@ -161,7 +162,13 @@ export async function settings(
     risky: dials.flatMap((dial) => {
       const values = [...(tried.get(dial) ?? [])].flatMap(([factor, outcome]) => {
         const goals = goalsKeptIn(outcome).filter((goal) => own.stateOf(goal) === "missed");
-        return !isAdvisable(dial, factor) && goals.length > 0 ? { factor, goals } : [];
+        // Requests that fail are not slow, so an outage may meet a goal on latency.
+        const losesMore = isClearlyMore(
+          outcome.people("unanswered"),
+          own.people("unanswered"),
+          outcome.trial.k,
+        );
+        return !isAdvisable(dial, factor) && goals.length > 0 && !losesMore ? { factor, goals } : [];
       });
       const nearest = least(values, ({ factor }) => Math.abs(Math.log(factor)));
       return nearest ? { set: `${dial.path}=${dial.times(nearest.factor)?.text}`, goals: nearest.goals } : [];

@@ -44,6 +44,40 @@ budgets: [{id: fast, figure: latency, step: crud, quantile: 95%, max: 500ms}]`,
   expect(first).toMatch(/^What would help: \d+ cores in each server of db /);
 }, 240_000);
 
+test("A setting that meets a goal on latency by losing more requests is not said to meet that goal.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic: {pay: ${steady(15, 4)}}
+client: {retries: 0}
+requests: {pay: {does: [call: shop]}}
+services: {shop: {servers: 2, threads: 30, cores: 2, does: [logic: 10ms, call: main, write: 1], calls: {main: {timeout: 4s, whenFailed: {call: spare}}, spare: {timeout: 4s}}}}
+partners: {main: {serviceTime: 400ms}, spare: {serviceTime: 600ms, limit: 10/s, whenFull: refuse}}
+faults: [{kind: grayPartner, partner: main, silent: 100%, at: 1min, for: 80s}]
+budgets: [{id: paid, figure: availability, min: 99%}, {id: fast, figure: latency, step: pay, quantile: 95%, max: 3s}]`,
+    4,
+  );
+  expect(all).toContainEqual(matching(/^What would help: /));
+  expect(all).not.toContainEqual(matching(/retries=\d+ met the goal “fast”/));
+}, 240_000);
+
+test("Runs whose verdict depends on assumed retries do not count as misses of a fix.", async () => {
+  const all = await answerTo(
+    "cure",
+    `traffic: {slots: ${steady(30, 4)}, book: ${steady(6, 4)}}
+requests: {slots: {does: [call: api/slots]}, book: {does: [call: api/book]}}
+services:
+  api: {servers: 2, threads: 8, cores: 2, does: {slots: [logic: 8ms, call: pg/q], book: [logic: 10ms, call: pg/tx, call: sms]}, calls: {pg: {pool: 5, whenFull: wait, timeout: 3s}, sms: {timeout: 10s, retries: 2}}}
+  pg: {threads: none, cores: 4, does: {q: [logic: 4ms], tx: [wait: 15ms]}}
+partners: {sms: {serviceTime: 250ms}}
+faults: [{kind: grayPartner, partner: sms, silent: 60%, at: 1min, for: 1min}]
+budgets: [{id: slots-up, figure: availability, steps: [slots], min: 99.5%}, {id: book-up, figure: availability, steps: [book], min: 99%}]`,
+    4,
+  );
+  expect(all).toContainEqual(
+    matching(/ gave no verdict on the goal “book-up”\. .+ missed that goal in \d+ of /),
+  );
+}, 240_000);
+
 const RETRIES = `traffic: {quote: ${steady(40, 5)}}
 client: {timeout: {wifi: 4s, cellular: 4s}, retries: 2}
 requests: {quote: {does: [call: bff]}}

@@ -66,7 +66,7 @@ export function chanceOfCure(result: Result, at: number): FindingOf<"remedy">["c
   return { goals, mostly, text: joined(sentences, " ") };
 }
 
-/** In how many runs a cure met some goals; or in how many it had no verdict, if these are most of the others. */
+/** In how many runs a cure met some goals; or in how many it had no verdict. */
 function runsOfCureText(result: Result, at: number, kind: "mostlyMissed" | "missedByChance"): Sentence[] {
   const counted = result.cures?.[at]?.[kind];
   if (counted === undefined) return [];
@@ -74,8 +74,8 @@ function runsOfCureText(result: Result, at: number, kind: "mostlyMissed" | "miss
   const { goals, open, of } = counted;
   const all = withText(runs("of"), String);
   const met = "runs" in counted ? minus(runs("of"), runs("runs")) : runs("met");
-  // A reader would miss that the change meets the goals in most runs.
-  if (open !== undefined && 2 * open.runs > of - met.value && open.runs > TENTH * of) {
+  // A run without a verdict is no miss. But a count of very few such runs would hide that the others meet the goals.
+  if (open !== undefined && (met.value === 0 || open.runs > TENTH * of)) {
     const missed = minus(minus(runs("of"), met), runs("open", "runs"));
     return [
       msg`With this change, ${withText(runs("open", "runs"), String)} of ${all} runs gave no verdict on ${{ name: goalsText(goals, undefined, "or") }}. In one of them, ${{ name: open.why }}.${missed.value === 0 ? [] : msg` The change missed ${goals.length === 1 ? "that goal" : "one of these goals"} in ${withText(missed, String)} of the other runs.`}`,

@@ -40,7 +40,7 @@ export function goalsFindingText(result: Result, finding: FindingOf<"goals">): S
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
   const others = missed.length > 0 && undecided.length > 0 ? msg` ${open}` : [];
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${outlastedText(result, missed)}${missedInRunsText(result)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
+  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${byLossesText(finding)}${outlastedText(result, missed)}${missedInRunsText(result)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
 }
 
 /** A reader who counts a recovery from the end of the fault would not see why its goal is missed. */
@@ -64,13 +64,18 @@ export function outlastedGoals(result: Result, missed: readonly string[]): strin
   return goals.map(({ id }) => id);
 }
 
-function measuredText({ measured, byLosses, byLostMessages, missed }: FindingOf<"goals">): Sentence {
+/** A table with the latency of answers would seem to meet these goals. */
+function byLossesText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
+  const goals = byLosses.filter((id) => id !== measured?.id);
+  if (goals.length === 0) return [];
+  return goals.length === missed.length
+    ? [" Unanswered requests count as too slow."]
+    : msg` For ${{ name: goalsText(goals) }}, unanswered requests count as too slow.`;
+}
+
+function measuredText({ measured, byLosses, byLostMessages }: FindingOf<"goals">): Sentence {
   if (measured === undefined && byLosses.length === 0 && byLostMessages.length > 0)
     return msg` For ${{ name: goalsText(byLostMessages) }}, lost messages count as too old.`;
-  if (measured === undefined && byLosses.length > 0)
-    return byLosses.length === missed.length
-      ? [" Unanswered requests count as too slow."]
-      : msg` For ${{ name: goalsText(byLosses) }}, unanswered requests count as too slow.`;
   if (measured === undefined) return [];
   const text = (figure: SourcedNumber) =>
     withText(figure, (value) => figureText(value, measured.unit, measured.value.value, measured.limit.value));
