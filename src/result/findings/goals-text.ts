@@ -40,7 +40,7 @@ export function goalsFindingText(result: Result, finding: FindingOf<"goals">): S
   const parts = msg` (${withText(constant(some.length), String)} of ${withText(of, String)})`;
   const reason = whyOpen === undefined ? [] : msg`, because ${{ name: whyOpen }}`;
   const others = missed.length > 0 && undecided.length > 0 ? msg` ${open}` : [];
-  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${byLossesText(finding)}${outlastedText(result, missed)}${missedInRunsText(result)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
+  return msg`${capitalised(noun)}${some.length === 1 ? "" : "s"} ${state}: ${{ name: listText(some) }}${of.value === 1 ? [] : parts}${missed.length > 0 ? [] : reason}.${measuredText(finding)}${missedByLossesText(finding)}${outlastedText(result, missed)}${missedInRunsText(result)}${stall === undefined ? [] : msg` ${capitaliseSentence(stall)}.`}${others}`;
 }
 
 /** A reader who counts a recovery from the end of the fault would not see why its goal is missed. */
@@ -65,7 +65,7 @@ export function outlastedGoals(result: Result, missed: readonly string[]): strin
 }
 
 /** A table with the latency of answers would seem to meet these goals. */
-function byLossesText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
+function missedByLossesText({ measured, byLosses, missed }: FindingOf<"goals">): Sentence {
   const goals = byLosses.filter((id) => id !== measured?.id);
   if (goals.length === 0) return [];
   return goals.length === missed.length
