@@ -3,7 +3,6 @@ import { join } from "node:path";
 import type { ExperimentSetup } from "../ask/base-run.ts";
 import type { Executor } from "../execute/executor.ts";
 import type { AskResult } from "../result/ask/asked.ts";
-import type { Rerun } from "../result/reruns.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Context } from "./command.ts";
@@ -27,7 +26,7 @@ export async function writeAnswersReport(
 ): Promise<void> {
   const { folder, signal, context } = report;
   const answers = await answersAbout(found, report);
-  const drawn = { ...result, reruns: await withoutEachCause(result, answers, report) };
+  const drawn = await withCauses(result, answers, report);
   const page = await context.engine.renderReport(drawn, { whatIf: true, answers }, () => signal.aborted);
   await writeFiles(folder, [{ name: "report.html", text: () => page }]);
 }
@@ -52,16 +51,21 @@ async function answersAbout(found: AskResult, { folder, questions }: ReportConte
   return answers;
 }
 
-/** Runs without each suspected cause: from the answer to `why` if there is one, otherwise new runs. */
-async function withoutEachCause(
+/** The run with its causes: from the answer to `why` if there is one, otherwise from new runs. */
+async function withCauses(
   result: Result,
   answers: readonly AskResult[],
   { setup, executor, signal }: ReportContext,
-): Promise<Rerun[]> {
+): Promise<Result> {
   const why = answers.find(({ question }) => question === "why");
-  if (why !== undefined) return (await import("../result/ask/reruns-of.ts")).rerunsOf(why, result);
-  const { causesOfRun } = await import("../ask/by-itself.ts");
+  if (why !== undefined)
+    return { ...result, reruns: (await import("../result/ask/reruns-of.ts")).rerunsOf(why, result) };
+  const { explain } = await import("../ask/explain.ts");
   const { mergeOverrides } = await import("../ask/overrides.ts");
   const read = (sets: readonly string[]) => setup.read(mergeOverrides(setup.sets, sets)) as Scenario;
-  return causesOfRun(result, { read, window: setup.window, executor, signal });
+  return explain(
+    result,
+    { read, window: setup.window, executor, signal },
+    { hasCauses: true, fixes: "none" },
+  );
 }

@@ -1,3 +1,4 @@
+import type { Wanted } from "../ask/explain.ts";
 import type { CoarseScale } from "../check/coarse-verdict.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Executor } from "../execute/executor.ts";
@@ -7,8 +8,7 @@ import type { LabRunOptions } from "../lab/run/lab-run.ts";
 import type { ReportExtras } from "../report/report.ts";
 import type { ReportBeside } from "../report/report-beside.ts";
 import type { RecoveryProbe, RecoveryTry } from "../result/recovery-probe.ts";
-import type { Rerun } from "../result/reruns.ts";
-import type { Advice, Result } from "../result/result.ts";
+import type { Result } from "../result/result.ts";
 import type { RunOptions } from "../run/run-options.ts";
 import type { TraceFilter, TraceResult } from "../run/trace/trace.ts";
 import type { PlaceNames } from "../run/trace/wanted.ts";
@@ -51,23 +51,12 @@ export interface LoadedScenario {
     own: Result,
     onTry: (tried: RecoveryTry) => void,
   ): Promise<RecoveryProbe>;
-  /** Tries the goals of a run with other seeds, if the run leaves doubts. */
-  withVerdictOfSeeds(
+  /** Adds causes and fixes to its run. */
+  explain(
     options: RunOptions,
     own: Result,
-    executor: Executor,
-    signal: AbortSignal,
+    how: Wanted & { executor: Executor; signal: AbortSignal },
   ): Promise<Result>;
-  /** Runs it again without each suspected cause; empty if no goal was missed, or if that takes too long. */
-  withoutEach(options: RunOptions, own: Result, executor: Executor, signal: AbortSignal): Promise<Rerun[]>;
-  /** Finds changes that would have met the missed goals. Unless `isThorough`, it gives up after some seconds. */
-  firstCures(
-    options: RunOptions,
-    own: Result,
-    how: { executor: Executor; signal: AbortSignal; isThorough: boolean },
-  ): Promise<{ members: Pick<Result, "cures" | "runsWithoutCure" | "changesTried"> } & Advice>;
-  /** Tries the causes and fixes that a reader sees first with other seeds. */
-  withOtherSeeds(options: RunOptions, own: Result, executor: Executor, signal: AbortSignal): Promise<Result>;
   /** Follows single requests of a run, and lists the names by which requests can be selected. */
   trace: {
     run(wanted: TraceFilter, options: RunOptions): Promise<TraceResult>;

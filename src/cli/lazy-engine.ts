@@ -1,4 +1,3 @@
-import type { Store } from "../ask/trials.ts";
 import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
 import type { Trigger } from "../result/recovery-probe.ts";
 import type { RunOptions } from "../run/run-options.ts";
@@ -98,7 +97,6 @@ async function loadedArchitecture(
   const { forgottenFaults } = await import("../run/settling/earlier-faults.ts");
   const { overloadMessage } = await import("../run/settling/overload.ts");
   const { begin, to } = scenario.run;
-  let store: Store | undefined;
   const overload = overloadMessage(scenario, { fromMs: begin, toMs: to });
   return {
     kind: "architecture",
@@ -128,21 +126,9 @@ async function loadedArchitecture(
         probeRecovery(scenario, trigger, result, (other) => run(other, options), onTry),
       );
     },
-    withVerdictOfSeeds: async (options, result, executor, signal) => {
-      const { withVerdictOfSeeds } = await import("../ask/verdict-of-seeds.ts");
-      return withVerdictOfSeeds(result, { ...(await changeable(options)), executor, signal });
-    },
-    withoutEach: async (options, result, executor, signal) => {
-      const { causesOfRun } = await import("../ask/by-itself.ts");
-      return causesOfRun(result, { ...(await changeable(options)), executor, signal });
-    },
-    firstCures: async (options, result, how) => {
-      const { curesOfRun } = await import("../ask/by-itself.ts");
-      return curesOfRun(result, { ...(await changeable(options)), ...how });
-    },
-    withOtherSeeds: async (options, result, executor, signal) => {
-      const { withOtherSeeds } = await import("../ask/other-seeds.ts");
-      return withOtherSeeds(result, { ...(await changeable(options)), executor, signal });
+    explain: async (options, result, { executor, signal, ...wanted }) => {
+      const { explain } = await import("../ask/explain.ts");
+      return explain(result, { ...(await changeable(options)), executor, signal }, wanted);
     },
     trace: {
       steps: async () => (await import("../run/trace/wanted.ts")).tracedSteps(scenario),
@@ -165,8 +151,7 @@ async function loadedArchitecture(
     const read = (more: readonly string[]): Scenario =>
       // Without changes, the scenario need not be read again.
       more.length === 0 ? withGoals(scenario) : changed(mergeOverrides(sets, more));
-    store ??= (await import("../ask/memory-store.ts")).memoryStore();
-    return { read, window, store };
+    return { read, window };
   }
 }
 

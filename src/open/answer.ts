@@ -1,6 +1,6 @@
-import { causesOfRun, curesOfRun, searchedEvents } from "../ask/by-itself.ts";
+import { searchedEvents } from "../ask/by-itself.ts";
+import { explain, type Wanted } from "../ask/explain.ts";
 import { withGoals } from "../ask/goals.ts";
-import { withVerdictOfSeeds } from "../ask/verdict-of-seeds.ts";
 import { runWithWorkRange } from "../ask/work-range.ts";
 import type { Executor } from "../execute/executor.ts";
 import { inProcess } from "../execute/in-process.ts";
@@ -50,12 +50,12 @@ export async function answer(question: Question): Promise<void> {
   const loaded = loadAny({ text, name: FILE, filesRead });
   if (!loaded.ok) return tell({ kind: "problems", problems: loaded.problems.map(textProblem) });
   await byKind<AnyScenario, Promise<void>>(loaded.scenario, {
-    architecture: (scenario) => explain(scenario, question),
+    architecture: (scenario) => answerSystem(scenario, question),
     lab: (lab) => answerLab(lab, question),
   });
 }
 
-async function explain(
+async function answerSystem(
   scenario: Scenario,
   { text, filesRead, isRunOnly = false, signal, tell }: Question,
 ): Promise<void> {
@@ -85,18 +85,13 @@ async function explain(
     executor: withProgress(inProcess(), searchedEvents(simulated), tell),
     signal,
   };
-  const judged = await withVerdictOfSeeds(simulated, search);
-  const reruns = await causesOfRun(judged, search);
-  if (signal.aborted) return;
-  const explained = {
-    ...(judged === simulated ? plain : asWritten(judged)),
-    ...(reruns.length > 0 && { reruns }),
+  const onStep: Wanted["onStep"] = (next, known) => {
+    if (next === "fixes" && known.reruns) tell({ kind: "causes", findings: findingsIn(asWritten(known)) });
   };
-  if (reruns.length > 0) tell({ kind: "causes", findings: findingsIn(explained) });
-  const { members } = await curesOfRun(judged, search);
+  const explained = await explain(simulated, search, { hasCauses: true, fixes: "some", onStep });
   if (signal.aborted) return;
-  const mended = { ...explained, ...members };
-  tell({ kind: "fixes", fixes: fixesIn(mended), findings: findingsIn(mended) });
+  const mended = asWritten(explained);
+  tell({ kind: "fixes", fixes: fixesIn(mended), findings: findingsIn(mended), doubt: doubtIn(mended) });
 
   function read(set: readonly string[]): Scenario {
     if (set.length === 0) return withGoals(scenario);
@@ -158,6 +153,14 @@ const fixesIn = (result: Result): Fix[] =>
       ? [{ text: plainText(findingText(result, finding)), set: finding.changed.set }]
       : [],
   );
+
+/** Says so if a run is too long for other seeds. The page shows more fixes than the terminal. */
+function doubtIn(result: Result): string {
+  const certainty = findingsOf(result, ["sure"]).find((finding) => finding.kind === "certainty");
+  if (certainty === undefined || certainty.isConfirmed) return "";
+  const isOfSeveral = certainty.isOfSeveral || fixesIn(result).length > 1;
+  return plainText(findingText(result, { ...certainty, isOfSeveral }));
+}
 
 /** Adds the progress of all runs to an executor. */
 function withProgress(executor: Executor, eventsMax: number, tell: Question["tell"]): Executor {

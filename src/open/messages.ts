@@ -116,7 +116,13 @@ export type AnswerPart =
   | { readonly kind: "result"; readonly result: Result; readonly findings: Findings }
   /** The findings once causes are proven. */
   | { readonly kind: "causes"; readonly findings: Findings }
-  | { readonly kind: "fixes"; readonly fixes: readonly Fix[]; readonly findings: Findings }
+  /** `doubt` is empty, or a sentence that causes and fixes rest on one seed. */
+  | {
+      readonly kind: "fixes";
+      readonly fixes: readonly Fix[];
+      readonly findings: Findings;
+      readonly doubt: string;
+    }
   | { readonly kind: "failed"; readonly message: string };
 
 /** A message from the worker to the page. */

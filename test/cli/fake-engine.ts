@@ -51,11 +51,11 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
         holds: 0.5,
         fails: 1,
       }),
-      withoutEach: async () => [],
-      withVerdictOfSeeds: async (_options, own) => own,
-      withOtherSeeds: async (_options, own) => own,
-      firstCures: async (_options, _own, { isThorough }) =>
-        isThorough ? ADVISED : { members: {}, tries: [] },
+      explain: async (_options, own, { hasCauses, fixes, onStep }) => {
+        if (hasCauses) await onStep?.("causes", own);
+        if (fixes !== "none") await onStep?.("fixes", own);
+        return fixes === "all" ? { ...own, ...ADVISED.members, advice: { tries: ADVISED.tries } } : own;
+      },
       trace: {
         run: async () => ({
           stories: [],

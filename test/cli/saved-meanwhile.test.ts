@@ -127,7 +127,7 @@ test("A check uses the baseline as it was when the check began, even if the file
 });
 
 test("After an error in the search for causes, the result is still written, and then the error is reported.", async () => {
-  const broken = fakeEngine({ withoutEach: () => Promise.reject(new Error("no cause")) });
+  const broken = fakeEngine({ explain: () => Promise.reject(new Error("no cause")) });
   const terminal = fakeTerminal();
   expect(await main(["run", shop, "--quiet", ...out], terminal, broken)).toBe(4);
   expect(terminal.printed.stdout).toContain("Wrote result.json, report.html");

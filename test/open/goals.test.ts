@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { answer } from "../../src/open/answer.ts";
 import type { AnswerPart } from "../../src/open/messages.ts";
 import { FilesRead } from "../../src/scenario/files-read.ts";
+import { REPORTS_BESIDE_API } from "../result/findings/lucky-fix.ts";
 
 /** The findings of a system when its run has ended, and after the search. */
 async function findingsOf(system: string) {
@@ -11,7 +12,7 @@ async function findingsOf(system: string) {
   await answer({ text, filesRead: new FilesRead(), signal, tell: (part) => void parts.push(part) });
   const of = (kind: "result" | "fixes") =>
     parts.flatMap((part) => ("findings" in part && part.kind === kind ? part.findings : []))[0];
-  return { first: of("result"), last: of("fixes") };
+  return { first: of("result"), last: of("fixes"), ...parts.find((part) => part.kind === "fixes") };
 }
 
 const busy = (max: string) => `traffic: {quote: {background: [{from: 0s, to: 4min, rate: 20/s}]}}
@@ -42,3 +43,17 @@ test("The headline does not give good news alone beside an undecided goal.", asy
   const { first } = await findingsOf(busy("750ms"));
   expect(first?.headline).toMatch(/^All [\d,]+ requests were answered, but the goal “fast” is undecided/);
 }, 120_000);
+
+test("The page promises no goal that a fix meets with some seeds only.", async () => {
+  const { fixes = [], doubt } = await findingsOf(REPORTS_BESIDE_API);
+  const admitting = fixes.find(({ text }) => /admitting/i.test(text));
+  expect(admitting?.text).toMatch(/“api-up” in only \d of 8 runs\./);
+  expect(doubt).toBe("");
+}, 240_000);
+
+test("The page says so if a run is too long to confirm its fixes.", async () => {
+  const { doubt } = await findingsOf(`traffic: {quote: {background: [{from: 0s, to: 4min, rate: 800/s}]}}
+requests: {quote: {does: [call: app]}}
+services: {app: {servers: 1, threads: 20, cores: 2, does: [logic: 4ms]}}`);
+  expect(doubt).toMatch(/^No second run was made to confirm/);
+}, 240_000);

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import type { Wanted } from "../../ask/explain.ts";
 import { ATTEMPT_LIMITS_MS } from "../../result/attempt-limits.ts";
 import { hongbao } from "../../result/command-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -263,6 +264,12 @@ async function simulateBoth(
   }
 }
 
+const STEP_NOTES = {
+  causes: "looking for the cause",
+  fixes: "looking for a fix",
+  seeds: "trying other seeds",
+};
+
 interface SearchContext {
   readonly args: Arguments;
   readonly context: Context;
@@ -290,27 +297,17 @@ async function withWhy(
   const watch = setInterval(() => options.shouldStop?.() === true && stop.abort(), 200);
   const executor = await context.engine.executor(options.threads ?? 1);
   const { signal } = stop;
-  let [judged, explained] = [simulated, simulated];
+  let explained = simulated;
+  const onStep: Wanted["onStep"] = async (next, known) => {
+    explained = known;
+    if (next === "causes") await onVerdict(known);
+    if (next !== "verdict") progress?.note(STEP_NOTES[next]);
+  };
+  const fixes = isAdvised ? "all" : args.beside === undefined ? "some" : "none";
   try {
-    if (isExplained) {
-      judged = explained = await scenario.withVerdictOfSeeds(options, simulated, executor, signal);
-      await onVerdict(judged);
-      progress?.note("looking for the cause");
-      const reruns = await scenario.withoutEach(options, judged, executor, signal);
-      if (signal.aborted) return [judged];
-      if (reruns.length > 0) explained = { ...judged, reruns: [...reruns, ...(judged.reruns ?? [])] };
-    }
-    if (!isAdvised && args.beside !== undefined) return [explained];
-    progress?.note("looking for a fix");
-    const { members, tries } = await scenario.firstCures(options, judged, {
-      executor,
-      signal,
-      isThorough: isAdvised,
-    });
-    explained = { ...explained, ...members };
-    if (isExplained && !signal.aborted)
-      explained = await scenario.withOtherSeeds(options, explained, executor, signal);
-    return [isAdvised && !signal.aborted ? { ...explained, advice: { tries } } : explained];
+    return [
+      await scenario.explain(options, simulated, { hasCauses: isExplained, fixes, onStep, executor, signal }),
+    ];
   } catch (error) {
     return [explained, error];
   } finally {

@@ -12,6 +12,8 @@ export interface Answer {
   readonly findings: Findings;
   /** Undefined while the engine looks for fixes. */
   readonly fixes?: readonly Fix[];
+  /** Says that causes and fixes rest on one seed. */
+  readonly doubt?: string;
   /** Unanswered requests before the last change. */
   readonly before?: number | undefined;
   /** Partners that a service goes on without, so that a queue could call them later. */
@@ -128,12 +130,12 @@ export class AnswerView {
 
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
-function hintOf({ findings, fixes }: Answer): string {
-  if (findings.first.some(isStandby)) return "";
+function hintOf({ findings, fixes, doubt = "" }: Answer): string {
+  if (findings.first.some(isStandby)) return doubt;
   if (findings.tone === "good")
     return "Press Play to watch it. Click a part or an arrow to break it, or to change it.";
   const tried = findings.first.flatMap(({ kind, text }) => (kind === "tried" ? [text] : []));
-  return fixes?.length === 0 ? ["No fix was found.", ...tried].join(" ") : "";
+  return fixes?.length === 0 ? ["No fix was found.", ...tried, doubt].join(" ").trim() : doubt;
 }
 
 /** "11,000 unanswered → 600": what the last change did. */

@@ -74,7 +74,7 @@ const MINOR: readonly Finding["kind"][] = ["reduced", ...UNPROVEN];
 /** A cause that decides no goal says little if it did less than this share of the harm of the first one, or if another seed lacks its effect. */
 const SMALL = 0.1;
 
-/** The findings that a reader should see first. By default without how sure they are, which the page of one's own system does not try. */
+/** The findings that a reader should see first. By default without how sure they are. */
 export function firstFindings(
   result: Result,
   questions: readonly Question[] = ["what", "why", "help"],

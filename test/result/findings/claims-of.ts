@@ -1,12 +1,10 @@
 import { expect } from "vitest";
-import { causesOfRun, curesOfRun } from "../../../src/ask/by-itself.ts";
+import { causesOfRun } from "../../../src/ask/by-itself.ts";
+import { explain } from "../../../src/ask/explain.ts";
 import { withGoals } from "../../../src/ask/goals.ts";
-import { withOtherSeeds } from "../../../src/ask/other-seeds.ts";
-import { withVerdictOfSeeds } from "../../../src/ask/verdict-of-seeds.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { findingRecords } from "../../../src/result/findings/records.ts";
-import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
@@ -31,13 +29,13 @@ export async function explained(read: Read, isWhole: boolean) {
     executor: inProcess(),
   };
   const simulated = await run(read([]));
-  const own = isWhole ? await withVerdictOfSeeds(simulated, search) : simulated;
-  const reruns = await causesOfRun(own, search);
+  const result = isWhole
+    ? await explain(simulated, search, { hasCauses: true, fixes: "some" })
+    : { ...simulated, reruns: await causesOfRun(simulated, search) };
+  const { goals, incidents, events, reruns = [] } = result;
   // A search whose first change is refused would end without a word.
-  if (own.goals?.some(({ isKept }) => isKept === false) && own.incidents?.length && own.events < SEARCHED)
+  if (goals?.some(({ isKept }) => isKept === false) && incidents?.length && events < SEARCHED)
     expect(reruns).not.toEqual([]);
-  const found: Result = { ...own, reruns, ...(isWhole ? (await curesOfRun(own, search)).members : {}) };
-  const result = isWhole ? await withOtherSeeds(found, search) : found;
   return JSON.parse(encodeResult({ ...result, findings: findingRecords(result) }));
 }
 

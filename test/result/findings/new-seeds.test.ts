@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { steady } from "../../ask/some-minutes.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 import { explained, matching, refuted, simulator } from "./claims-of.ts";
+import { REPORTS_BESIDE_API } from "./lucky-fix.ts";
 import { missedWithNewSeeds } from "./new-seeds.ts";
 
 /** The sentences about a system. Neither its own runs nor new seeds may refute one of them. */
@@ -30,18 +31,6 @@ budgets:
 }, 240_000);
 
 test("A fix that only the report shows is tried with other seeds, too.", async () => {
-  const all = await confirmedSentences(
-    `traffic:
-  api: ${steady(40, 4)}
-  report: {background: [{from: 0s, to: 4min, rate: 0.2/s}, {from: 1min, to: 3min, rate: 2/s}]}
-requests: {api: {does: [call: app/api]}, report: {does: [call: app/report]}}
-services:
-  app: {servers: 2, cores: 2, threads: 30, does: {api: [logic: 8ms, call: db/row], report: [logic: 50ms, call: db/scan]}, calls: {db: {pool: 10, whenFull: wait, timeout: 10s}}}
-  db: {is: database, threads: none, cores: 2, maxConnections: 60, does: {row: [logic: 5ms], scan: [logic: 1.5s]}}
-budgets:
-  - {id: api-fast, figure: latency, step: api, max: 600ms}
-  - {id: api-up, figure: availability, steps: [api], min: 99%}`,
-    4,
-  );
+  const all = await confirmedSentences(REPORTS_BESIDE_API, 4);
   expect(all).toContainEqual(matching(/^What would help: admitting .+ “api-up” in only \d of 8 runs\./));
 }, 240_000);
