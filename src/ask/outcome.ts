@@ -232,8 +232,10 @@ export class TrialOutcome {
       const before = unchanged.replications.find(
         (one) => one.seed === seed && one.lost === undefined,
       )?.people;
+      const missed = this.goalsMissedIn(run);
+      const open = missed.filter((id) => !this.isBeyondIn(run, id));
       return lost === undefined && people && before
-        ? [{ ...people, seed, unchanged: before, missed: this.goalsMissedIn(run) }]
+        ? [{ ...people, seed, unchanged: before, missed, ...(open.length > 0 && { open }) }]
         : [];
     });
   }

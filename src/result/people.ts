@@ -43,5 +43,7 @@ export const otherSeedSchema = z.strictObject({
   unchanged: peopleSchema.optional(),
   /** Ids of the goals that are missed with the change and this seed. */
   missed: z.array(z.string()).optional(),
+  /** Those of these goals whose figures are within their limits, but give no verdict. */
+  open: z.array(z.string()).optional(),
 });
 export type OtherSeed = z.infer<typeof otherSeedSchema>;

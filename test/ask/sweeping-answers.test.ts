@@ -73,5 +73,5 @@ services:
   redis: {threads: 4, does: [logic: 1ms]}
 faults: [{kind: grayService, service: redis, failures: 100%, at: 5s, for: 40s}]
 budgets: [{id: up, figure: availability, min: 95%}]`);
-  expect(first).toMatch(/But the simulation assumes that the health checks of app pass without redis/);
+  expect(first).toMatch(/But the simulation assumes that the health checks of app pass while redis fails/);
 });

@@ -104,7 +104,7 @@ function lenientCheckText(result: Result): Sentence | undefined {
   );
   return (
     found &&
-    msg`the simulation assumes that the health checks of ${{ name: found.caller }} pass without ${{ name: found.to }}, because its calls to that part have ${{ name: "`whenFailed`" }}`
+    msg`the simulation assumes that the health checks of ${{ name: found.caller }} pass while ${{ name: found.to }} fails, because ${{ name: "`whenFailed`" }} also applies to them`
   );
 }
 

@@ -56,6 +56,8 @@ export interface Comparison extends Change {
   readonly doubt?: Pick<Change, "before" | "after">;
   /** Ids of goals that it meets with the run's seed, but not with another one. */
   readonly unconfirmedGoals?: readonly string[];
+  /** Those of the unconfirmed goals that no other seed misses: some seed only gives no verdict. */
+  readonly openGoals?: readonly string[];
   /** Ids of goals that it misses with all seeds that were tried. */
   readonly probablyMissed?: readonly string[];
   /** Late and missing messages, if the change leaves more of them or only makes missing ones late, and is told by something else. */
@@ -202,7 +204,11 @@ function confirmed(
       ? [id]
       : [],
   );
-  if (comparison.effect === "none") return { ...comparison, unconfirmedGoals };
+  const openGoals = unconfirmedGoals.filter((id) => {
+    const missing = others.filter(({ missed }) => missed?.includes(id));
+    return missing.length > 0 && missing.every(({ open }) => open?.includes(id));
+  });
+  if (comparison.effect === "none") return { ...comparison, unconfirmedGoals, openGoals };
   const pairs = others.map(
     ({ unchanged }, i) =>
       new RunPair(
@@ -238,6 +244,7 @@ function confirmed(
       (id) => !unconfirmedGoals.includes(id) && others.every(({ missed }) => missed?.includes(id)),
     ),
     unconfirmedGoals,
+    openGoals,
     ...(doubt && { doubt }),
   };
 }

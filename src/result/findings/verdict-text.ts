@@ -12,17 +12,19 @@ const quoted = (ids: readonly string[], most?: number, word?: "or"): string =>
 export const goalsText = (ids: readonly string[], most?: number, word?: "or"): string =>
   `the goal${ids.length === 1 ? "" : "s"} ${quoted(ids, most, word)}`;
 
-/** Verbs for goals that a change meets clearly, for those that its run would call undecided, and for those that other seeds miss. */
+/** Verbs for goals that a change meets clearly, for those that its run would call undecided, and for those that other seeds miss or leave open. */
 const VERBS = {
   remedy: {
     clear: "meets *",
     close: "probably meets *",
     unconfirmed: "meets * in this run, but not in every run",
+    open: "meets * in this run, but another run gives no verdict",
   },
   cause: {
     clear: "would have met *",
     close: "would probably have met *",
     unconfirmed: "would have met * in this run, but not in every run",
+    open: "would have met * in this run, but another run gives no verdict",
   },
 };
 
@@ -47,12 +49,13 @@ export function verdictText(
 ): string {
   const { clear, close, unconfirmed } = byCertainty(met, comparison);
   const verbs = VERBS[of];
-  const { probablyMissed = [] } = comparison;
+  const { probablyMissed = [], openGoals = [] } = comparison;
   const clauses = (
     [
       [verbs.clear, clear],
       [verbs.close, close],
-      [verbs.unconfirmed, unconfirmed],
+      [verbs.unconfirmed, unconfirmed.filter((id) => !openGoals.includes(id))],
+      [verbs.open, unconfirmed.filter((id) => openGoals.includes(id))],
       ["still misses *", missed],
       ["probably misses *", undecided.filter((id) => probablyMissed.includes(id))],
       ["may still miss *", undecided.filter((id) => !probablyMissed.includes(id))],

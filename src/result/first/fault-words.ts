@@ -45,7 +45,7 @@ export const OLDER = {
   loseEntry: kind("lost network", "lost networks", "the network of * is cut off"),
   stopConsumers: kind("stopped queue", "stopped queues", "the consumers of * are stopped"),
   loseMessages: kind("loss of messages", "losses of messages", "messages of * get lost"),
-  duplicateMessages: kind("repeat of messages", "repeats of messages", "messages of * come twice"),
+  duplicateMessages: kind("duplication of messages", "duplications of messages", "messages of * come twice"),
   loseBroker: kind("lost broker", "lost brokers", "a broker of * is lost"),
   loseIdc: kind("lost data centre", "lost data centres", "the data centre * is lost"),
 };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { steady } from "../../ask/some-minutes.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
-import { explained, matching, refuted, simulator } from "./claims-of.ts";
+import { explained, matching, refuted, sentencesOf, simulator } from "./claims-of.ts";
 import { REPORTS_BESIDE_API } from "./lucky-fix.ts";
 import { missedWithNewSeeds } from "./new-seeds.ts";
 
@@ -33,4 +33,19 @@ budgets:
 test("A fix that only the report shows is tried with other seeds, too.", async () => {
   const all = await confirmedSentences(REPORTS_BESIDE_API, 4);
   expect(all).toContainEqual(matching(/^What would help: admitting .+ “api-up” in only \d of 8 runs\./));
+}, 240_000);
+
+test("A run whose verdict depends on assumed retries is not told as one that misses the goal.", async () => {
+  const all = await sentencesOf(
+    `traffic: {book: ${steady(6, 3)}}
+requests: {book: {does: [call: api]}}
+services: {api: {servers: 2, threads: 30, does: [logic: 10ms, call: sms, call: tax]}}
+partners: {sms: {serviceTime: 50ms}, tax: {serviceTime: 20ms}}
+faults:
+  - {kind: grayPartner, partner: sms, failures: 100%, at: 50s, for: 60s}
+  - {kind: grayPartner, partner: tax, failures: 7%, at: 2min, for: 20s}
+budgets: [{id: up, figure: availability, min: 99%}]`,
+    "to: 3min, seed: a",
+  );
+  expect(all).toContainEqual(matching(/^Cause: sms .+ “up” in this run, but another run gives no verdict\./));
 }, 240_000);

@@ -97,9 +97,15 @@ const VERDICTS: readonly Form<Compared>[] = [
   [
     "(?:meets|would have met) (.+) in this run, but not in every run",
     async (compared, list) => {
-      const missed = await missedWithOtherSeeds(compared);
-      const isUnconfirmed = (goal: Goal) => isWithin(goal) && missed.includes(goal.id);
-      return areGoals(compared, list, isUnconfirmed);
+      const missed = await missedWithOtherSeeds(compared, (goal) => !isWithin(goal));
+      return areGoals(compared, list, (goal) => isWithin(goal) && missed.includes(goal.id));
+    },
+  ],
+  [
+    "(?:meets|would have met) (.+) in this run, but another run gives no verdict",
+    async (compared, list) => {
+      const open = await missedWithOtherSeeds(compared, (goal) => goal.isKept === null);
+      return areGoals(compared, list, (goal) => isWithin(goal) && open.includes(goal.id));
     },
   ],
   ["(?:meets|would have met) (.+)", (compared, list) => areGoals(compared, list, isMet)],
@@ -264,16 +270,15 @@ async function withOtherSeeds(compared: Compared): Promise<{ before: number; aft
 }
 
 /** Ids of the goals that the change misses with some other seed with which it was tried. */
-async function missedWithOtherSeeds(compared: Compared): Promise<string[]> {
+async function missedWithOtherSeeds(
+  compared: Compared,
+  isMiss = (goal: Goal): boolean => !isWithin(goal) || goal.unsettled !== undefined,
+): Promise<string[]> {
   const { others = [], k = compared.own.scale.k } = triedIn(compared) ?? {};
   const missed: string[] = [];
   for (const { seed } of others) {
     const { goals = [] } = await compared.simulate(compared.set, { seed, k });
-    missed.push(
-      ...goals.flatMap((goal) =>
-        goal.value === null || (isWithin(goal) && goal.unsettled === undefined) ? [] : [goal.id],
-      ),
-    );
+    missed.push(...goals.flatMap((goal) => (goal.value !== null && isMiss(goal) ? [goal.id] : [])));
   }
   return missed;
 }

@@ -267,7 +267,7 @@ export const COUNTS: readonly Form<Json>[] = [
     },
   ],
   [
-    String.raw`But the simulation assumes that the health checks of (\S+) pass without (\S+), because its calls to that part have .whenFailed.`,
+    String.raw`But the simulation assumes that the health checks of (\S+) pass while (\S+) fails, because .whenFailed. also applies to them`,
     ({ series }, from, to) =>
       Object.entries(series.parts.calls ?? {}).some(
         ([call, { failShare = [] }]) => call.startsWith(`${from} > ${to}`) && failShare.some(Boolean),

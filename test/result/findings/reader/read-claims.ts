@@ -63,7 +63,7 @@ async function verdictsOn(
   const isSaidSure =
     isSure &&
     hasCounts &&
-    !/ random numbers| depends on chance| in this run, but not in every run/.test(text);
+    !/ random numbers| depends on chance| in this run, but (?:not in every|another) run/.test(text);
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
     text.startsWith("What would help") ? await hasNoSideEffect(compared) : true,
