@@ -113,3 +113,22 @@ budgets: [{id: back, figure: recovery, fault: stall, max: 10s}]`,
   expect(all[first + 1]).toMatch(/ the goal “answered” was added/);
   expect(all).toContainEqual(matching(/^The fault itself lasts longer than the goal “back” allows /));
 }, 240_000);
+
+test.each([
+  ["a search", "[logic: 20ms]", true],
+  ["a write", "[logic: 20ms, write: 1]", false],
+])(
+  "Only a read from all shards of a database may go on without a slow shard: %s.",
+  async (_, work, isAdvised) => {
+    const all = await sentencesOf(`traffic: {search: ${steady(20, 1)}}
+requests: {search: {does: [call: front]}}
+services:
+  front: {threads: 100, does: [logic: 10ms, all: [{call: index, shards: all}]], calls: {index: {timeout: 2s}}}
+  index: {is: database, shards: 4, threads: 16, does: ${work}}
+faults: [{kind: grayService, service: index, shards: 1, slower: 200, at: 10s, for: 30s}]`);
+    expect(all.some((text) => /^What would help: answering without the data of a shard /.test(text))).toBe(
+      isAdvised,
+    );
+  },
+  240_000,
+);

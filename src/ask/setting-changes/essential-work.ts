@@ -80,6 +80,23 @@ export function needOf(from: string, to: string, scenario: Scenario): Need {
   return most > ALL ? "always" : most > 0 ? "someAnswer" : "perhaps";
 }
 
+/** Whether all calls of one service to another read from every shard, as a search does. Such an answer may lack a shard. */
+export function readsAllShards(from: string, to: string, scenario: Scenario): boolean {
+  const calls = [...kindsOfWork(scenario.services ?? {}).values()]
+    .flatMap(({ service, work }) => (service === from ? operationsOf(work) : []))
+    .flatMap(({ operation: { call, all = [] } }) =>
+      call === undefined ? all : [{ call, shards: undefined }],
+    )
+    .filter(({ call }) => serviceOf(call) === to);
+  const isRead =
+    !isIndispensable(to) &&
+    !isEssential(
+      calls.map(({ call }) => ({ call })),
+      scenario,
+    );
+  return isRead && calls.length > 0 && calls.every(({ shards }) => shards === "all");
+}
+
 /** The share of its time that a request spends on a call of one service to another, perhaps through further services; 0 if it also does other work for its data. */
 function shareOfOnlyCall(request: readonly WorkStep[], from: string, to: string, scenario: Scenario): number {
   const kinds = kindsOfWork(scenario.services ?? {});

@@ -15,7 +15,7 @@ import { actionOverrides } from "../switches.ts";
 import { jobsIn } from "../traffic-suspects.ts";
 import { blockingCalls, failsText, timeoutFor } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
-import { dispensableParts, needOf } from "./essential-work.ts";
+import { dispensableParts, needOf, readsAllShards } from "./essential-work.ts";
 import { olderAnswers } from "./older-answers.ts";
 import { partsToSpare, troubleOfRun } from "./trouble.ts";
 import { waitingRooms } from "./waiting-rooms.ts";
@@ -44,7 +44,9 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       .filter(({ terms }) => (terms?.whenFailed ?? "fail") === "fail" && terms?.optional !== false)
       .map((call) => {
         const isOptional = call.terms?.optional === true;
-        return { ...call, isOptional, need: isOptional ? "perhaps" : needOf(call.from, to, scenario) };
+        const hasOtherShards = areShardsHit(scenario, to) && readsAllShards(call.from, to, scenario);
+        const need = isOptional || hasOtherShards ? "perhaps" : needOf(call.from, to, scenario);
+        return { ...call, isOptional, need };
       })
       // A call that has missed the cache has no older answer.
       .filter(

@@ -181,7 +181,7 @@ function findingsMarkup({ findings, fixes = [], skipped }: Answer): Markup {
     .slice(0, FIXES_MAX)
     .map(
       ({ text, set }, place) =>
-        html`<li>${text} <span class="meaning">${meaningOf(set)}</span>${set.length > 0 && html` <button class="try" data-act="fix" data-place="${place}">Try it</button>`}</li>`,
+        html`<li>${withCode(text)} <span class="meaning">${meaningOf(set)}</span>${set.length > 0 && html` <button class="try" data-act="fix" data-place="${place}">Try it</button>`}</li>`,
     );
   const without = findings.first
     .filter(isStandby)

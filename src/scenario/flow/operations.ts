@@ -15,7 +15,13 @@ export interface Operation {
   readonly call?: string | undefined;
   /** Number of successive calls, or of messages; 1 by default. */
   readonly times?: number | DistributionSpec | undefined;
-  readonly all?: readonly { readonly call: string; readonly times?: number | undefined }[] | undefined;
+  readonly all?: readonly ParallelCall[] | undefined;
+}
+
+interface ParallelCall {
+  readonly call: string;
+  readonly times?: number | undefined;
+  readonly shards?: "all" | "one" | undefined;
 }
 
 /** An element of `does`: an operation, or a part with several operations that only some requests need. */
