@@ -32,16 +32,19 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
   const wasLucky = isMissed && doMostRunsMiss(await unluckyRuns(trials));
   const comesFirst = ({ kind }: { kind: string }) => wasLucky && kind === "otherSeeds";
+  const harm = beyondGoals.length > 0 ? mainHarmOf(await trials.result()).flatMap(answerRecords) : [];
+  // "No goal was missed" must not be the first word on a run that did harm.
+  const isHarmFirst = found[0]?.kind === "noneMissed" && !isMissed;
   const records = [
+    ...(isHarmFirst ? harm : []),
     ...(unlucky && tries.length > 0 ? answerRecords({ kind: "unlucky", ...unlucky }) : []),
     // Whatever the question, its answer says little if the run was lucky.
     ...doubts.filter(comesFirst),
     ...found.filter(({ kind }) => !(isMissed && ["noneMissed", "undecided"].includes(kind))),
     ...doubts.filter((doubt) => !comesFirst(doubt)),
     // No goal has told of this harm.
-    ...(beyondGoals.length > 0 ? [...mainHarmOf(await trials.result()), ...beyondGoals] : []).flatMap(
-      answerRecords,
-    ),
+    ...(isHarmFirst ? [] : harm),
+    ...beyondGoals.flatMap(answerRecords),
   ];
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   for (const { id, min = 0 } of assumed) {

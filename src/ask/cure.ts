@@ -1,6 +1,6 @@
 import { cross, greatest, least } from "d3-array";
 import type { Cure } from "../result/cures.ts";
-import { type AnswerFinding, findingsOn, growingIn } from "../result/findings/answer-text.ts";
+import { type AnswerFinding, answerRecords, findingsOn, growingIn } from "../result/findings/answer-text.ts";
 import { outlastedGoals } from "../result/findings/goals-text.ts";
 import { goalsText, isAboutGoal } from "../result/findings/verdict-text.ts";
 import { changesIn } from "../result/listed.ts";
@@ -19,7 +19,7 @@ import { coarseScale, finestFor } from "./coarse-scale.ts";
 import { CureList, type CureSearch, type Found } from "./cures/cure-list.ts";
 import { findNeededSizes } from "./cures/find-needed-sizes.ts";
 import { findSettings } from "./cures/find-settings.ts";
-import { findSizes } from "./cures/find-sizes.ts";
+import { findSizes, WITH_POOLS } from "./cures/find-sizes.ts";
 import { addBestPair, addCheaper, addTogether, asChange, type Change, wordsOf } from "./cures/pairs.ts";
 import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
 import { ranked } from "./cures/rank.ts";
@@ -64,7 +64,11 @@ export interface Cures {
 /** Changes that meet missed goals, cheapest first, in the words of the run's report. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { own, result, cures: all, tuned, risky, left, tried, untried, maybe } = await cure(trials, scenario);
-  const cures = all.filter((found) => !all.some((other) => hasSmallerSize(other, found)));
+  const cures = all.filter(
+    (found, at) =>
+      !all.some((other) => hasSmallerSize(other, found)) &&
+      !all.slice(0, at).some((earlier) => isRepeatOf(result, earlier, found)),
+  );
   const missed = own.goalsThatAre("missed");
   const shown = cures.filter((found) => isShown(result, found));
   const perhaps = [
@@ -169,6 +173,15 @@ function hasSmallerSize({ others = [], cure }: Found, later: Found): boolean {
     later.cure.goals.every((goal) => cure.goals.includes(goal)) &&
     2 * later.cure.unanswered >= cure.unanswered
   );
+}
+
+/** Whether a cure sets the same keys as an earlier one to other values, and all of its other sentences are the same. */
+function isRepeatOf(result: Result, ...pair: [Found, Found]): boolean {
+  const [earlier, later] = pair.map(({ cure }) => {
+    const texts = remedyOf(result, { cure: { ...cure, what: "", more: [] } }).flatMap(answerRecords);
+    return JSON.stringify([cure.set.map((set) => set.split("=")[0]).sort(), texts.map(({ text }) => text)]);
+  });
+  return earlier === later && pair[0].cure.set.length > 0 && isShown(result, pair[0]);
 }
 
 const moreText = ({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): string =>
@@ -317,7 +330,7 @@ async function triedBeside(
       ({ cure }) =>
         cure.what === what ||
         changesIn(cure.what ?? "").includes(what) ||
-        cure.more.some((size) => what.endsWith(` ${size.what}`)),
+        cure.more.some((size) => what.replace(WITH_POOLS, "").endsWith(` ${size.what}`)),
     );
   const all = [...tried].filter((what) => !isAdvised(what));
   const helpful = new Map(partial.flatMap(({ what, helps }) => (helps.length > 0 ? [[what, helps]] : [])));

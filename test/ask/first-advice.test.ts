@@ -267,7 +267,7 @@ budgets: [{id: pages, figure: availability, min: 99%}]
 `);
   const threads = cures.findIndex(({ more }) => more[0]?.what === "threads in each server of web");
   expect(cures[threads]?.fitsOnlyThis).toBe(true);
-  expect(texts[threads]).toMatch(/ This change helps less if the fault is longer or more severe/);
+  expect(texts[threads]).toMatch(/ This change helps less if the fault is longer and more severe/);
 });
 
 test("A time-out for calls to a slow service comes before answers without it, if most failed requests do not need that service.", async () => {

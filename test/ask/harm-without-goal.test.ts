@@ -13,12 +13,12 @@ test.each([
   ["why", /^Cause: the consumers of jobs were stopped\. /],
   ["cure", /^What would help: [\d,]+ slots in the queue jobs instead of 500\. /],
 ] as const)(
-  "Lost messages that no goal limits get an answer to %s, after the warning about them.",
+  "Lost messages that no goal limits come first in the answer to %s.",
   async (question, words) => {
     expect((await answerTo(question, losesMessages)).slice(0, 4)).toEqual([
+      matching(/^[\d,]+ of [\d,]+ messages in the queue jobs were not handled within 5 s\./),
       "No goal was missed in any run.",
       matching(/^A warning from the run without changes: .+ were lost\.$/),
-      matching(/^[\d,]+ of [\d,]+ messages in the queue jobs were not handled within 5 s\./),
       matching(words),
     ]);
   },

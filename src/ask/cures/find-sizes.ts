@@ -29,7 +29,7 @@ import {
   Sizing,
   sizeOf,
 } from "../sizing.ts";
-import { lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
+import { type IsKept, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
 import { leavesOverload, NEARLY_PAID } from "./rank.ts";
@@ -132,12 +132,16 @@ export async function findSizes(search: CureSearch, result: Result): Promise<voi
   }
 }
 
+/** Follows more servers whose pools were made smaller, to stay within a connection limit. */
+export const WITH_POOLS = ", with smaller pools";
+
 /** "12 servers of web". Another number may do more, so the text has the one that was run. */
 function triedSizeText(scenario: Scenario, lever: Lever, factor: number): string {
   const size = plainText(sizesText([sizeOf(lever, factor)])).replace(/ instead of .*/, "");
   const exceeded = limitsExceededBy(scenario, lever, advisedAmount(lever, factor));
-  return exceeded.length === 0 || poolsToMatch(scenario, lever, advisedAmount(lever, factor)).length > 0
-    ? size
+  if (exceeded.length === 0) return size;
+  return poolsToMatch(scenario, lever, advisedAmount(lever, factor)).length > 0
+    ? `${size}${WITH_POOLS}`
     : `${size}, which need more connections than ${listText(exceeded)} takes`;
 }
 
@@ -222,6 +226,7 @@ async function addCheapest(
       untrimmed.goals.every((goal) => goal === MOST_ANSWERED_GOAL);
     const least =
       (isForLosses ? await size.unfitted({ ...untrimmed, factor: triedFactor }) : undefined) ??
+      (await leastInTime(search, untrimmed, k)) ??
       (await size.least(untrimmed, k, isQuick ? QUICK : THOROUGH)) ??
       (isQuick
         ? undefined
@@ -250,6 +255,14 @@ async function addCheapest(
           listText(levers.map((one) => triedSizeText(scenario, one, factor))),
         );
   }
+}
+
+/** The smallest sizes that have nearly all messages in time, if no goal limits late messages. Half of them would be a poor aim. */
+async function leastInTime({ trials, scenario, list, isQuick }: CureSearch, way: ResizeFix, k: number) {
+  if (list.missed.length > 0 || lossOf(list.own) !== "late") return undefined;
+  const isKept: IsKept = (outcome, goal) =>
+    list.isKept(outcome, goal) && outcome.people("late") <= NEARLY_PAID * list.own.people("late");
+  return new Sizing(trials, scenario, list.own, isKept).least(way, k, isQuick ? QUICK : THOROUGH);
 }
 
 /** The sizes that do as much as the advised one at scale 1/k, and no other harm. */

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { withUnluckySeed } from "../doubts.ts";
@@ -74,6 +75,8 @@ async function inHarderTrouble(
   );
   const lostIn = (one: TrialOutcome) =>
     helped.length === 0 ? one.people("unanswered") : sum(helped, (step) => one.people("unanswered", step));
+  // So few losses may be chance.
+  if (lostIn(after) < REPORTED_MIN * own.trial.k) return {};
   if (lostIn(after) / harder.longer <= WORSE_MIN * lostIn(outcome) + SPARED * lostIn(own)) return {};
   // A harder trouble does more harm without the cure, too.
   const before = await run(harder.sets);

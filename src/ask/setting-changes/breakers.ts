@@ -44,14 +44,19 @@ const perShard = ({ from, to, key, terms }: Breaker): SettingChange[] =>
 
 function lessSensitive({ from, to, key, terms }: Breaker, failures: number): SettingChange[] {
   const { minCalls } = USUAL_BREAKER;
-  if (terms.failures >= failures || terms.inARow !== undefined) return [];
+  const { inARow } = terms;
+  if (inARow === undefined ? terms.failures >= failures : inARow >= minCalls) return [];
+  const sets = [`${key}.failures=${share.print(failures)}`, `${key}.minCalls=${minCalls}`];
+  const opening = `opening the breaker from ${from} to ${to} only when ${percentText(failures)} of`;
+  if (inARow !== undefined)
+    return [
+      {
+        what: `${opening} at least ${minCalls} calls fail, instead of ${inARow} in a row`,
+        sets: [...sets, `${key}.inARow=null`],
+      },
+    ];
   const after = terms.minCalls === minCalls ? "" : ` (after at least ${minCalls} calls)`;
-  return [
-    {
-      what: `opening the breaker from ${from} to ${to} only when ${percentText(failures)} of the calls fail instead of ${percentText(terms.failures)}${after}`,
-      sets: [`${key}.failures=${share.print(failures)}`, `${key}.minCalls=${minCalls}`],
-    },
-  ];
+  return [{ what: `${opening} the calls fail instead of ${percentText(terms.failures)}${after}`, sets }];
 }
 
 const shorterPauses = ({ from, to, key, terms: { open } }: Breaker): SettingChange[] =>

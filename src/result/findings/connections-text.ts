@@ -9,11 +9,22 @@ export function keepsConnections(result: Result, from: string, to: string): bool
   return term("pool") !== undefined && term("timeout") !== undefined && term("cancel") !== true;
 }
 
-/** Why a part in trouble can run out of connections although the pools of its callers are small, if these overrides raise its limit. */
+/** Why a part runs out of connections although the pools of its callers are small, if these overrides raise its limit. */
 export function keptConnectionsText(result: Result, set: readonly string[]): Sentence[] {
   const [, to = ""] = /^services\.([^.]+)\.maxConnections=[^,]+$/.exec(set.join()) ?? [];
+  const { incidents = [], timeline } = result;
+  const first = timeline.find(
+    (event) => event.kind === "connections" && connectionRefusers({ ...result, timeline: [event] })[0] === to,
+  );
+  const firstMs = first?.atMs ?? Number.POSITIVE_INFINITY;
+  const update = incidents.find(
+    ({ part, atMs, updatedAfterMs }) =>
+      part === first?.part && atMs <= firstMs && firstMs < atMs + (updatedAfterMs ?? 0),
+  );
+  if (update !== undefined)
+    return [msg`During the update, both old and new servers of ${{ name: update.part }} hold connections.`];
   const from = Object.keys(result.services ?? {}).find((name) => keepsConnections(result, name, to));
-  return from === undefined || !result.incidents?.some(({ part }) => part === to)
+  return from === undefined || !incidents.some(({ part, atMs }) => part === to && atMs <= firstMs)
     ? []
     : [
         msg`A call from ${{ name: from }} that times out keeps its connection, and the pool opens another one.`,

@@ -6,7 +6,7 @@ import { budgetOf } from "../first/goal-words.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
 import { LOSS_SHARES } from "../losses.ts";
 import { constant, msg, type Sentence, sumAt, withText } from "../message.ts";
-import { wholeText } from "../number-text.ts";
+import { percentText, wholeText } from "../number-text.ts";
 import type { LatencyLimit } from "../people-of.ts";
 import { scenarioValue, textMember } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
@@ -141,7 +141,8 @@ function found(result: Result): Finding[] {
             : [],
         ),
         broken: (cure.missed ?? []).filter((id) => stateOf(id) !== undefined && !wasBeyond(id)),
-        ...(cure.unsettled !== undefined && !isTold(result, cure.unsettled) && { unsettled: cure.unsettled }),
+        ...(cure.unsettled !== undefined &&
+          !isTold(result, cure.unsettled) && { unsettled: withKnownGoal(result, cure.unsettled) }),
         command: changedCommand(plainCommand(result), set),
         ...(condition === undefined ? {} : { condition }),
         ...(cost === undefined || unit === undefined
@@ -235,3 +236,9 @@ function plainCommand(result: Result): string {
   const seedless = fileValue("seed") === seed ? once.replace(/ --seed=(?:'(?:[^']|'\\'')*'|\S+)/, "") : once;
   return fileValue("scale") === scale.k ? seedless.replace(/ --scale \S+/, "") : seedless;
 }
+
+/** Readers of a run do not know the default goal by its name. */
+const withKnownGoal = ({ goals = [] }: Result, text: string): string =>
+  goals.some(({ id }) => id === "answered")
+    ? text
+    : text.replace("“answered”", `a goal of ${percentText(1 - LOSS_SHARES.few)} answered requests`);

@@ -4,6 +4,7 @@ import { numberWord } from "../first/people-text.ts";
 import { requestNoun } from "../first/words.ts";
 import { changesIn } from "../listed.ts";
 import { joined, msg, plainText, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
+import { scenarioList } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { caveatsOf } from "./caveat.ts";
 import {
@@ -231,14 +232,17 @@ export function conditionsText(
     ...(isForThisOnly &&
     finding.backfires === undefined &&
     !changed.set.some((set) => /^(faults|actions)\.[^.]+\.(for|off)=/.test(set))
-      ? [
-          [
-            `This change helps less if ${result.incidents?.length ? "the fault is longer or more severe" : "the rush lasts longer"}.`,
-          ],
-        ]
+      ? [[`This change helps less if ${harderText(result)}.`]]
       : []),
     ...backfireText(finding),
   ];
+}
+
+/** The harder trouble in which a change was tried: its faults last longer, and their delays are longer. */
+function harderText(result: Result): string {
+  if (!result.incidents?.length) return "the rush lasts longer";
+  const has = (key: string) => scenarioList(result, "faults").some((fault) => !fault.off && key in fault);
+  return `the fault ${has("delay") ? (has("for") ? "is longer and more severe" : "is more severe") : "lasts longer"}`;
 }
 
 function backfireText({ backfires }: FindingOf<"remedy">): Sentence[] {

@@ -626,7 +626,8 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   [
     "(?:However,|With this change,) (.+)",
-    async ({ changed, set, simulate }, why) => {
+    async ({ changed, set, simulate }, told) => {
+      const why = told.replace("a goal of 99.9 % answered requests", "“answered”");
       const says = ({ goals = [] }: Json) => goals.some((goal) => goal.unsettled?.split(". ")[0] === why);
       // If no goal of the file covers requests, the search has added this one. Published facts refer to the file's budgets.
       const usual = ["budgets=[{id: answered, figure: availability, min: 99.9%}]", "published=null"];
@@ -718,6 +719,19 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
+    "During the update, both old and new servers of (\\S+) hold connections",
+    ({ own }, from) =>
+      (own as { timeline?: Entry[] }).timeline?.some(
+        ({ part, text }) =>
+          part === from &&
+          Number(/ of its (\d+) servers/.exec(String(text))?.[1]) >
+            Number(
+              (own.scenario.resolved as { services?: Record<string, { servers: number }> }).services?.[from]
+                ?.servers,
+            ),
+      ) || "no more servers than usual lacked connections",
+  ],
+  [
     "The autoscaler added servers of (\\S+), and some of them got no connection to (\\S+)",
     ({ own }, from, to) =>
       (own as { timeline?: Entry[] }).timeline?.some(
@@ -726,7 +740,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
   ],
   // These sentences have no figures of the two runs.
   [
-    "What would help: .+|(?:First|Second|Third|Fourth), .+|This advice holds only if .+|It also requires that .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the (?:fault is longer or more severe|rush lasts longer)",
+    "What would help: .+|(?:First|Second|Third|Fourth), .+|This advice holds only if .+|It also requires that .+|Do not use .+|A trade-off: .+|But it ends the overload, .+|The added servers cost money in quiet hours, too|The maximum of the scaling rule has to rise, too|If .+ completes a call that has timed out, its work is done twice|(?:A smaller increase|Smaller increases|A smaller change|Fewer than .+) may be enough|This change helps less if the (?:fault is (?:longer and )?more severe|(?:fault|rush) lasts longer)",
     () => true,
   ],
 ];
