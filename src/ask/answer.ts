@@ -26,15 +26,20 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const found = [...(count ? [count] : []), ...findings.filter((one) => !isCounted(one))].flatMap(
     answerRecords,
   );
-  if (found.length === 0) found.push(...answerRecords({ kind: "noneMissed", isClear: tone === "good" }));
+  const harm = beyondGoals.length > 0 ? mainHarmOf(await trials.result()).flatMap(answerRecords) : [];
+  if (found.length === 0)
+    found.push(
+      ...answerRecords({ kind: "noneMissed", isClear: tone === "good", isAfterHarm: harm.length > 0 }),
+    );
   const isReassuring = tone !== "bad" && question !== "alerts";
-  const doubts = isReassuring ? (await doubtsAboutOwnRun(trials, found)).flatMap(answerRecords) : [];
+  const doubts = isReassuring
+    ? (await doubtsAboutOwnRun(trials, [...harm, ...found])).flatMap(answerRecords)
+    : [];
   const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
   const wasLucky = isMissed && doMostRunsMiss(await unluckyRuns(trials));
   const comesFirst = ({ kind }: { kind: string }) => wasLucky && kind === "otherSeeds";
-  const harm = beyondGoals.length > 0 ? mainHarmOf(await trials.result()).flatMap(answerRecords) : [];
   // "No goal was missed" must not be the first word on a run that did harm.
-  const isHarmFirst = found[0]?.kind === "noneMissed" && !isMissed;
+  const isHarmFirst = harm.length > 0 && found[0]?.kind === "noneMissed" && !isMissed;
   const records = [
     ...(isHarmFirst ? harm : []),
     ...(unlucky && tries.length > 0 ? answerRecords({ kind: "unlucky", ...unlucky }) : []),
@@ -68,7 +73,7 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
       sha256: scenarioHash(scenario),
     },
     question,
-    tone: doubts.length === 0 && !unlucky && !count ? tone : "warn",
+    tone: doubts.length === 0 && !unlucky && !count && !isHarmFirst ? tone : "warn",
     headline,
     told,
     findings: records,

@@ -23,14 +23,19 @@ export const OWN_RUN = "the run without changes";
  */
 export async function doubtsAboutOwnRun(
   trials: Trials,
-  told: readonly { readonly text: string }[],
+  told: readonly { readonly kind: string; readonly text: string }[],
 ): Promise<AnswerFinding[]> {
   const own = await runUnchanged(trials, 1);
   if (own === undefined || own.goalsMissedIn(0).length > 0) return [];
   const missedByChance = await unluckyRuns(trials);
   const isTold = (clause: string) =>
     told.some(({ text }) => text.includes(capitalised(clause)) || text.includes(clause));
-  const caveat = warningText(own.caveats.filter(({ text }) => !isTold(text)));
+  // The sentence on the late messages of an only queue counts the missing ones.
+  const areMissingTold =
+    told.some(({ kind }) => kind === "late") && Object.keys((await trials.result()).books ?? {}).length === 1;
+  const caveat = warningText(
+    own.caveats.filter(({ kind, text }) => !isTold(text) && !(kind === "missing" && areMissingTold)),
+  );
   return [
     ...(missedByChance ? findingsOn("sure", { ...(await trials.result()), missedByChance }) : []),
     ...(caveat ? [{ kind: "caveat", run: OWN_RUN, caveat } as const] : []),

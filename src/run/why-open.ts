@@ -6,7 +6,7 @@ import type { Result } from "../result/result.ts";
 import { whyNoQuantile } from "../scenario/budgets/unknown-spread.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
 import { asksSet, listsOf, partsMet, serviceOf } from "../scenario/services/work.ts";
-import { comparedValue, isKeptWell } from "./goals.ts";
+import { comparedValue, isKeptWell, isTooClose } from "./goals.ts";
 import { unfinishedMessages } from "./settling/unfinished.ts";
 
 /** Why there is no verdict although this run meets the budget: messages still wait, or a value that the scenario does not set matters. */
@@ -24,7 +24,8 @@ export function whyOpen(
     const value = comparedValue(budget, first);
     const once =
       value === null ? "" : ` (${figureText(value, first.unit, budget.min ?? budget.max ?? null)})`;
-    return `“${budget.id}” is met if users retry, and missed if they do not${once}. The file does not set \`client.retries\`, so retries were assumed`;
+    const withRetries = isTooClose(figure, budget) ? "too close to call" : "met";
+    return `“${budget.id}” is ${withRetries} if users retry, and missed if they do not${once}. The file does not set \`client.retries\`, so retries were assumed`;
   }
   const asks = partsBehind(budget, scenario);
   const rare = rareNeeds((result.needs ?? []).filter(({ key }) => asks === "all" || asks.has(partOf(key))));

@@ -104,7 +104,7 @@ budgets: [{id: rides, figure: availability, steps: [ride], min: 99%}, {id: track
     5,
   );
   expect(all).toContainEqual(
-    matching(/ 19 of 20 runs gave no verdict on the goal “rides”\. .+ if users retry/),
+    matching(/ 1 of 20 runs met the goal “rides”, and the other runs gave no verdict\. .+ if users retry/),
   );
 });
 

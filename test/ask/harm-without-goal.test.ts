@@ -15,10 +15,9 @@ test.each([
 ] as const)(
   "Lost messages that no goal limits come first in the answer to %s.",
   async (question, words) => {
-    expect((await answerTo(question, losesMessages)).slice(0, 4)).toEqual([
-      matching(/^[\d,]+ of [\d,]+ messages in the queue jobs were not handled within 5 s\./),
-      "No goal was missed in any run.",
-      matching(/^A warning from the run without changes: .+ were lost\.$/),
+    expect((await answerTo(question, losesMessages)).slice(0, 3)).toEqual([
+      matching(/^[\d,]+ of [\d,]+ messages in the queue jobs were not handled within 5 s\. .+ were lost/),
+      "Even so, no goal was missed in any run.",
       matching(words),
     ]);
   },

@@ -212,9 +212,9 @@ test("Calls that fail at once now and then are retried.", async () => {
 test("A fix that many runs miss narrowly does not probably meet its goal, and a longer search finds a better one.", async () => {
   const text = withCallsTo(
     "tax",
-    "{timeout: 1s, breaker: {inARow: 5, open: 60s}}",
+    "{timeout: 1s, breaker: {inARow: 20, open: 60s}}",
     "kind: grayPartner, partner: tax, failures: 100%, for: 3s",
-    "figure: availability, min: 97%",
+    "figure: availability, min: 96.9%",
   );
   expect(await sentencesOf(text, "to: 3min")).toContainEqual(
     matching(

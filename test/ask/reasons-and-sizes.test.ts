@@ -85,3 +85,21 @@ budgets: [{id: booked, figure: availability, min: 99%}]`,
   );
   expect(all).toContainEqual(matching(/^What would help: opening the breaker .+ instead of 3 in a row\. /));
 }, 240_000);
+
+test("The course of a run tells no health check that changes nothing, and no later fault as the tail of an outage.", async () => {
+  const all = await sentencesOf(
+    `client: {retries: 0}
+traffic: {page: ${steady(40, 4)}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {servers: 2, threads: 100, does: [logic: 5ms, call: ads, call: psp], calls: {ads: {timeout: 1s}}}
+  ads: {threads: none, does: [wait: 20ms]}
+partners: {psp: {serviceTime: 50ms}}
+faults:
+  - {kind: grayService, service: ads, silent: 100%, at: 30s, for: 50s}
+  - {kind: grayPartner, partner: psp, failures: 3%, at: 2min, for: 1min}`,
+    "to: 4min",
+  );
+  expect(all).toContainEqual(matching(/ ads: never answers for 50 s$/));
+  expect(all).not.toContainEqual(matching(/more go unanswered until 12:0[23]/));
+}, 240_000);

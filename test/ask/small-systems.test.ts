@@ -32,7 +32,7 @@ budgets: [{id: orders, figure: availability, min: 99.5%}]`,
     4,
   );
   expect(all).toContainEqual(
-    matching(/ With this change, \d+ of 20 runs gave no verdict on the goal “orders”/),
+    matching(/ With this change, \d+ of 20 runs met the goal “orders”, and the other runs gave no verdict/),
   );
 }, 240_000);
 
@@ -63,8 +63,8 @@ requests: {upload: {does: [logic: 5ms, publish: scans]}}
 queues: {scans: {consumers: 4, serviceTime: 700ms}}`,
     1,
   );
-  const cause = all.findIndex((text) => text.startsWith("Cause: too few consumers"));
-  expect(all[cause - 1]).toMatch(/^\d+ of \d+ messages in the queue scans were not handled within 5 s\./);
+  expect(all[0]).toMatch(/^\d+ of \d+ messages in the queue scans were not handled within 5 s\./);
+  expect(all).toContainEqual(matching(/^Cause: too few consumers/));
 }, 120_000);
 
 test.each([
@@ -141,7 +141,7 @@ services:
     4,
   );
   expect(all).toContainEqual(
-    matching(/^What would help: a minimum and a maximum of \d servers of renderer instead of 2 and 3\./),
+    matching(/^What would help: a fixed number of \d servers of renderer instead of 2 to 3\./),
   );
 }, 240_000);
 

@@ -170,7 +170,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     const withMin = (count: number): SettingChange => ({
       what:
         count > max
-          ? `a minimum and a maximum of ${count} servers of ${name} instead of ${min} and ${max}`
+          ? `a fixed number of ${count} servers of ${name} instead of ${min === max ? min : `${min} to ${max}`}`
           : `a minimum of ${count} servers of ${name} instead of ${min}`,
       sets: [
         `${key}.min=${count}`,

@@ -60,6 +60,8 @@ interface Row {
   readonly missed?: readonly string[];
   /** Goals that are missed only with it. */
   readonly broken?: readonly string[];
+  /** Goals that its run is too close to call. */
+  readonly undecided?: readonly string[];
   /** Goals that some other seeds miss with it. */
   readonly chance?: FindingOf<"remedy">["chance"];
   /** Whether a wait still grows at the end of its run, which leaves a goal without a verdict. */
@@ -222,6 +224,7 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
             missed: finding.missed,
             broken: finding.broken,
             chance: finding.chance,
+            undecided: finding.undecided,
             isUnsettled: finding.unsettled !== undefined,
             isOnlyUndoing:
               finding.changed.set.every((set) => set.endsWith(".off=true")) &&
@@ -273,7 +276,16 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
 
   /** A goal that is not met may be undecided. */
   function stillMissed(row: Row): Sentence {
-    const { comparison, goals, missed: known, broken = [], chance, isUnsettled = false } = row;
+    const {
+      comparison,
+      goals,
+      missed: known,
+      broken = [],
+      undecided = [],
+      chance,
+      isUnsettled = false,
+    } = row;
+    const wasMet = (id: string) => result.goals?.some((goal) => goal.id === id && goal.isKept === true);
     const rerun = known === undefined ? rerunOf(comparison) : undefined;
     const { unconfirmedGoals = [] } = comparison;
     const met = (rerun ? metIn(rerun) : (result.goals ?? []).filter(({ id }) => goals.includes(id))).filter(
@@ -295,8 +307,9 @@ ${open.map((question) => html`<p class="note">${question === "why" ? "To try mor
           : !known.includes(id)),
     );
     const endangered =
-      (chance?.goals ?? []).filter((id) => !missedIds.includes(id) && !broken.includes(id)).length +
-      (beyond.length - spoiled.length || Number(isUnsettled && left.value === 0));
+      [...new Set([...(chance?.goals ?? []), ...undecided.filter(wasMet)])].filter(
+        (id) => !missedIds.includes(id) && !broken.includes(id),
+      ).length + (beyond.length - spoiled.length || Number(isUnsettled && left.value === 0));
     if (endangered > 0)
       return msg`${withText(minus(left, constant(open.length)), countText)}, perhaps ${withText(plus(left, constant(endangered)), countText)}`;
     if (open.length === 0 || (goals.length === 0 && comparison.effect === "none"))

@@ -25,7 +25,7 @@ export type AnswerFinding =
   | SwitchFinding
   | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
   /** `isClear`: no goal is undecided either. */
-  | { readonly kind: "noneMissed"; readonly isClear: boolean }
+  | { readonly kind: "noneMissed"; readonly isClear: boolean; readonly isAfterHarm?: boolean }
   /** Threads that were still blocked long after a trouble: "tax does not answer for 8 s". */
   | {
       readonly kind: "blocked";
@@ -249,7 +249,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "blocked":
       return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
-      return finding.isClear ? "No goal was missed in any run." : "No goal is clearly missed.";
+      return `${finding.isAfterHarm ? "Even so, no" : "No"} goal ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
     case "unlucky":
       return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.${openRunsText(finding)} This answer is about one of these runs, with the random numbers of --seed=${finding.seed}.`;
     case "nearLimit":

@@ -77,6 +77,10 @@ function runsOfCureText(result: Result, at: number, kind: "mostlyMissed" | "miss
   // A run without a verdict is no miss. But a count of very few such runs would hide that the others meet the goals.
   if (open !== undefined && (met.value === 0 || open.runs > TENTH * of)) {
     const missed = minus(minus(runs("of"), met), runs("open", "runs"));
+    if (missed.value === 0 && met.value > 0)
+      return [
+        msg`With this change, ${withText(met, String)} of ${all} runs met ${{ name: goalsText(goals) }}, and the other runs gave no verdict. In one of them, ${{ name: open.why }}.`,
+      ];
     return [
       msg`With this change, ${withText(runs("open", "runs"), String)} of ${all} runs gave no verdict on ${{ name: goalsText(goals, undefined, "or") }}. In one of them, ${{ name: open.why }}.${missed.value === 0 ? [] : msg` The change missed ${goals.length === 1 ? "that goal" : "one of these goals"} in ${withText(missed, String)} of the other runs.`}`,
     ];

@@ -98,7 +98,10 @@ function found(result: Result): Finding[] {
       (step) => !changed.worse.some((worse) => worse.step === step),
     );
     const wasBeyond = (id: string) => result.goals?.some((goal) => goal.id === id && isBeyond(goal));
+    const chance = chanceOfCure(result, at);
     const isMissedByOthers = (id: string) => cure.others?.every(({ missed }) => missed?.includes(id));
+    const isProbablyBroken = (id: string) =>
+      cure.unsettled === undefined && changed.probablyMissed?.includes(id) && !chance?.goals.includes(id);
     const unit = result.costs?.unit;
     const stillSlow = slowAnswersLeft(result, at, changed);
     return [
@@ -110,7 +113,7 @@ function found(result: Result): Finding[] {
         smaller: smallerText(cure),
         goals: met,
         ofAnswers: met.filter((id) => ignoresLosses(result, cure, id)),
-        chance: chanceOfCure(result, at),
+        chance,
         ...(stillSlow && { stillSlow }),
         stillFailing: {
           steps: failing,
@@ -134,7 +137,8 @@ function found(result: Result): Finding[] {
         ...(cure.caveat !== undefined && { caveat: cure.caveat }),
         missed: (cure.missed ?? []).filter(wasBeyond),
         undecided: (result.goals ?? []).flatMap(({ id, isKept, unsettled }) =>
-          (isKept === false || (isKept === null && unsettled === undefined && isMissedByOthers(id))) &&
+          (isKept === false ||
+            (isKept === null ? unsettled === undefined && isMissedByOthers(id) : isProbablyBroken(id))) &&
           cure.missed?.includes(id) === false &&
           !goals.includes(id)
             ? [id]

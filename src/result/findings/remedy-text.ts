@@ -209,7 +209,7 @@ export function conditionsText(
       : []),
     ...(changed.set.some((set) => set.includes(".scaling.max=")) &&
     changed.set.some((set) => set.includes(".servers=")) &&
-    !plainText(what).includes("a maximum of")
+    !/a (?:maximum|fixed number) of/.test(plainText(what))
       ? [["The maximum of the scaling rule has to rise, too."]]
       : []),
     ...whyTimeoutText(result, changed.set),

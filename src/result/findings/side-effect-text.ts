@@ -21,10 +21,12 @@ export function smallerPoolsText(result: Result, all: readonly string[]): Senten
     return isSmaller ? [{ from, to, size: Number(size) }] : [];
   });
   const pool = least(sizes, ({ size }) => size);
+  const [min, max] = ["min", "max"].map((end) => overridesAt(all, `services.*.scaling.${end}`)[0]?.[1]);
+  const isFixed = min !== undefined && min === max;
   return pool === undefined
     ? []
     : [
-        msg`The change includes a pool of only ${withText(constant(pool.size), String)} for each server, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined ? "" : " when the autoscaler adds servers"}.`,
+        msg`The change includes a pool of only ${withText(constant(pool.size), String)} for each server, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined || isFixed ? "" : " when the autoscaler adds servers"}.`,
       ];
 }
 

@@ -49,3 +49,37 @@ budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(all).toContainEqual(matching(/^Cause: sms .+ “up” in this run, but another run gives no verdict\./));
 }, 240_000);
+
+test("A goal that retries only just save is not said to be met if users retry.", async () => {
+  const all = await confirmedSentences(
+    `traffic: {search: ${steady(20, 4)}, hours: ${steady(20, 4)}}
+requests: {search: {does: [call: app/search]}, hours: {does: [call: app/hours]}}
+services:
+  app: {servers: 3, threads: 30, start: {takes: 50s}, health: {every: 5s, failures: 2, needs: db, restart: true, whenMore: askNone}, does: {search: [logic: 10ms, call: db], hours: [logic: 3ms]}, calls: {db: {pool: 10, whenFull: wait, timeout: 1s}}}
+  db: {threads: none, cores: 2, does: [logic: 15ms]}
+faults: [{kind: grayService, service: db, frozen: true, at: 1min, for: 20s}]
+budgets:
+  - {id: hours-up, figure: availability, steps: [hours], min: 99.9%}
+  - {id: search-up, figure: availability, steps: [search], min: 90%}`,
+    4,
+  );
+  expect(all).toContainEqual(matching(/“search-up” is too close to call if users retry/));
+}, 240_000);
+
+test("A fix says so if other seeds miss a goal that the unchanged run meets.", async () => {
+  const all = await confirmedSentences(
+    `client: {retries: 2}
+traffic: {login: ${steady(35, 4)}}
+requests: {login: {does: [call: gw]}}
+services:
+  gw: {servers: 2, threads: 100, does: [logic: 2ms, call: auth], calls: {auth: {timeout: 2s, retries: 2}}}
+  auth: {servers: 2, threads: 50, does: [logic: 5ms, call: ldap], calls: {ldap: {timeout: 600ms, retries: 2}}}
+  ldap: {servers: 1, threads: 4, queue: 200, does: [wait: {exponential: 70ms}]}
+faults: [{kind: grayService, service: ldap, slower: 4, at: 1min, for: 20s}]
+budgets:
+  - {id: logins, figure: availability, steps: [login], min: 99%}
+  - {id: quick, figure: latency, step: login, quantile: 99%, max: 1s}`,
+    4,
+  );
+  expect(all).toContainEqual(matching(/^What would help: a queue of .+, and probably misses “quick”\./));
+}, 240_000);

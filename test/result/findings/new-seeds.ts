@@ -7,7 +7,7 @@ const SEEDS = 10;
 const GOALS = "((?:“[^”]+”(?:, | and )?)+)";
 /** The words for goals that a change meets, at least probably. Other words limit a verdict to one run. */
 const MET = new RegExp(
-  `(?:have met|meets) (?:the goals? )?${GOALS}(?![^.]* in this run)|the goals? ${GOALS} would (?:probably )?have been met`,
+  `(?:have met|meets) (?:the goals? )?${GOALS}(?![^.]* in this run)|the goals? ${GOALS} would (?:probably )?have been met|(?<!In one of them, )(“[^”]+”) is met if users retry`,
   "g",
 );
 
@@ -16,7 +16,9 @@ export async function missedWithNewSeeds(own: Json, simulate: Simulate): Promise
   const wrong: string[] = [];
   for (const { text, set } of own.findings ?? []) {
     if (set === undefined) continue;
-    const lists = [...text.matchAll(MET)].map(([, after, before]) => after ?? before).join();
+    const lists = [...text.matchAll(MET)]
+      .map(([, after, before, withRetries]) => after ?? before ?? withRetries)
+      .join();
     const met = (own.goals ?? []).map(({ id }) => id).filter((id) => lists.includes(`“${id}”`));
     const missed: string[] = [];
     for (const n of range(met.length === 0 ? 0 : SEEDS)) {

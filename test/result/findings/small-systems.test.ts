@@ -207,7 +207,8 @@ test("Other seeds confirm only the gain from a change that leaves most of the ha
   const all = await sentencesOf(
     `traffic: {upload: {background: [{from: 0s, to: 4min, rate: 5/s}], rounds: ${rush("1min", 15, 60)}}}
 requests: {upload: {does: [logic: 20ms, publish: thumbs]}}
-queues: {thumbs: {consumers: 4, serviceTime: 500ms, depthMax: 300, whenFull: dropOldest}}`,
+queues: {thumbs: {consumers: 4, serviceTime: 500ms, depthMax: 300, whenFull: dropOldest}}
+faults: [{kind: stopConsumers, queue: thumbs, at: 1min, for: 15s}]`,
     "to: 4min",
   );
   expect(all).toContainEqual(matching(/ confirms? the gain from the fix\.$/));

@@ -72,7 +72,9 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const since = lostBetween(result, main.value, at.value);
   const hasTail = at.value - main.value > GAP_MS && since.value > 0;
   const tail = answeredIn(result, { span: [windowAt(result, main.value), end] });
-  if (!isNearlyAll && hasTail && tail.value > LOSS_SHARES.most)
+  // The losses of a later fault are no tail of this outage.
+  const hasLaterFault = result.incidents?.some(({ atMs }) => main.value < atMs && atMs < at.value) === true;
+  if ((!isNearlyAll || hasLaterFault) && hasTail && tail.value > LOSS_SHARES.most)
     return [moment(result, main, "end", ["Most requests are answered again"])];
   if (isNearlyAll && hasTail) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];

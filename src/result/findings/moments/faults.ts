@@ -187,12 +187,19 @@ function reactionTo(result: Result, place: number): Sentence[] {
         event.atMs > atMs &&
         event.atMs < (untilMs ?? result.clock.toMs),
     );
+  const health = (key: string) => scenarioValue(result, "services", part, "health", key);
+  // Health checks change nothing for an only server that is neither restarted nor taken out.
+  const staysInUse =
+    isService &&
+    (scenarioValue(result, "services", part, "servers") ?? 1) === 1 &&
+    !health("restart") &&
+    health("whenMore") !== "askNone";
   const after = (name: string) => sumAt(result, "incidents", place, name);
   return [
     ...fatesOf(result, part),
     ...(avoidedAfterMs !== null
       ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
-      : foundAfterMs !== null && kind !== "restartServers"
+      : foundAfterMs !== null && kind !== "restartServers" && !staysInUse
         ? [
             isService && isTakenBack
               ? ["its health checks notice only on and off"]

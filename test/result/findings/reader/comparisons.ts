@@ -360,8 +360,19 @@ export const COMPARISONS: readonly Form<Compared>[] = [
       return missed === Number(runs) || `${missed} runs miss a goal`;
     },
   ],
+  [
+    "With this change, (\\d+) of (\\d+) runs met (.+), and the other runs gave no verdict",
+    async ({ own, set, simulate }, runs, of, list) => {
+      const all = (await goalsOfSeeds({ own, set, simulate }, Number(of))).map((goals) =>
+        goals.filter(({ id }) => list.includes(`“${id}”`)),
+      );
+      if (!all.flat().every((goal) => goal.value === null || isWithin(goal))) return "a run misses a goal";
+      const met = all.filter((goals) => goals.every(({ unsettled }) => unsettled === undefined)).length;
+      return met === Number(runs) || `${met} runs meet them`;
+    },
+  ],
   // The sentence before it has counted these runs.
-  ["In one of them, .+", ({ text }) => text.includes("gave no verdict on") || "no runs were named"],
+  ["In one of them, .+", ({ text }) => text.includes("gave no verdict") || "no runs were named"],
   [
     "The file does not set `client\\.retries`, so retries were assumed",
     ({ text }) => text.includes("if users retry") || "no goal depends on retries",

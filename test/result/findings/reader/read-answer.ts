@@ -195,7 +195,7 @@ const FAR = [1 / 8, 1 / 3, 3, 8];
 
 const FORMS: readonly Form<Asked>[] = [
   [
-    "(?:No goal is clearly missed|No goal was missed in any run)",
+    "(?:No|Even so, no) goal (?:is clearly missed|was missed in any run)",
     async (asked) => (await clearGoals(asked, false)).join() || true,
   ],
   [
