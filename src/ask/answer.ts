@@ -27,10 +27,11 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
     answerRecords,
   );
   const harm = beyondGoals.length > 0 ? mainHarmOf(await trials.result()).flatMap(answerRecords) : [];
-  if (found.length === 0)
-    found.push(
-      ...answerRecords({ kind: "noneMissed", isClear: tone === "good", isAfterHarm: harm.length > 0 }),
-    );
+  const isQuiet = found.length === 0;
+  const hasNoGoal =
+    assumed.length === scenario.budgets.length && harm.some(({ kind }) => kind !== "unanswered");
+  const noneMissed = { kind: "noneMissed", isClear: tone === "good", isAfterHarm: harm.length > 0 } as const;
+  if (isQuiet) found.push(...answerRecords(hasNoGoal ? { kind: "noGoal" } : noneMissed));
   const isReassuring = tone !== "bad" && question !== "alerts";
   const doubts = isReassuring
     ? (await doubtsAboutOwnRun(trials, [...harm, ...found])).flatMap(answerRecords)
@@ -39,7 +40,7 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const wasLucky = isMissed && doMostRunsMiss(await unluckyRuns(trials));
   const comesFirst = ({ kind }: { kind: string }) => wasLucky && kind === "otherSeeds";
   // "No goal was missed" must not be the first word on a run that did harm.
-  const isHarmFirst = harm.length > 0 && found[0]?.kind === "noneMissed" && !isMissed;
+  const isHarmFirst = harm.length > 0 && isQuiet && !isMissed;
   const records = [
     ...(isHarmFirst ? harm : []),
     ...(unlucky && tries.length > 0 ? answerRecords({ kind: "unlucky", ...unlucky }) : []),

@@ -103,3 +103,27 @@ faults:
   expect(all).toContainEqual(matching(/ ads: never answers for 50 s$/));
   expect(all).not.toContainEqual(matching(/more go unanswered until 12:0[23]/));
 }, 240_000);
+
+test("An answer without a failing shard keeps the data of the other shards.", async () => {
+  const all = await sentencesOf(`traffic: {profile: ${steady(50, 1)}}
+requests: {profile: {does: [call: api]}}
+services:
+  api: {servers: 2, threads: 50, does: [logic: 4ms, call: users], calls: {users: {timeout: 500ms, breaker: {per: service, failures: 25%, open: 45s}}}}
+  users: {shards: 3, threads: 20, does: [wait: 10ms]}
+faults: [{kind: grayService, service: users, shards: 1, failures: 100%, at: 10s, for: 40s}]`);
+  // The failing shard gets a third of 50 requests a second, and its breaker stays open for 45 s.
+  expect(all).toContainEqual(
+    matching(/separate breaker for each shard\)\. .+ But [6-8]\d0 requests would have got a degraded/),
+  );
+}, 240_000);
+
+test("A file without goals is not told that no goal was missed after its messages were lost.", async () => {
+  const all = await answerTo(
+    "why",
+    `traffic: {upload: ${steady(20, 1)}}
+requests: {upload: {does: [logic: 5ms, publish: scans]}}
+queues: {scans: {consumers: 1, serviceTime: 100ms, depthMax: 100, whenFull: dropOldest}}`,
+    1,
+  );
+  expect(all[1]).toBe("The scenario has no goal for its messages.");
+}, 240_000);

@@ -66,10 +66,17 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       isOlder && failing === to
         ? `reusing the last answer of ${to}${isChecked ? " (in health checks, too)" : ""}`
         : `answering${isChecked ? " requests and health checks" : ""} without ${failing === to ? to : `the data of ${failing}`}`;
+    // A breaker for the whole service would drop the data of the other shards, too.
+    const shared = some.filter(
+      ({ terms }) => failing !== to && terms?.breaker && terms.breaker.per !== "shard",
+    );
     return {
-      what: `${how} when ${failing === to ? "it" : "that shard"} ${failsText(limits)}`,
+      what: `${how} when ${failing === to ? "it" : "that shard"} ${failsText(limits)}${shared.length > 0 ? " (with a separate breaker for each shard)" : ""}`,
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
+        ...(shared.some((call) => call.from === from)
+          ? [`services.${from}.calls.${to}.breaker.per=shard`]
+          : []),
         `services.${from}.calls.${to}.whenFailed=goOn`,
       ]),
       ...(callers !== "" && {

@@ -25,7 +25,13 @@ export type AnswerFinding =
   | SwitchFinding
   | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
   /** `isClear`: no goal is undecided either. */
-  | { readonly kind: "noneMissed"; readonly isClear: boolean; readonly isAfterHarm?: boolean }
+  | {
+      readonly kind: "noneMissed";
+      readonly isClear: boolean;
+      readonly isAfterHarm?: boolean;
+    }
+  /** The run harmed messages, and its file has no goals. */
+  | { readonly kind: "noGoal" }
   /** Threads that were still blocked long after a trouble: "tax does not answer for 8 s". */
   | {
       readonly kind: "blocked";
@@ -248,6 +254,8 @@ function answerText(finding: AnswerFinding): string | string[] {
       return switchTexts(finding);
     case "blocked":
       return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
+    case "noGoal":
+      return "The scenario has no goal for its messages.";
     case "noneMissed":
       return `${finding.isAfterHarm ? "Even so, no" : "No"} goal ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
     case "unlucky":

@@ -87,8 +87,11 @@ function runsOfCureText(result: Result, at: number, kind: "mostlyMissed" | "miss
   }
   // Older results lack the number of runs that meet the goals.
   const isCounted = "runs" in counted || counted.met !== undefined;
+  const wereMissed = goals.every((id) => result.goals?.some((goal) => goal.id === id && isBeyond(goal)));
   if (isCounted && met.value === 0)
-    return [msg`This change missed ${{ name: goalsText(goals, undefined, "or") }} in each of ${all} runs.`];
+    return [
+      msg`This change ${wereMissed ? "still " : ""}missed ${{ name: goalsText(goals, undefined, "or") }} in each of ${all} runs.`,
+    ];
   const some = isCounted ? msg`only ${withText(met, String)}` : "few";
   return [
     msg`With other random numbers, this change met ${{ name: goalsText(goals) }} in ${some} of ${all} runs.`,

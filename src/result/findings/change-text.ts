@@ -178,8 +178,11 @@ export function doubtText(comparison: Comparison, of: "cause" | "remedy"): Sente
   const [is, was] = pairOf(after, before);
   const [what, unchanged, changed] =
     of === "cause" ? ["cause", "with", "without"] : ["change", "without", "with"];
+  // A count of the runs that miss a goal may come before, and most of them may have had the full effect.
+  const when =
+    of === "remedy" && comparison.unconfirmedGoals?.length ? "In one run" : "With other random numbers";
   return [
-    msg`With other random numbers, this ${what} had ${effectWords(comparison, doubt)} on ${counted}: ${after.value === 0 ? "none" : is} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`,
+    msg`${when}, this ${what} had ${effectWords(comparison, doubt)} on ${counted}: ${after.value === 0 ? "none" : is} ${changed} it, and ${after.value === before.value ? "as many" : was} ${unchanged} it.`,
   ];
 }
 

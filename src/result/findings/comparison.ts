@@ -161,6 +161,7 @@ export function compareCure(result: Result, at: number): Comparison | undefined 
   // Goals that depend on assumed retries are not missed with any probability. The reason names only the first of them.
   const isDecidable = (id: string) =>
     !cure.unsettled?.startsWith("“") ||
+    (others.length > 0 && others.every(({ open }) => open?.includes(id) === false)) ||
     result.goals?.some((goal) => goal.id === id && goal.figure !== "availability");
   return { ...found, probablyMissed: found.probablyMissed?.filter(isDecidable) ?? [] };
 }

@@ -1,7 +1,7 @@
 import { cumsum, maxIndex, range, sum } from "d3-array";
 import { budgetOf } from "../first/goal-words.ts";
 import { REPORTED_MIN } from "../loss-windows.ts";
-import { constant, plus, type SourcedNumber } from "../message.ts";
+import { constant, plus, type SourcedNumber, sumAt } from "../message.ts";
 import type { Result, Step } from "../result.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
 import { lostIn, unansweredRequests } from "../unanswered.ts";
@@ -130,9 +130,13 @@ function backlogBefore(
   );
   const windows = maxIndex(excess) + 1;
   const isLong = windows * result.series.stepWindowMs >= PILING.ms;
-  return isLong && (excess[windows - 1] ?? 0) >= REPORTED_MIN * result.scale.k
-    ? { waitingSinceMs: startOf(result, "stepWindowMs", from - windows) }
-    : {};
+  if (!isLong || (excess[windows - 1] ?? 0) < REPORTED_MIN * result.scale.k) return {};
+  const since = startOf(result, "stepWindowMs", from - windows);
+  // A few more arrivals just before a fault are chance, and no backlog yet.
+  const fault = (result.incidents ?? []).findIndex(
+    ({ atMs }) => since.value < atMs && atMs < since.value + PILING.ms / 2,
+  );
+  return { waitingSinceMs: fault < 0 ? since : sumAt(result, "incidents", fault, "atMs") };
 }
 
 /** Beside a collapse, the outage that led to it is too small for a spell. But somebody on call needs its time. */

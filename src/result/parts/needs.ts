@@ -80,7 +80,7 @@ const KINDS = [
   // The capacity of partners is unknown.
   {
     ...{ key: /^partners\.(.+)\.limit$/, any: 50, few: Number.POSITIVE_INFINITY, what: "calls" },
-    ...{ who: "*", has: "takes", would: "would have to take", unit: " in the busiest second" },
+    ...{ who: "*", has: "can take", would: "would have to take", unit: " in the busiest second" },
   },
 ];
 

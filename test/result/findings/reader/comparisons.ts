@@ -378,7 +378,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     ({ text }) => text.includes("if users retry") || "no goal depends on retries",
   ],
   [
-    "(?:With other random numbers, this change met|This change missed) the goals? (.+) in (?:each|only (\\d+)) of (\\d+) runs",
+    "(?:With other random numbers, this change met|This change (?:still )?missed) the goals? (.+) in (?:each|only (\\d+)) of (\\d+) runs",
     async ({ own, set, simulate }, list, runs, of) => {
       const isMet = (goal: Goal) =>
         goal.isKept !== false && (goal.value === null || isWithin(goal)) && !goal.unsettled;
@@ -561,7 +561,7 @@ export const COMPARISONS: readonly Form<Compared>[] = [
     },
   ],
   [
-    `With other random numbers, this (?:cause|change) had (no|little|less|more|a clear|the opposite) effect on [a-z ]+: (?:none|${COUNT}) with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
+    `(?:With other random numbers|In one run), this (?:cause|change) had (no|little|less|more|a clear|the opposite) effect on [a-z ]+: (?:none|${COUNT}) with(?:out)? it, and (?:as many|${COUNT}) with(?:out)? it`,
     async (compared, how, now, was) => {
       const all = await withOtherSeeds(compared);
       const own = measureIn(compared)(compared.own) - measureIn(compared)(compared.changed);

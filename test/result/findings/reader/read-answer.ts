@@ -195,7 +195,7 @@ const FAR = [1 / 8, 1 / 3, 3, 8];
 
 const FORMS: readonly Form<Asked>[] = [
   [
-    "(?:No|Even so, no) goal (?:is clearly missed|was missed in any run)",
+    "(?:(?:No|Even so, no) goal (?:is clearly missed|was missed in any run)|The scenario has no goal for its messages)",
     async (asked) => (await clearGoals(asked, false)).join() || true,
   ],
   [

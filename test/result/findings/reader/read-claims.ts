@@ -63,7 +63,9 @@ async function verdictsOn(
   const isSaidSure =
     isSure &&
     hasCounts &&
-    !/ random numbers| depends on chance| in this run, but (?:not in every|another) run/.test(text);
+    !/ random numbers|In one run, | depends on chance| in this run, but (?:not in every|another) run/.test(
+      text,
+    );
   return [
     ...(await eachSentence(COMPARISONS, compared, text)),
     text.startsWith("What would help") ? await hasNoSideEffect(compared) : true,
