@@ -35,9 +35,7 @@ test("An answer warns of lost messages that no goal counts.", async () => {
   const { ask, refuted } = questioned(LOSING);
   const answer = await ask("why");
   expect(answer.tone).toBe("warn");
-  expect(answer.told).toContainEqual(
-    matching(/\d+ messages in the queue receipts were in the dead-letter queue/),
-  );
+  expect(answer.headline).toMatch(/\d+ messages in the queue receipts .+ dead-letter queue/);
   expect(await refuted(answer)).toEqual([]);
 });
 

@@ -54,7 +54,9 @@ services:
 faults: [{kind: degradeCalls, from: bff, to: ledger, loss: 5%, at: 1min, for: 1min}]`,
     "to: 4min",
   );
-  expect(all).toContainEqual(matching(/ a goal of 99\.9 % answered requests is met if users retry/));
+  expect(all).toContainEqual(
+    matching(/ a goal of 99\.9 % answered requests is too close to call if users retry/),
+  );
   expect(all).not.toContainEqual(matching(/“answered”/));
 }, 240_000);
 

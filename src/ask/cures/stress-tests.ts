@@ -75,7 +75,7 @@ async function inHarderTrouble(
   );
   const lostIn = (one: TrialOutcome) =>
     helped.length === 0 ? one.people("unanswered") : sum(helped, (step) => one.people("unanswered", step));
-  // So few losses may be chance.
+  // A few losses may be chance.
   if (lostIn(after) < REPORTED_MIN * own.trial.k) return {};
   if (lostIn(after) / harder.longer <= WORSE_MIN * lostIn(outcome) + SPARED * lostIn(own)) return {};
   // A harder trouble does more harm without the cure, too.
