@@ -73,7 +73,7 @@ queues: {readings: {consumers: 3, serviceTime: 100ms, depthMax: 1000, whenFull: 
   );
 }, 240_000);
 
-test("A breaker that opens after a few failures in a row is tried with a failure rate.", async () => {
+test("A breaker that opens after a few failures in a row gets a failure rate for brief faults, and a shorter pause.", async () => {
   const all = await sentencesOf(
     `client: {retries: 1}
 traffic: {book: ${steady(30, 2)}}
@@ -85,7 +85,10 @@ faults: [{kind: grayService, service: seats, failures: 30%, at: 30s, for: 5s}]
 budgets: [{id: booked, figure: availability, min: 99%}]`,
     "to: 2min",
   );
-  expect(all).toContainEqual(matching(/^What would help: opening the breaker .+ instead of 3 in a row\. /));
+  expect(all).toContainEqual(
+    matching(/^What would help: opening the breaker .+ instead of 3 in a row\. .+ fails only briefly/),
+  );
+  expect(all).toContainEqual(matching(/^What would help: a breaker that tries .+ again after /));
 }, 240_000);
 
 test("The course of a run tells no health check that changes nothing, and no later fault as the tail of an outage.", async () => {

@@ -53,6 +53,8 @@ function lessSensitive({ from, to, key, terms }: Breaker, failures: number): Set
       {
         what: `${opening} at least ${minCalls} calls fail, instead of ${inARow} in a row`,
         sets: [...sets, `${key}.inARow=null`],
+        // A longer fault opens this breaker, too, and for just as long.
+        condition: `${to} fails only briefly, or only for few calls`,
       },
     ];
   const after = terms.minCalls === minCalls ? "" : ` (after at least ${minCalls} calls)`;
