@@ -28,7 +28,7 @@ import { standbyAdvice } from "./cures/standby.ts";
 import { undecidedIn } from "./doubts.ts";
 import { ownOutcome } from "./losses.ts";
 import type { TrialOutcome } from "./outcome.ts";
-import { shareKey } from "./overrides.ts";
+import { haveSameKeys, shareKey } from "./overrides.ts";
 import { settingChanges } from "./setting-changes/changes.ts";
 import { changesText } from "./setting-changes/fixes.ts";
 import { type Range, riskyFindings, type Settings, settings } from "./setting-ranges.ts";
@@ -176,12 +176,15 @@ function hasSmallerSize({ others = [], cure }: Found, later: Found): boolean {
 }
 
 /** Whether a cure sets the same keys as an earlier one to other values, and all of its other sentences are the same. */
-function isRepeatOf(result: Result, ...pair: [Found, Found]): boolean {
-  const [earlier, later] = pair.map(({ cure }) => {
-    const texts = remedyOf(result, { cure: { ...cure, what: "", more: [] } }).flatMap(answerRecords);
-    return JSON.stringify([cure.set.map((set) => set.split("=")[0]).sort(), texts.map(({ text }) => text)]);
-  });
-  return earlier === later && pair[0].cure.set.length > 0 && isShown(result, pair[0]);
+function isRepeatOf(result: Result, earlier: Found, later: Found): boolean {
+  if (!haveSameKeys(earlier.cure.set.toSorted(), later.cure.set.toSorted()) || !isShown(result, earlier))
+    return false;
+  const effectOf = ({ cure }: Found) =>
+    remedyOf(result, { cure: { ...cure, what: "", more: [] } })
+      .flatMap(answerRecords)
+      .map(({ text }) => text)
+      .join("\n");
+  return effectOf(earlier) === effectOf(later);
 }
 
 const moreText = ({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): string =>
