@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { importBuilt } from "./built.ts";
@@ -18,7 +19,7 @@ class LongFirst extends BaseSequencer {
 export default defineConfig({
   plugins: [importBuilt()],
   test: {
-    root: new URL("..", import.meta.url).pathname,
+    root: fileURLToPath(new URL("..", import.meta.url)),
     // A test that hangs is found; one on a slow and busy machine is not.
     testTimeout: 180_000,
     hookTimeout: 180_000,

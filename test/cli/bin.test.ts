@@ -19,7 +19,7 @@ import { beforeAll, beforeEach, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
-const ROOT = new URL("../..", import.meta.url).pathname;
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const BIN = join(ROOT, "bin/hongbao.js");
 
 let folder = "";

@@ -3,12 +3,13 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 import { beforeEach, expect, test } from "vitest";
 import { processTerminal } from "../../src/cli/process-terminal.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { COMMANDS, interrupted, SHORT_COMMANDS } from "./interrupted-command.ts";
 
-const BIN = new URL("../../bin/hongbao.js", import.meta.url).pathname;
+const BIN = fileURLToPath(new URL("../../bin/hongbao.js", import.meta.url));
 
 /** A scenario that runs for minutes unless it is interrupted. */
 const LONG = `version: 1

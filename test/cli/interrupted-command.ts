@@ -3,9 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 import { loadAny } from "../../src/scenario/load.ts";
 
-const BIN = new URL("../../bin/hongbao.js", import.meta.url).pathname;
+const BIN = fileURLToPath(new URL("../../bin/hongbao.js", import.meta.url));
 
 /** A small shop that fails, so that commands search for causes and fixes. */
 const SHOP = `version: 1

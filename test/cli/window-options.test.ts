@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
@@ -157,7 +158,7 @@ describe("If a scale is too coarse for a verdict,", () => {
 });
 
 test("A lab has no clock, so --from is refused.", async () => {
-  const lab = new URL("../../scenarios/lab/mm1.yaml", import.meta.url).pathname;
+  const lab = fileURLToPath(new URL("../../scenarios/lab/mm1.yaml", import.meta.url));
   const budget = "budgets=[{id: a, of: desk, figure: wait.mean, max: 1s}]";
   const { code, stderr } = await hongbao("check", lab, "--set", budget, "--from", "20:00");
   expect({ code, stderr }).toEqual({

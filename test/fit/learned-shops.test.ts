@@ -1,6 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { runWithWorkRange } from "../../src/ask/work-range.ts";
 import { main } from "../../src/cli/main.ts";
@@ -43,7 +44,7 @@ budgets:
 async function fitted(name: string) {
   const [file, csv] = [join(folder, `${name}.yaml`), join(folder, `${name}.csv`)];
   writeFileSync(file, GUESSED);
-  cpSync(new URL(`shops/${name}.csv`, import.meta.url).pathname, csv);
+  cpSync(fileURLToPath(new URL(`shops/${name}.csv`, import.meta.url)), csv);
   const terminal = fakeTerminal();
   const code = await main(["fit", file, csv, "--quiet", "--workers", "1", "--out", folder], terminal);
   const { stdout } = terminal.printed;

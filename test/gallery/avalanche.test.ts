@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { Result } from "../../src/result/result.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
@@ -9,7 +10,7 @@ const OVER_S = 2.5 * 3600 + 120;
 
 /** The scenario of the gallery, coarser, and what is changed about it. */
 function avalanche(...set: string[]): Result {
-  const file = new URL("../../scenarios/avalanche.yaml", import.meta.url).pathname;
+  const file = fileURLToPath(new URL("../../scenarios/avalanche.yaml", import.meta.url));
   const loaded = loadScenario({ file }, { set: ["run.scale=1/25520", "run.to=22:33:40", ...set] });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   return runWorld(loaded.scenario).result;

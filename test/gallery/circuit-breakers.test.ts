@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { withFacts } from "../../src/result/event-facts.ts";
 import type { Result } from "../../src/result/result.ts";
@@ -8,7 +9,7 @@ import { withoutFacts } from "../result/without-facts.ts";
 import { atMs } from "./town.ts";
 
 function cities(...set: string[]): Result {
-  const file = new URL("../../scenarios/circuit-breakers.yaml", import.meta.url).pathname;
+  const file = fileURLToPath(new URL("../../scenarios/circuit-breakers.yaml", import.meta.url));
   const loaded = loadScenario({ file }, { set });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   return runWorld(loaded.scenario).result;

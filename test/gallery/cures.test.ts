@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { curesOfRun } from "../../src/ask/by-itself.ts";
 import { withGoals } from "../../src/ask/goals.ts";
@@ -14,7 +15,7 @@ import { textsOn } from "../result/texts-on.ts";
 /** An outage without changes, and with the first cure that a run finds by itself. */
 async function cured(file: string, own: readonly string[]) {
   const read = (sets: readonly string[]) => {
-    const path = new URL(`../../scenarios/outages/${file}.yaml`, import.meta.url).pathname;
+    const path = fileURLToPath(new URL(`../../scenarios/outages/${file}.yaml`, import.meta.url));
     const loaded = loadScenario({ file: path }, { set: [...own, ...sets] });
     if (!loaded.ok) throw new InputError(loaded.problems.map(formatProblem).join("\n"));
     return withGoals(loaded.scenario);

@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { Result, Step } from "../../src/result/result.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
@@ -5,7 +6,7 @@ import { formatProblem } from "../../src/scenario/problem.ts";
 import { runWorld } from "../laws/small-night.ts";
 
 function gallery(name: string, ...set: string[]): Result {
-  const file = new URL(`../../scenarios/${name}.yaml`, import.meta.url).pathname;
+  const file = fileURLToPath(new URL(`../../scenarios/${name}.yaml`, import.meta.url));
   const loaded = loadScenario({ file }, { set });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   return runWorld(loaded.scenario).result;

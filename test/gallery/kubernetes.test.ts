@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { documentText } from "../../src/result/canonical-json.ts";
 import { momentsOf } from "../../src/result/findings/findings.ts";
@@ -9,7 +10,7 @@ import { runWorld } from "../laws/small-night.ts";
 
 function resultOf(file: string, ...set: string[]): Result {
   const loaded = loadScenario(
-    { file: new URL(`../../scenarios/${file}.yaml`, import.meta.url).pathname },
+    { file: fileURLToPath(new URL(`../../scenarios/${file}.yaml`, import.meta.url)) },
     { set },
   );
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));

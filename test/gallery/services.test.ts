@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
@@ -8,7 +9,7 @@ import { runWorld } from "../laws/small-night.ts";
 /** Share of a step's requests that are answered in some seconds of a gallery scenario, with something changed about it. */
 function answered(file: string, step: string, fromS: number, toS: number, ...set: string[]): number {
   const loaded = loadScenario(
-    { file: new URL(`../../scenarios/${file}.yaml`, import.meta.url).pathname },
+    { file: fileURLToPath(new URL(`../../scenarios/${file}.yaml`, import.meta.url)) },
     { set: [`run.to=${toS}s`, "run.drain=1s", "budgets=[]", ...set] },
   );
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
@@ -20,7 +21,7 @@ function answered(file: string, step: string, fromS: number, toS: number, ...set
 }
 
 test("The story names the service whose threads are full, and for whom they wait.", () => {
-  const file = new URL("../../scenarios/slow-partner.yaml", import.meta.url).pathname;
+  const file = fileURLToPath(new URL("../../scenarios/slow-partner.yaml", import.meta.url));
   const loaded = loadScenario({ file }, { set: ["run.to=12:01:40", "budgets=[]"] });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   const events = momentsOf(runWorld(loaded.scenario).result).map(({ text }) => plainText(text));
@@ -171,7 +172,7 @@ test("A slow photo store leaves packets without avatars; if all steps wait for i
   const set = ["run.scale=1/4000", "run.to=22:30:45"];
   const during = (file: string) => {
     const loaded = loadScenario(
-      { file: new URL(`../../scenarios/${file}.yaml`, import.meta.url).pathname },
+      { file: fileURLToPath(new URL(`../../scenarios/${file}.yaml`, import.meta.url)) },
       { set },
     );
     if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));

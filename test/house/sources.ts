@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { join, relative, resolve, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 
-export const ROOT = new URL("../..", import.meta.url).pathname.replace(/\/$/, "");
+export const ROOT = resolve(fileURLToPath(new URL("../..", import.meta.url)));
 
 export interface Source {
   /** From the repository's top: "src/kernel/random.ts". */
@@ -40,17 +41,4 @@ function withoutComments(text: string): string {
     LITERAL_OR_COMMENT,
     (whole, literal?: string) => literal ?? whole.replace(/[^\n]/g, " "),
   );
-}
-
-/** The comments of a source as plain text, each on one line. Consecutive line comments count as one. */
-export function commentsOf({ text }: Source): { line: number; comment: string }[] {
-  return [...text.matchAll(LITERAL_OR_COMMENT)].flatMap(({ 0: whole, 1: literal, index }) => {
-    if (literal !== undefined) return [];
-    const comment = whole
-      .replace(/\*\/$/, "")
-      .replace(/^\/\*+|^[ \t]*(?:\*|\/\/)/gm, " ")
-      .replace(/\s+/g, " ")
-      .trim();
-    return [{ line: text.slice(0, index).split("\n").length, comment }];
-  });
 }

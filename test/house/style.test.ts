@@ -6,12 +6,15 @@ import { occurrences, ROOT, type Source, sources } from "./sources.ts";
 
 const TOP_LEVEL = new Set([
   ".ci",
+  ".gitattributes",
+  ".github",
   ".gitignore",
   "ARCHITECTURE.md",
   "LICENSE",
   "README.md",
   "bin",
   "biome.json",
+  "docs",
   "package-lock.json",
   "package.json",
   "reports",

@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { mergeOverrides } from "../../src/ask/overrides.ts";
 import { World } from "../../src/model/world.ts";
 import type { Result } from "../../src/result/result.ts";
@@ -31,7 +32,7 @@ budgets: []
 
 /** A scenario from a text that may extend the gallery's files; a test fails with its problems. */
 export function scenarioOf(text: string, set: readonly string[] = []): Scenario {
-  const name = new URL("../../scenarios/under-test.yaml", import.meta.url).pathname;
+  const name = fileURLToPath(new URL("../../scenarios/under-test.yaml", import.meta.url));
   // A test may set anew what its helper sets for all tests. The command line refuses that as a mistake.
   const loaded = loadScenario({ text, name }, { set: mergeOverrides([], set) });
   if (!loaded.ok) throw new InputError(loaded.problems.map(formatProblem).join("\n"));

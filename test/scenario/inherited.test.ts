@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { run } from "../../src/run/run.ts";
 import { notesOnDefaults } from "../../src/scenario/inherited.ts";
@@ -6,7 +7,7 @@ import { load, SMALL, small } from "./small.ts";
 
 /** The notes on a scenario's defaults, without the words that all notes share. */
 function rulers(text: string, set: readonly string[] = []): string[] {
-  const name = new URL("../../scenarios/under-test.yaml", import.meta.url).pathname;
+  const name = fileURLToPath(new URL("../../scenarios/under-test.yaml", import.meta.url));
   const loaded = loadScenario({ text, name }, { set });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   return notesOnDefaults(loaded.scenario, loaded.source.tree).map((note) =>

@@ -1,9 +1,10 @@
+import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { COMPARED, wrongValues } from "../import/compare-cluster.ts";
 import { randomCluster } from "../import/random-cluster.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = new URL("../../src/import/README.md", import.meta.url).pathname;
+const PAGE = fileURLToPath(new URL("../../src/import/README.md", import.meta.url));
 /** Slices of ten clusters, so that one of them can be run again by itself. */
 const SLICES = [0, 1, 2, 3];
 const VALUES = 10 * 5 * SLICES.length;

@@ -1,9 +1,10 @@
+import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { type Answer, askFitted } from "../fit/ask-fitted.ts";
 import { randomSystem } from "../fit/random-system.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = new URL("../../src/fit/README.md", import.meta.url).pathname;
+const PAGE = fileURLToPath(new URL("../../src/fit/README.md", import.meta.url));
 const ANSWERS = ["right", "range", "refused", "misled"] as const satisfies readonly Answer[];
 
 /** A hundred systems in ten slices, so that one of them can be run again by itself. */

@@ -1,9 +1,10 @@
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { run } from "../../src/run/run.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 
-const file = new URL("../../scenarios/spring-festival-2015.yaml", import.meta.url).pathname;
+const file = fileURLToPath(new URL("../../scenarios/spring-festival-2015.yaml", import.meta.url));
 const loaded = loadScenario({ file });
 if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
 const { headline, series, money, totals, complete } = await run(loaded.scenario);

@@ -1,6 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
@@ -52,7 +53,7 @@ test("fit learns three real systems at their light load, and predicts their heav
 async function fitted(system: string, hidden: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-real-"));
   try {
-    cpSync(new URL(`real/${system}`, import.meta.url).pathname, folder, { recursive: true });
+    cpSync(fileURLToPath(new URL(`real/${system}`, import.meta.url)), folder, { recursive: true });
     const file = join(folder, "system.yaml");
     const known = readFileSync(file, "utf8");
     const guessed = hidden.reduce(

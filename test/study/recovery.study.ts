@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../src/scenario/load.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -76,7 +77,7 @@ faults: [{kind: grayService, service: db, slower: 10, at: 3min, for: 30s}]`,
 ];
 
 function reader(name: string, text: string | undefined): (sets: readonly string[]) => Scenario {
-  const file = new URL(`../../scenarios/${name}.yaml`, import.meta.url).pathname;
+  const file = fileURLToPath(new URL(`../../scenarios/${name}.yaml`, import.meta.url));
   return (sets) => {
     const loaded = loadScenario({ text: text ?? readFileSync(file, "utf8"), name: file }, { set: [...sets] });
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { momentsOf } from "../../src/result/findings/findings.ts";
@@ -12,7 +13,7 @@ import { run } from "../../src/run/run.ts";
 import { BOTTLENECKS } from "../laws/bottlenecks.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
-const BIN = new URL("../../bin/hongbao.js", import.meta.url).pathname;
+const BIN = fileURLToPath(new URL("../../bin/hongbao.js", import.meta.url));
 
 /** Up to how many times its load a search finds that a system holds. */
 async function capacityOf(text: string, set: readonly string[]): Promise<number> {

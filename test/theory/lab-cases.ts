@@ -1,10 +1,11 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { LabScenario } from "../../src/lab/scenario/lab-scenario.ts";
 import { loadAny } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 
-const FOLDER = new URL("../../scenarios/lab", import.meta.url).pathname;
+const FOLDER = fileURLToPath(new URL("../../scenarios/lab", import.meta.url));
 
 /** A lab of the gallery, by the name of its file without .yaml. */
 export function readLab(name: string, set: readonly string[] = []): LabScenario {

@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { parse } from "csv-parse/sync";
 import { median, quantileSorted } from "d3-array";
 import { formatProblem, loadScenario, type Result, run } from "../../../src/index.ts";
 import { putTable } from "../put-table.ts";
 
-export const PAGE = new URL("README.md", import.meta.url).pathname;
+export const PAGE = fileURLToPath(new URL("README.md", import.meta.url));
 
 /** Forecasts of one method, each beside the measured value. */
 export interface Method {

@@ -14,6 +14,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 import { freePort } from "../../free-port.ts";
 
 /** How long something took, as a process says. */
@@ -34,7 +35,7 @@ export class Machine {
   constructor() {
     chmodSync(this.folder, 0o755);
     // A terminal's Ctrl-C does not reach it, so that it can end the others.
-    const keeper = new URL("keeper.js", import.meta.url).pathname;
+    const keeper = fileURLToPath(new URL("keeper.js", import.meta.url));
     this.keeper = fork(keeper, [this.folder], { detached: true, execArgv: [] });
   }
 
@@ -50,7 +51,7 @@ export class Machine {
   /** Starts one of the Node.js programs beside this file, on a port of its own or on a given one. */
   async node(name: string, program: string, env: Variables = {}, port?: number): Promise<number> {
     const PORT = port ?? (await freePort());
-    const file = new URL(program, import.meta.url).pathname;
+    const file = fileURLToPath(new URL(program, import.meta.url));
     const texts = Object.entries({ ...env, PORT }).map(([key, value]) => [key, `${value}`]);
     await this.start(name, PORT, process.execPath, [file], { env: Object.fromEntries(texts) });
     return PORT;

@@ -1,9 +1,10 @@
+import { fileURLToPath } from "node:url";
 import { putTable } from "../put-table.ts";
 import type { Measured } from "./measure.ts";
 import type { Forecast } from "./predict.ts";
 import type { Case } from "./real-system.ts";
 
-const PAGE = new URL("README.md", import.meta.url).pathname;
+const PAGE = fileURLToPath(new URL("README.md", import.meta.url));
 const FIGURES = ["answered", "p50", "p90", "p99"] as const;
 
 interface Cell {

@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { dashboard } from "./dashboard.ts";
 import { QUEUE } from "./figures.ts";
@@ -20,7 +21,7 @@ export function study({ title, folder, needs, start, cases }: RealSystem): void 
   test(`${title}: predicted, then measured`, async () => {
     const lack = missing(...needs);
     if (lack !== "") expect.fail(lack);
-    const here = new URL(folder, import.meta.url).pathname;
+    const here = fileURLToPath(new URL(folder, import.meta.url));
     const all = [LIGHT, ...cases];
     const machine = new Machine();
     try {
