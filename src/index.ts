@@ -1,5 +1,6 @@
 /** What a program can use: read a scenario, run it, write, read and draw its result. The command line uses no more. */
 
+export { type SummaryOptions, summary } from "./answer/summary.ts";
 export type { LabRequest } from "./lab/result/lab-requests.ts";
 export type { LabResult } from "./lab/result/lab-result.ts";
 export { labSummary } from "./lab/result/lab-summary.ts";
@@ -13,7 +14,6 @@ export { encodeResult } from "./result/encode.ts";
 export { resultJsonSchema } from "./result/json-schema.ts";
 export { type Result, STEPS, type Step } from "./result/result.ts";
 export { coreStepsOf, stepsOf } from "./result/steps.ts";
-export { type SummaryOptions, summary } from "./result/summary.ts";
 export { run } from "./run/run.ts";
 export type { Progress, RunOptions } from "./run/run-options.ts";
 export { ScenarioFault } from "./run/scenario-fault.ts";

@@ -1,6 +1,6 @@
+import type { AnswerFinding } from "../answer/findings/answer-text.ts";
+import type { Held, Tested } from "../answer/findings/limit-text.ts";
 import type { AskResult, Tried } from "../result/ask/asked.ts";
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
-import type { Held, Tested } from "../result/findings/limit-text.ts";
 import type { CountByName } from "../result/people.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { AlertInputs } from "./alerts/alerts.ts";

@@ -1,7 +1,7 @@
+import { type AnswerFinding, answerRecords, mainHarmOf } from "../answer/findings/answer-text.ts";
+import { doMostRunsMiss } from "../answer/findings/chance-text.ts";
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
-import { type AnswerFinding, answerRecords, mainHarmOf } from "../result/findings/answer-text.ts";
-import { doMostRunsMiss } from "../result/findings/chance-text.ts";
 import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { scenarioHash } from "../scenario/canonical.ts";

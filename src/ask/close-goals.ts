@@ -1,4 +1,4 @@
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS_MAX } from "./base-run.ts";

@@ -1,14 +1,14 @@
 import { cross, greatest, least } from "d3-array";
+import { type AnswerFinding, answerRecords, findingsOn, growingIn } from "../answer/findings/answer-text.ts";
+import { outlastedGoals } from "../answer/findings/goals-text.ts";
+import { goalsText, isAboutGoal } from "../answer/findings/verdict-text.ts";
+import { sizesText } from "../answer/sizes-text.ts";
 import type { Cure } from "../result/cures.ts";
-import { type AnswerFinding, answerRecords, findingsOn, growingIn } from "../result/findings/answer-text.ts";
-import { outlastedGoals } from "../result/findings/goals-text.ts";
-import { goalsText, isAboutGoal } from "../result/findings/verdict-text.ts";
 import { changesIn } from "../result/listed.ts";
 import { plainText } from "../result/message.ts";
 import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { isClearlyMore } from "../result/significance.ts";
-import { sizesText } from "../result/sizes-text.ts";
 import type { NumberParameter } from "../scenario/dials.ts";
 import { sizeParametersOf } from "../scenario/levers.ts";
 import type { Scenario } from "../scenario/scenario.ts";

@@ -1,10 +1,10 @@
 import { groups, mean, median, range, sum } from "d3-array";
+import { type AnswerFinding, findingsOn } from "../answer/findings/answer-text.ts";
+import { warningText } from "../answer/findings/caveat.ts";
+import { hasLastingOutage } from "../answer/findings/harms.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Cure } from "../result/cures.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
-import { type AnswerFinding, findingsOn } from "../result/findings/answer-text.ts";
-import { warningText } from "../result/findings/caveat.ts";
-import { hasLastingOutage } from "../result/findings/harms.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { capitalised } from "../result/message.ts";
 import type { Result } from "../result/result.ts";

@@ -1,5 +1,5 @@
-import { type AnswerFinding, blockedIn } from "../result/findings/answer-text.ts";
-import { blockedThreadsText } from "../result/findings/blocked-threads.ts";
+import { type AnswerFinding, blockedIn } from "../answer/findings/answer-text.ts";
+import { blockedThreadsText } from "../answer/findings/blocked-threads.ts";
 import { durationText } from "../result/number-text.ts";
 import { faultTarget, faultText } from "../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";

@@ -1,3 +1,4 @@
+import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { type Cell, cellsOf } from "../check/cell.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
@@ -5,7 +6,6 @@ import { isJudged, type Limit } from "../check/limit.ts";
 import type { Figure, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { decisive, judgeable } from "../result/figures/worst.ts";
-import { budgetIdOf } from "../result/first/goal-words.ts";
 
 /** Distance of a figure from its limit: at most 0 if the limit holds. */
 export interface Excess {

@@ -1,4 +1,4 @@
-import { isBeyond } from "../result/findings/slow-answers.ts";
+import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { hasLittleHeadroom, headroomByPart, isGrowing } from "../result/parts/headroom.ts";

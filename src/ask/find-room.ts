@@ -1,8 +1,8 @@
+import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
-import { budgetIdOf } from "../result/first/goal-words.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";

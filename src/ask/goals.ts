@@ -1,8 +1,8 @@
 import { mean } from "d3-array";
+import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { isJudged, type Limit } from "../check/limit.ts";
 import { BUDGET_FIGURES, budgetFigure } from "../result/figures/budget-figures.ts";
 import type { Replication } from "../result/figures/figure.ts";
-import { budgetIdOf } from "../result/first/goal-words.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import type { Result } from "../result/result.ts";

@@ -1,8 +1,8 @@
+import { hasRetries } from "../answer/findings/caveat.ts";
+import { comparisonOf, type Finding } from "../answer/findings/finding.ts";
+import { findingsOf, firstFindings } from "../answer/findings/findings.ts";
+import { hasLastingOutage } from "../answer/findings/harms.ts";
 import type { Cure } from "../result/cures.ts";
-import { hasRetries } from "../result/findings/caveat.ts";
-import { comparisonOf, type Finding } from "../result/findings/finding.ts";
-import { findingsOf, firstFindings } from "../result/findings/findings.ts";
-import { hasLastingOutage } from "../result/findings/harms.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";

@@ -1,10 +1,10 @@
 import { sum } from "d3-array";
+import { warningText } from "../answer/findings/caveat.ts";
+import { isBeyond } from "../answer/findings/slow-answers.ts";
+import { goalsText } from "../answer/findings/verdict-text.ts";
+import { budgetIdOf } from "../answer/first/goal-words.ts";
 import type { Caveat, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
-import { warningText } from "../result/findings/caveat.ts";
-import { isBeyond } from "../result/findings/slow-answers.ts";
-import { goalsText } from "../result/findings/verdict-text.ts";
-import { budgetIdOf } from "../result/first/goal-words.ts";
 import { LONG_MS, REPORTED_MIN } from "../result/loss-windows.ts";
 import type { CountByName, OtherSeed, People } from "../result/people.ts";
 import { losesMessages, peopleOf } from "../result/people-of.ts";

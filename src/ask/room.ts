@@ -1,7 +1,7 @@
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
-import { warningText } from "../result/findings/caveat.ts";
-import { findingsOf as findingsOfRun } from "../result/findings/findings.ts";
-import type { Tested } from "../result/findings/limit-text.ts";
+import type { AnswerFinding } from "../answer/findings/answer-text.ts";
+import { warningText } from "../answer/findings/caveat.ts";
+import { findingsOf as findingsOfRun } from "../answer/findings/findings.ts";
+import type { Tested } from "../answer/findings/limit-text.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { plainText } from "../result/message.ts";
 import { factorText, percentText } from "../result/number-text.ts";

@@ -1,4 +1,4 @@
-import type { AnswerFinding } from "../result/findings/answer-text.ts";
+import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import { pathOf } from "../result/override-path.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts";

@@ -1,8 +1,8 @@
+import { sizesText } from "../answer/sizes-text.ts";
 import type { Cure } from "../result/cures.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { isClearlyMore } from "../result/significance.ts";
-import { sizesText } from "../result/sizes-text.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";

@@ -1,5 +1,5 @@
+import { isHiddenLimit } from "../answer/findings/shortage.ts";
 import { timeOfDay } from "../result/clock-text.ts";
-import { isHiddenLimit } from "../result/findings/shortage.ts";
 import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
 import { durationText, percentText, wholeText } from "../result/number-text.ts";

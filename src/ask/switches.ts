@@ -1,5 +1,5 @@
+import { requestFindings } from "../answer/findings/harms.ts";
 import { timeOfDay } from "../result/clock-text.ts";
-import { requestFindings } from "../result/findings/harms.ts";
 import { listText } from "../result/listed.ts";
 import { windowsWithLosses } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { MINOR } from "../result/findings/comparison.ts";
+import { MINOR } from "../answer/findings/comparison.ts";
 import { EXPLAINED } from "../result/losses.ts";
 import { isClearlyMore } from "../result/significance.ts";
 import type { TrialOutcome } from "./outcome.ts";

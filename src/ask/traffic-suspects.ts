@@ -1,10 +1,10 @@
 import { groups, sum } from "d3-array";
+import { slowAnswers } from "../answer/findings/slow-answers.ts";
 import { timeOfDay } from "../result/clock-text.ts";
-import { slowAnswers } from "../result/findings/slow-answers.ts";
-import { roundedCountText } from "../result/first/people-text.ts";
 import { lateQueues } from "../result/late-messages.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { factorText } from "../result/number-text.ts";
+import { roundedCountText } from "../result/people-text.ts";
 import type { Result, Step } from "../result/result.ts";
 import { stepsOf } from "../result/steps.ts";
 import { unansweredRequests } from "../result/unanswered.ts";

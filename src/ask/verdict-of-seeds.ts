@@ -1,7 +1,7 @@
+import { mayBeLuckyRun } from "../answer/findings/caveat.ts";
+import { isBeyond } from "../answer/findings/slow-answers.ts";
+import { judgementOf } from "../answer/judgement.ts";
 import { TOO_CLOSE } from "../result/figure-text.ts";
-import { mayBeLuckyRun } from "../result/findings/caveat.ts";
-import { isBeyond } from "../result/findings/slow-answers.ts";
-import { judgementOf } from "../result/judgement.ts";
 import type { Goal, Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { SEEDS_MAX } from "./base-run.ts";

@@ -1,4 +1,4 @@
-import { judgementOf } from "../result/judgement.ts";
+import { judgementOf } from "../answer/judgement.ts";
 import type { Result } from "../result/result.ts";
 import { run } from "../run/run.ts";
 import type { RunOptions } from "../run/run-options.ts";

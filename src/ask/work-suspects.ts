@@ -1,5 +1,5 @@
 import { greatest, min } from "d3-array";
-import { isBeyond } from "../result/findings/slow-answers.ts";
+import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { durationText, percentText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
 import type { Operation, WorkStep } from "../scenario/flow/operations.ts";

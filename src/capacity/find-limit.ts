@@ -1,10 +1,14 @@
+import { sharesOfLimit } from "../answer/capacity/budget-used.ts";
+import { atText } from "../answer/capacity/search-words.ts";
+import { nounAt } from "../answer/capacity/size-words.ts";
+import { isVague } from "../answer/capacity/vague.ts";
+import { goalsText } from "../answer/findings/verdict-text.ts";
 import { crossing, hasFigure, isMeasured } from "../ask/excess.ts";
 import type { Bracket } from "../ask/limit/bracket.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
 import { LOAD } from "../result/capacity/axis.ts";
-import { sharesOfLimit } from "../result/capacity/budget-used.ts";
 import {
   CAPACITY_FORMAT,
   CAPACITY_VERSION,
@@ -12,11 +16,7 @@ import {
   type CapacityResult,
   type Place,
 } from "../result/capacity/capacity-result.ts";
-import { atText } from "../result/capacity/search-words.ts";
-import { nounAt } from "../result/capacity/size-words.ts";
 import type { System } from "../result/capacity/system.ts";
-import { isVague } from "../result/capacity/vague.ts";
-import { goalsText } from "../result/findings/verdict-text.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { overloadsOf } from "../run/settling/overload.ts";
 import { architectureOf } from "../scenario/by-kind.ts";

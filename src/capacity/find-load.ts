@@ -1,10 +1,10 @@
+import { brokenThroughout } from "../answer/capacity/budget-used.ts";
 import { SEEDS, windowOf } from "../ask/base-run.ts";
 import { mergeOverrides, type Overrides } from "../ask/overrides.ts";
 import { rejectionOf } from "../ask/setting-changes/regression.ts";
 import { Trials } from "../ask/trials.ts";
 import type { Window } from "../execute/task.ts";
 import { LOAD } from "../result/capacity/axis.ts";
-import { brokenThroughout } from "../result/capacity/budget-used.ts";
 import type { CapacityResult } from "../result/capacity/capacity-result.ts";
 import { changedCommand } from "../result/command-text.ts";
 import { factorText } from "../result/number-text.ts";

@@ -1,10 +1,10 @@
+import { warningText } from "../answer/findings/caveat.ts";
+import { aloneText, partlyMet } from "../answer/first/alone-text.ts";
+import { goalWords } from "../answer/first/goal-words.ts";
+import { familyWord, partLabel } from "../answer/first/words.ts";
 import { resizeOverrides } from "../ask/lacking.ts";
 import type { SystemPart } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
-import { warningText } from "../result/findings/caveat.ts";
-import { aloneText, partlyMet } from "../result/first/alone-text.ts";
-import { goalWords } from "../result/first/goal-words.ts";
-import { familyWord, partLabel } from "../result/first/words.ts";
 import { plainText } from "../result/message.ts";
 import { countText } from "../result/number-text.ts";
 import { inOwnWords, withName } from "../result/parts/kinds.ts";

@@ -1,6 +1,6 @@
 import { mean } from "d3-array";
+import { familyWord, partLabel } from "../answer/first/words.ts";
 import type { SystemPart } from "../result/capacity/system.ts";
-import { familyWord, partLabel } from "../result/first/words.ts";
 import { lastPartWindow } from "../result/last-window.ts";
 import { saturatedBottlenecks } from "../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../result/parts/headroom.ts";

@@ -1,6 +1,6 @@
+import { numbersOf } from "../answer/capacity/search-words.ts";
 import { overridesOf } from "../ask/overrides.ts";
 import type { CapacityResult, Place } from "../result/capacity/capacity-result.ts";
-import { numbersOf } from "../result/capacity/search-words.ts";
 import type { Result } from "../result/result.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import type { SearchContext } from "./trying.ts";

@@ -1,9 +1,9 @@
+import { nounAt } from "../answer/capacity/size-words.ts";
 import type { SearchAxis } from "../ask/limit/span.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/overrides.ts";
 import { answeredIn } from "../check/figures-of-runs.ts";
 import { LOAD } from "../result/capacity/axis.ts";
-import { nounAt } from "../result/capacity/size-words.ts";
 import type { System, SystemPart } from "../result/capacity/system.ts";
 import type { Result } from "../result/result.ts";
 import { roundFigure } from "../result/round-figure.ts";

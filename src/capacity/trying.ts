@@ -1,3 +1,4 @@
+import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { windowOf } from "../ask/base-run.ts";
 import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
@@ -9,7 +10,6 @@ import type { Window } from "../execute/task.ts";
 import type { System } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
-import { budgetIdOf } from "../result/first/goal-words.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { architectureOf } from "../scenario/by-kind.ts";

@@ -1,6 +1,6 @@
+import { budgetIdOf } from "../answer/first/goal-words.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
-import { budgetIdOf } from "../result/first/goal-words.ts";
 import type { Verdict } from "./check-report.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import { judge, marginOf, type PlacedBudget, seedWithoutLevel } from "./judge.ts";

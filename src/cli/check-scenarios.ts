@@ -1,3 +1,4 @@
+import { warningText } from "../answer/findings/caveat.ts";
 import {
   CHECK_FORMAT,
   CHECK_VERSION,
@@ -14,7 +15,6 @@ import type { Executor } from "../execute/executor.ts";
 import { type ReplicationOutcome, replicate } from "../execute/replicate.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import { asksForGood, type Replication } from "../result/figures/figure.ts";
-import { warningText } from "../result/findings/caveat.ts";
 import { msg, plainText } from "../result/message.ts";
 import type { Need } from "../result/parts/need.ts";
 import { conditionsOf, keysSentence, needsSentence } from "../result/parts/needs.ts";

@@ -1,5 +1,5 @@
+import { apart } from "../answer/compare/apart.ts";
 import { timeOfDay } from "../result/clock-text.ts";
-import { apart } from "../result/compare/apart.ts";
 import { decodeResult } from "../result/decode.ts";
 import { rerunOf } from "../result/rerun-of.ts";
 import type { Result } from "../result/result.ts";

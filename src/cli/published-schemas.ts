@@ -49,7 +49,7 @@ export const PUBLISHED_SCHEMAS = {
   }),
   scale: document("run --measure-scale --json", "measured scale", async () => {
     const { MEASURED_SCALE_VERSION, measuredScaleSchema } = await import(
-      "../result/compare/measured-scale.ts"
+      "../answer/compare/measured-scale.ts"
     );
     return [MEASURED_SCALE_VERSION, measuredScaleSchema];
   }),

@@ -1,7 +1,7 @@
 import type { z } from "zod";
+import type { MeasuredScale } from "../answer/compare/measured-scale.ts";
 import type { CheckedScenario } from "../check/check-report.ts";
 import { brokenPlaces } from "../result/broken-places.ts";
-import type { MeasuredScale } from "../result/compare/measured-scale.ts";
 import type { Result } from "../result/result.ts";
 import { InputError } from "./input-error.ts";
 import { readJson } from "./read-text.ts";
@@ -35,7 +35,7 @@ export async function readScaleError(
   source: string,
   { scenario, scale }: Pick<Result, "scenario" | "scale">,
 ): Promise<MeasuredScale> {
-  const { measuredScaleSchema } = await import("../result/compare/measured-scale.ts");
+  const { measuredScaleSchema } = await import("../answer/compare/measured-scale.ts");
   const measured = await readOutput(source, measuredScaleSchema, "run --measure-scale --json");
   const { name, sha256, k } = measured;
   if (!isOfScenario(measured, scenario) || k !== scale.k)

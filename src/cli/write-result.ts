@@ -1,8 +1,8 @@
+import { findingRecords } from "../answer/findings/records.ts";
 import { csvText } from "../result/csv/table.ts";
 import { tables } from "../result/csv/tables.ts";
 import { decodeResult } from "../result/decode.ts";
 import { encodeResult } from "../result/encode.ts";
-import { findingRecords } from "../result/findings/records.ts";
 import type { Result } from "../result/result.ts";
 import { isInterrupted } from "../run/interrupted.ts";
 import { InputError } from "./input-error.ts";

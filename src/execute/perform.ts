@@ -1,10 +1,10 @@
+import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from "../answer/findings/caveat.ts";
 import { runLabObserved } from "../lab/run/lab-run.ts";
 import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
 import { documentText } from "../result/canonical-json.ts";
 import { encodeResult } from "../result/encode.ts";
 import type { Caveat, Figure } from "../result/figures/figure.ts";
 import { standardFigures } from "../result/figures/standard-figures.ts";
-import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from "../result/findings/caveat.ts";
 import { BUSY, hasServiceAbove } from "../result/parts/part-loads.ts";
 import type { People } from "../result/people.ts";
 import { peopleOf } from "../result/people-of.ts";

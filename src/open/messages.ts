@@ -1,6 +1,6 @@
+import type { Finding, Moment, Question } from "../answer/findings/finding.ts";
+import type { Judgement } from "../answer/judgement.ts";
 import type { Answer as Verdict } from "../result/answer.ts";
-import type { Finding, Moment, Question } from "../result/findings/finding.ts";
-import type { Judgement } from "../result/judgement.ts";
 import type { Goal, Result } from "../result/result.ts";
 import type { Problem } from "../scenario/problem.ts";
 import type { FileContent } from "./file-content.ts";

@@ -1,4 +1,4 @@
-import type { Tone } from "../result/judgement.ts";
+import type { Tone } from "../result/report-table.ts";
 import { cellText, isFigureText, type ReportCell, type ReportTable } from "../result/report-table.ts";
 import { html, Markup } from "./markup.ts";
 import { escapeControls, shorten } from "./safe-text.ts";

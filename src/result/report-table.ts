@@ -1,5 +1,6 @@
-import type { Tone } from "./judgement.ts";
 import { plainText, type Sentence } from "./message.ts";
+
+export type Tone = "good" | "warn" | "bad";
 
 /** Words, or a sentence whose figures know their place in `result.json`. */
 export type ReportCell = string | Sentence;

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { findingsOf } from "../../src/answer/findings/findings.ts";
 import { causesOfRun } from "../../src/ask/by-itself.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import type { Executor } from "../../src/execute/executor.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
-import { findingsOf } from "../../src/result/findings/findings.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";

@@ -4,7 +4,7 @@ import { withGoals } from "../../src/ask/goals.ts";
 import { settingChanges } from "../../src/ask/setting-changes/changes.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
 import type { TimelineEntry } from "../../src/model/control/timeline.ts";
-import { roundedCountText } from "../../src/result/first/people-text.ts";
+import { roundedCountText } from "../../src/result/people-text.ts";
 import { unansweredRequests } from "../../src/result/unanswered.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";

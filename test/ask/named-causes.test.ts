@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { momentsOf } from "../../src/answer/findings/findings.ts";
 import { causesOfRun, curesOfRun } from "../../src/ask/by-itself.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
-import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";

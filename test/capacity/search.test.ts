@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { capacityAnswer } from "../../src/answer/capacity/capacity-answer.ts";
 import { bracketOf } from "../../src/ask/limit/bracket.ts";
 import { brokenBefore } from "../../src/capacity/find-limit.ts";
 import { prove } from "../../src/capacity/proof.ts";
 import { breaksBetween, furtherLimits, search } from "../../src/capacity/search.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import { documentText } from "../../src/result/canonical-json.ts";
-import { capacityAnswer } from "../../src/result/capacity/capacity-answer.ts";
 import type { FinishedOutcome } from "../../src/result/sweep/finished-run.ts";
 import { lab } from "../lab/run/lab-text.ts";
 import { desk, exactRate, searched } from "./known-limit.ts";

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { momentsOf } from "../../src/answer/findings/findings.ts";
 import { documentText } from "../../src/result/canonical-json.ts";
-import { momentsOf } from "../../src/result/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
 import type { Result, Step } from "../../src/result/result.ts";
 import { loadScenario } from "../../src/scenario/load.ts";

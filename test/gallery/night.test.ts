@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { faultGroupsOf } from "../../src/result/first/fault-groups.ts";
+import { faultGroupsOf } from "../../src/answer/first/fault-groups.ts";
 import type { Result } from "../../src/result/result.ts";
 import { groupTotals } from "../../src/result/steps.ts";
 import { run } from "../../src/run/run.ts";

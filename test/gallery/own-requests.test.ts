@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { summary } from "../../src/answer/summary.ts";
 import type { Result } from "../../src/result/result.ts";
-import { summary } from "../../src/result/summary.ts";
 import { runWorld, scenarioOf } from "../laws/small-night.ts";
 
 function run(name: string, ...set: string[]): Result {

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { momentsOf } from "../../src/result/findings/findings.ts";
+import { momentsOf } from "../../src/answer/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { momentsOf } from "../../src/result/findings/findings.ts";
+import { momentsOf } from "../../src/answer/findings/findings.ts";
 import { plainText } from "../../src/result/message.ts";
 import type { Result } from "../../src/result/result.ts";
 import { expectLawful } from "./expect-lawful.ts";

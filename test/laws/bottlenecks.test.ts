@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { momentsOf } from "../../src/result/findings/findings.ts";
-import { brokeFirst } from "../../src/result/findings/moments/broke-first.ts";
+import { momentsOf } from "../../src/answer/findings/findings.ts";
+import { brokeFirst } from "../../src/answer/findings/moments/broke-first.ts";
+import { smallestHeadroom } from "../../src/answer/room-left.ts";
 import { plainText } from "../../src/result/message.ts";
-import { smallestHeadroom } from "../../src/result/parts/room-left.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { BOTTLENECKS } from "./bottlenecks.ts";

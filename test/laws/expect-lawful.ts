@@ -1,12 +1,12 @@
 import { expect } from "vitest";
+import { momentsOf } from "../../src/answer/findings/findings.ts";
+import { summary } from "../../src/answer/summary.ts";
 import type { World } from "../../src/model/world.ts";
 import { idcSnapshot } from "../../src/model/world-snapshot.ts";
 import { encodeResult } from "../../src/result/encode.ts";
-import { momentsOf } from "../../src/result/findings/findings.ts";
 import { msg, plainText } from "../../src/result/message.ts";
 import { type Result, resultSchema } from "../../src/result/result.ts";
 import { stepsOf } from "../../src/result/steps.ts";
-import { summary } from "../../src/result/summary.ts";
 import { brokenLaws } from "../../src/run/broken-laws.ts";
 import { collectMoney } from "../../src/run/collect-money.ts";
 import { notesOn } from "../../src/scenario/notes/notes.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { goalWords } from "../../src/result/first/goal-words.ts";
+import { goalWords } from "../../src/answer/first/goal-words.ts";
 import { plainText } from "../../src/result/message.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "./small-night.ts";

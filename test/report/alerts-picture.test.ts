@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { timetableLines } from "../../src/answer/ask/alert-lines.ts";
 import { alertsPicture } from "../../src/report/ask/alerts-picture.ts";
-import { timetableLines } from "../../src/result/ask/alert-lines.ts";
 import type { AlertAnswer, AlertsAnswer } from "../../src/result/ask/alerts.ts";
 
 const alert = (changes: Partial<AlertAnswer>): AlertAnswer => ({

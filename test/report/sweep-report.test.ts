@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
+import { sharesOfLimit } from "../../src/answer/capacity/budget-used.ts";
 import { placeAxis } from "../../src/report/drawing/point-chart.ts";
 import { renderSweep } from "../../src/report/sweep/sweep-report.ts";
-import { sharesOfLimit } from "../../src/result/capacity/budget-used.ts";
 import type { SweepResult } from "../../src/result/sweep/sweep-result.ts";
 
 const HOSTILE = '</script><script>alert(1)</script>"\u202e';

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgementOf } from "../../src/result/judgement.ts";
+import { judgementOf } from "../../src/answer/judgement.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { textsOn } from "./texts-on.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { mixAnswer } from "../../src/answer/capacity/mix-words.ts";
 import type { MixResult } from "../../src/result/capacity/mix-result.ts";
-import { mixAnswer } from "../../src/result/capacity/mix-words.ts";
 
 /** What a search says that found these numbers of these things to be the least. */
 function headlineOf(mix: Readonly<Record<string, string>>): string {

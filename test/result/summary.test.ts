@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { opening, summary } from "../../src/answer/summary.ts";
 import { percentText } from "../../src/result/number-text.ts";
 import { type Result, STEPS, type Step, type TimelineEvent } from "../../src/result/result.ts";
 import { groupTotals } from "../../src/result/steps.ts";
-import { opening, summary } from "../../src/result/summary.ts";
 import { columnsOf } from "../../src/result/terminal-text.ts";
 import { sampleResult } from "./sample-result.ts";
 

@@ -1,5 +1,5 @@
-import type { Question } from "../../src/result/findings/finding.ts";
-import { findingRecords } from "../../src/result/findings/records.ts";
+import type { Question } from "../../src/answer/findings/finding.ts";
+import { findingRecords } from "../../src/answer/findings/records.ts";
 import type { Result } from "../../src/result/result.ts";
 
 /** All findings of a run on a question, in words. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgementOf } from "../../src/result/judgement.ts";
+import { judgementOf } from "../../src/answer/judgement.ts";
 import type { Result } from "../../src/result/result.ts";
 import { unansweredByWindow, unansweredForChart, unansweredRequests } from "../../src/result/unanswered.ts";
 import { sampleResult } from "./sample-result.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { summary } from "../../src/result/summary.ts";
+import { summary } from "../../src/answer/summary.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgementOf } from "../../src/result/judgement.ts";
+import { judgementOf } from "../../src/answer/judgement.ts";
 import type { Result, Step } from "../../src/result/result.ts";
 import { groupTotals } from "../../src/result/steps.ts";
 import { runObserved } from "../../src/run/run.ts";

@@ -2,11 +2,11 @@ import { existsSync, mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { summary } from "../../src/answer/summary.ts";
 import { main } from "../../src/cli/main.ts";
 import { first } from "../../src/report/first/first.ts";
 import { viewOf } from "../../src/report/view.ts";
 import { decodeResult } from "../../src/result/decode.ts";
-import { summary } from "../../src/result/summary.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
 import { ROOT } from "../house/sources.ts";
 

@@ -1,5 +1,5 @@
+import type { AlertsFinding } from "../../answer/findings/alerts-text.ts";
 import { type AlertAnswer, type AlertsAnswer, dependsOnScrapes } from "../../result/ask/alerts.ts";
-import type { AlertsFinding } from "../../result/findings/alerts-text.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { outcomeOfRun } from "../outcome.ts";
 import { periodsOf } from "./alert-states.ts";

@@ -1,9 +1,9 @@
 import { sum } from "d3-array";
+import { warningText } from "../../answer/findings/caveat.ts";
+import { compareCure } from "../../answer/findings/comparison.ts";
+import { TENTH } from "../../answer/findings/count-text.ts";
+import { isDegrading } from "../../answer/findings/remedies.ts";
 import type { Cure } from "../../result/cures.ts";
-import { warningText } from "../../result/findings/caveat.ts";
-import { compareCure } from "../../result/findings/comparison.ts";
-import { TENTH } from "../../result/findings/count-text.ts";
-import { isDegrading } from "../../result/findings/remedies.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";

@@ -1,9 +1,9 @@
+import { sizesText } from "../../answer/sizes-text.ts";
 import { listText } from "../../result/listed.ts";
 import { plainText } from "../../result/message.ts";
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
-import { sizesText } from "../../result/sizes-text.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import { activeFaults } from "../../scenario/names.ts";

@@ -1,8 +1,8 @@
 import { least, sort, sum } from "d3-array";
+import { isWithin } from "../../answer/findings/causes/tried.ts";
+import { sizesText } from "../../answer/sizes-text.ts";
 import type { Cure } from "../../result/cures.ts";
-import { isWithin } from "../../result/findings/causes/tried.ts";
 import { plainText } from "../../result/message.ts";
-import { sizesText } from "../../result/sizes-text.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
 import { resizeOverrides } from "../lacking.ts";

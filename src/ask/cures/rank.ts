@@ -1,5 +1,5 @@
 import { groups, sum } from "d3-array";
-import { isWithin } from "../../result/findings/causes/tried.ts";
+import { isWithin } from "../../answer/findings/causes/tried.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";

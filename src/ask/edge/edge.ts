@@ -1,7 +1,7 @@
 import { groups } from "d3-array";
+import { type AnswerFinding, blockedIn } from "../../answer/findings/answer-text.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
-import { type AnswerFinding, blockedIn } from "../../result/findings/answer-text.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { billOf } from "../../scenario/bill.ts";
 import { activeFaults } from "../../scenario/names.ts";

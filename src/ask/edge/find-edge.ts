@@ -1,7 +1,7 @@
 import { greatest, max, sum } from "d3-array";
-import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
-import { hasRetries } from "../../result/findings/caveat.ts";
-import { areManyRequests } from "../../result/findings/count-text.ts";
+import { blockedThreadsText } from "../../answer/findings/blocked-threads.ts";
+import { hasRetries } from "../../answer/findings/caveat.ts";
+import { areManyRequests } from "../../answer/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { plus, sumAt } from "../../result/message.ts";
 import { pathOf } from "../../result/override-path.ts";

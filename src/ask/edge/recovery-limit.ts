@@ -1,6 +1,6 @@
 import { range } from "d3-array";
+import { mayRetryUnderStress } from "../../answer/findings/caveat.ts";
 import type { Recovery } from "../../result/figures/figure.ts";
-import { mayRetryUnderStress } from "../../result/findings/caveat.ts";
 import { SEEDS_MAX } from "../base-run.ts";
 import { type Edge, halve, twoDigits } from "../limit/edge.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";

@@ -1,5 +1,5 @@
 import { sort } from "d3-array";
-import { isWithin } from "../../result/findings/causes/tried.ts";
+import { isWithin } from "../../answer/findings/causes/tried.ts";
 import type { Result } from "../../result/result.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";

@@ -1,4 +1,4 @@
-import { requestFindings } from "../../result/findings/harms.ts";
+import { requestFindings } from "../../answer/findings/harms.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
 import { steadyMs } from "../../run/recovery/recovered.ts";

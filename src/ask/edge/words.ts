@@ -1,7 +1,8 @@
+import { faultWords, serverWords } from "../../answer/first/fault-words.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
-import { faultWords, GRAY, serverWords } from "../../result/first/fault-words.ts";
 import { listText } from "../../result/listed.ts";
 import { percentText } from "../../result/number-text.ts";
+import { GRAY } from "../../result/older-fault-words.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";

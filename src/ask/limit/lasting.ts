@@ -1,5 +1,5 @@
-import type { AnswerFinding } from "../../result/findings/answer-text.ts";
-import { budgetIdOf } from "../../result/first/goal-words.ts";
+import type { AnswerFinding } from "../../answer/findings/answer-text.ts";
+import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
 import { SEEDS, SEEDS_MAX } from "../base-run.ts";

@@ -1,11 +1,11 @@
+import type { AnswerFinding } from "../../answer/findings/answer-text.ts";
+import { doubtText } from "../../answer/findings/change-text.ts";
+import type { Finding, FindingOf } from "../../answer/findings/finding.ts";
+import { harmful, remedies } from "../../answer/findings/remedies.ts";
+import { conditionsText, effectText } from "../../answer/findings/remedy-text.ts";
+import { messagesText } from "../../answer/findings/switch-text.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import type { Cure } from "../../result/cures.ts";
-import type { AnswerFinding } from "../../result/findings/answer-text.ts";
-import { doubtText } from "../../result/findings/change-text.ts";
-import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { harmful, remedies } from "../../result/findings/remedies.ts";
-import { conditionsText, effectText } from "../../result/findings/remedy-text.ts";
-import { messagesText } from "../../result/findings/switch-text.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, joined, plainText } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";

@@ -1,6 +1,6 @@
 import { greatest } from "d3-array";
-import { endOfFault } from "../../result/findings/harm-at-time.ts";
-import { requestFindings } from "../../result/findings/harms.ts";
+import { endOfFault } from "../../answer/findings/harm-at-time.ts";
+import { requestFindings } from "../../answer/findings/harms.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { activeActions } from "../../scenario/names.ts";

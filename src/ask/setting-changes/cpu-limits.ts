@@ -1,4 +1,4 @@
-import { throttledServices } from "../../result/findings/moments/throttled.ts";
+import { throttledServices } from "../../answer/findings/moments/throttled.ts";
 import { listText } from "../../result/listed.ts";
 import type { Result } from "../../result/result.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";

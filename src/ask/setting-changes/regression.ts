@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { goalsText } from "../../result/findings/verdict-text.ts";
+import { goalsText } from "../../answer/findings/verdict-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";

@@ -1,8 +1,8 @@
+import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import type { BaselineFigure } from "../../result/compare/baseline.ts";
 import { limitsIncrease } from "../../result/compare/increase-limits.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
-import { budgetIdOf } from "../../result/first/goal-words.ts";
 import type { Verdict } from "../check-report.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
 import { decided, finite, inTheLongRun, marginOf, samplesOf } from "../judge.ts";

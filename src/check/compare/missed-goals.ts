@@ -1,5 +1,5 @@
+import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import type { Replication } from "../../result/figures/figure.ts";
-import { budgetIdOf } from "../../result/first/goal-words.ts";
 import { judge, marginOf } from "../judge.ts";
 import { alphaOf, isJudged, type Limit } from "../limit.ts";
 

@@ -171,6 +171,6 @@ async function deliver(
     await stderr.write(wrote);
     return;
   }
-  const { askResultLines } = await import("../../result/ask/asked-lines.ts");
+  const { askResultLines } = await import("../../answer/ask/asked-lines.ts");
   await stdout.write(`${askResultLines(found).join("\n")}\n\n${wrote}`);
 }

@@ -157,7 +157,7 @@ async function runArchitecture(
       if (isOpeningDue) await printOpening(judged, terminal, progress);
       isOpeningDue = false;
     };
-    if ((await import("../../result/summary.ts")).isOpeningFinal(simulated)) await onVerdict(simulated);
+    if ((await import("../../answer/summary.ts")).isOpeningFinal(simulated)) await onVerdict(simulated);
     const [explained, unexplained] = await withWhy(scenario, stoppable, simulated, {
       args,
       context,
@@ -361,7 +361,7 @@ async function printOpening(
   { stdout, env }: Context["terminal"],
   progress: ProgressLine | undefined,
 ): Promise<void> {
-  const { opening } = await import("../../result/summary.ts");
+  const { opening } = await import("../../answer/summary.ts");
   const text = opening(result, mayColour(stdout, env));
   progress?.end();
   await stdout.write(text, "painted");
@@ -383,7 +383,7 @@ async function print(
     if (footer.length > 0) await stderr.write(`${footer.join("\n")}\n`);
     return;
   }
-  const { details } = await import("../../result/summary.ts");
+  const { details } = await import("../../answer/summary.ts");
   await stdout.write(details(result, { notes, footer }), "painted");
 }
 

@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { capacityLines } from "../../answer/capacity/capacity-answer.ts";
+import { mixLines } from "../../answer/capacity/mix-words.ts";
 import type { LimitRun } from "../../report/capacity/capacity-report.ts";
 import { documentText } from "../../result/canonical-json.ts";
-import { capacityLines } from "../../result/capacity/capacity-answer.ts";
 import { type CapacityResult, capacityResultSchema } from "../../result/capacity/capacity-result.ts";
 import { type MixResult, mixResultSchema } from "../../result/capacity/mix-result.ts";
-import { mixLines } from "../../result/capacity/mix-words.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
 import { csvText } from "../../result/csv/table.ts";
 import { parseJson } from "../../result/parse-json.ts";

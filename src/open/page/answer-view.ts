@@ -1,6 +1,6 @@
 import { html, type Markup, withCode } from "../../report/markup.ts";
-import { roundedCountText } from "../../result/first/people-text.ts";
 import { durationText } from "../../result/number-text.ts";
+import { roundedCountText } from "../../result/people-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { AnswerPart, Findings, FindingText, Fix, TextProblem } from "../messages.ts";
 import { meaningOf } from "./changes/fixes.ts";

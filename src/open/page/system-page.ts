@@ -1,7 +1,7 @@
+import { optionalCalls } from "../../answer/first/gone-without.ts";
 import { MapFigures } from "../../report/map/figures.ts";
 import type { SystemParts } from "../../report/map/parts.ts";
 import { withPlaces } from "../../report/map/system.ts";
-import { optionalCalls } from "../../result/first/gone-without.ts";
 import { roundedUp } from "../../result/parts/needs.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";

@@ -1,4 +1,4 @@
-import { scrapesText, withOwnNames } from "../../result/ask/alert-words.ts";
+import { scrapesText, withOwnNames } from "../../answer/ask/alert-words.ts";
 import {
   type AlertAnswer,
   type AlertsAnswer,

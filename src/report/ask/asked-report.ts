@@ -1,6 +1,6 @@
 import type { AskResult } from "../../result/ask/asked.ts";
 import { commandText } from "../../result/command-text.ts";
-import { numberWord } from "../../result/first/people-text.ts";
+import { numberWord } from "../../result/people-text.ts";
 import { html } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import { staticPage } from "../static-page.ts";

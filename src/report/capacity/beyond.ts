@@ -1,10 +1,10 @@
 import { least, range } from "d3-array";
+import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
+import { firstText } from "../../answer/capacity/capacity-answer.ts";
+import { answeredText } from "../../answer/capacity/load-words.ts";
+import { numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
-import { sharesOfLimit } from "../../result/capacity/budget-used.ts";
-import { firstText } from "../../result/capacity/capacity-answer.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { answeredText } from "../../result/capacity/load-words.ts";
-import { numbersOf, valueTexts } from "../../result/capacity/search-words.ts";
 import { figureText } from "../../result/figure-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";

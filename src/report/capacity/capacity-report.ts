@@ -1,10 +1,10 @@
+import { capacityAnswer } from "../../answer/capacity/capacity-answer.ts";
+import { keysText, proofCommand } from "../../answer/capacity/load-words.ts";
+import { atText, busyText, perSecondText, sureText } from "../../answer/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
-import { capacityAnswer } from "../../result/capacity/capacity-answer.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
-import { keysText, proofCommand } from "../../result/capacity/load-words.ts";
-import { atText, busyText, perSecondText, sureText } from "../../result/capacity/search-words.ts";
 import type { System } from "../../result/capacity/system.ts";
-import { fractionText } from "../../result/first/people-text.ts";
+import { fractionText } from "../../result/people-text.ts";
 import type { Result } from "../../result/result.ts";
 import { busiestMap } from "../map/map-section.ts";
 import { html, type Markup } from "../markup.ts";

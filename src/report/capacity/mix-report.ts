@@ -1,7 +1,7 @@
+import { fateText, mixAnswer, mixTable, mixText } from "../../answer/capacity/mix-words.ts";
+import { partText } from "../../answer/capacity/size-words.ts";
 import { amountText, costText } from "../../result/bill.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
-import { fateText, mixAnswer, mixTable, mixText } from "../../result/capacity/mix-words.ts";
-import { partText } from "../../result/capacity/size-words.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";

@@ -1,6 +1,6 @@
+import { FIXED_SIZE, fullWord, priceLines, wantedLoad } from "../../answer/capacity/load-words.ts";
+import { perSecondText } from "../../answer/capacity/search-words.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { FIXED_SIZE, fullWord, priceLines, wantedLoad } from "../../result/capacity/load-words.ts";
-import { perSecondText } from "../../result/capacity/search-words.ts";
 import { nextFull, type System, type SystemPart } from "../../result/capacity/system.ts";
 import { capitalised } from "../../result/message.ts";
 import { wrapped } from "../../result/terminal-text.ts";

@@ -1,8 +1,8 @@
+import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
+import { busyText, missAt, numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
+import { goalsText } from "../../answer/findings/verdict-text.ts";
 import { costText } from "../../result/bill.ts";
-import { sharesOfLimit } from "../../result/capacity/budget-used.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { busyText, missAt, numbersOf, valueTexts } from "../../result/capacity/search-words.ts";
-import { goalsText } from "../../result/findings/verdict-text.ts";
 import type { Markup } from "../markup.ts";
 import { share } from "../words.ts";
 import { type Rung, rungs } from "./rungs.ts";

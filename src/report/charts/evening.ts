@@ -1,8 +1,8 @@
+import { worstMinute } from "../../answer/worst-minute.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { worstMinute } from "../../result/worst-minute.ts";
 import type { Chart, Drawing, Series } from "../drawing/chart.ts";
 import { timeChart } from "../drawing/time-chart.ts";
 import { INK, seriesInk } from "../drawing/tokens.ts";

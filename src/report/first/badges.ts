@@ -1,4 +1,4 @@
-import type { FaultGroup } from "../../result/first/fault-groups.ts";
+import type { FaultGroup } from "../../answer/first/fault-groups.ts";
 import { html, type Markup } from "../markup.ts";
 
 /** The numbers of some faults on the page: each is the fault's position among `all`. */

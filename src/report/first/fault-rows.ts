@@ -1,18 +1,17 @@
 import { least } from "d3-array";
-import { accountsOf, ownAccount, sumOf } from "../../result/findings/accounts.ts";
-import { blockedThreadsText } from "../../result/findings/blocked-threads.ts";
-import { isWithin } from "../../result/findings/causes/tried.ts";
-import { kinds, lateWords } from "../../result/findings/count-text.ts";
-import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { aftermathText, harmText, othersText } from "../../result/findings/finding-text.ts";
-import { type HarmAtTime, harmAtTimeOf, isHiddenByOutage } from "../../result/findings/harm-at-time.ts";
-import { standstillText } from "../../result/findings/standstill.ts";
-import { goalsText } from "../../result/findings/verdict-text.ts";
-import type { Columns } from "../../result/first/columns.ts";
-import type { FaultGroup } from "../../result/first/fault-groups.ts";
-import { budgetOf } from "../../result/first/goal-words.ts";
-import { lowerCountText, roundedCountText } from "../../result/first/people-text.ts";
-import type { Reaction } from "../../result/first/reactions.ts";
+import { accountsOf, ownAccount, sumOf } from "../../answer/findings/accounts.ts";
+import { blockedThreadsText } from "../../answer/findings/blocked-threads.ts";
+import { isWithin } from "../../answer/findings/causes/tried.ts";
+import { kinds, lateWords } from "../../answer/findings/count-text.ts";
+import type { Finding, FindingOf } from "../../answer/findings/finding.ts";
+import { aftermathText, harmText, othersText } from "../../answer/findings/finding-text.ts";
+import { type HarmAtTime, harmAtTimeOf, isHiddenByOutage } from "../../answer/findings/harm-at-time.ts";
+import { standstillText } from "../../answer/findings/standstill.ts";
+import { goalsText } from "../../answer/findings/verdict-text.ts";
+import type { Columns } from "../../answer/first/columns.ts";
+import type { FaultGroup } from "../../answer/first/fault-groups.ts";
+import { budgetOf } from "../../answer/first/goal-words.ts";
+import type { Reaction } from "../../answer/first/reactions.ts";
 import {
   capitaliseSentence,
   constant,
@@ -24,6 +23,7 @@ import {
   withText,
 } from "../../result/message.ts";
 import { repeatedMessages } from "../../result/people-of.ts";
+import { lowerCountText, roundedCountText } from "../../result/people-text.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";

@@ -1,10 +1,10 @@
-import type { Finding } from "../../result/findings/finding.ts";
-import { findingText } from "../../result/findings/finding-text.ts";
-import { findingsOf } from "../../result/findings/findings.ts";
-import { headline } from "../../result/findings/headline.ts";
-import { aboutOf } from "../../result/first/about.ts";
-import { faultGroupsOf } from "../../result/first/fault-groups.ts";
-import { judgementOf } from "../../result/judgement.ts";
+import type { Finding } from "../../answer/findings/finding.ts";
+import { findingText } from "../../answer/findings/finding-text.ts";
+import { findingsOf } from "../../answer/findings/findings.ts";
+import { headline } from "../../answer/findings/headline.ts";
+import { aboutOf } from "../../answer/first/about.ts";
+import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
+import { judgementOf } from "../../answer/judgement.ts";
 import { joined, plainText } from "../../result/message.ts";
 import { answerHeader } from "../answer.ts";
 import { html, type Markup } from "../markup.ts";

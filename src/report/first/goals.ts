@@ -1,18 +1,18 @@
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { withoutText } from "../../result/findings/cause-text.ts";
-import { smallestOf } from "../../result/findings/causes/context.ts";
-import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { atScaleText } from "../../result/findings/goals-text.ts";
-import { byCertainty } from "../../result/findings/verdict-text.ts";
-import { aloneText } from "../../result/first/alone-text.ts";
-import type { FaultGroup } from "../../result/first/fault-groups.ts";
+import { withoutText } from "../../answer/findings/cause-text.ts";
+import { smallestOf } from "../../answer/findings/causes/context.ts";
+import type { Finding, FindingOf } from "../../answer/findings/finding.ts";
+import { atScaleText } from "../../answer/findings/goals-text.ts";
+import { byCertainty } from "../../answer/findings/verdict-text.ts";
+import { aloneText } from "../../answer/first/alone-text.ts";
+import type { FaultGroup } from "../../answer/first/fault-groups.ts";
 import {
   budgetIdOf,
   figureOfGoal,
   type GoalWords,
   goalWords,
   isClaim,
-} from "../../result/first/goal-words.ts";
+} from "../../answer/first/goal-words.ts";
+import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import {
   capitaliseSentence,
   constant,

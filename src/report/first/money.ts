@@ -1,4 +1,3 @@
-import { approximateCountText } from "../../result/first/people-text.ts";
 import { hasLateCredits, lateCredits } from "../../result/late-messages.ts";
 import {
   capitaliseSentence,
@@ -10,6 +9,7 @@ import {
   withTimeText,
 } from "../../result/message.ts";
 import { durationText, moneyText } from "../../result/number-text.ts";
+import { approximateCountText } from "../../result/people-text.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";

@@ -1,6 +1,6 @@
 import { maxIndex } from "d3-array";
-import { askCommand, nextQuestion } from "../../result/first/next-question.ts";
-import { familyWord, partLabel } from "../../result/first/words.ts";
+import { askCommand, nextQuestion } from "../../answer/first/next-question.ts";
+import { familyWord, partLabel } from "../../answer/first/words.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
 import {

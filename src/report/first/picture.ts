@@ -1,15 +1,14 @@
 import { cumsum, greatest } from "d3-array";
-import { perSecond, shareText } from "../../result/findings/count-text.ts";
-import type { Finding } from "../../result/findings/finding.ts";
-import { harmAtTimeOf } from "../../result/findings/harm-at-time.ts";
-import { type Columns, columnsLike, columnsOf } from "../../result/first/columns.ts";
-import type { FaultGroup } from "../../result/first/fault-groups.ts";
-import { degradedAnswers, missingFeatureText } from "../../result/first/left-out.ts";
-import { peakOf } from "../../result/first/peak.ts";
-import { approximateCountText, roundedCountText } from "../../result/first/people-text.ts";
-import { type Reaction, reactionsOf } from "../../result/first/reactions.ts";
-import { requestNoun } from "../../result/first/words.ts";
-import { judgementOf } from "../../result/judgement.ts";
+import { perSecond, shareText } from "../../answer/findings/count-text.ts";
+import type { Finding } from "../../answer/findings/finding.ts";
+import { harmAtTimeOf } from "../../answer/findings/harm-at-time.ts";
+import { type Columns, columnsLike, columnsOf } from "../../answer/first/columns.ts";
+import type { FaultGroup } from "../../answer/first/fault-groups.ts";
+import { degradedAnswers, missingFeatureText } from "../../answer/first/left-out.ts";
+import { peakOf } from "../../answer/first/peak.ts";
+import { type Reaction, reactionsOf } from "../../answer/first/reactions.ts";
+import { requestNoun } from "../../answer/first/words.ts";
+import { judgementOf } from "../../answer/judgement.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import {
   capitaliseSentence,
@@ -23,6 +22,7 @@ import {
   sumAt,
   withText,
 } from "../../result/message.ts";
+import { approximateCountText, roundedCountText } from "../../result/people-text.ts";
 import type { Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { coreStepsOf } from "../../result/steps.ts";

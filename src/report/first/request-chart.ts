@@ -1,5 +1,5 @@
-import type { Columns } from "../../result/first/columns.ts";
-import type { Peak } from "../../result/first/peak.ts";
+import type { Columns } from "../../answer/first/columns.ts";
+import type { Peak } from "../../answer/first/peak.ts";
 import type { Sentence } from "../../result/message.ts";
 import { html, type Markup, raw, swatch } from "../markup.ts";
 import { sentence } from "../sentence.ts";

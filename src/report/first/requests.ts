@@ -1,7 +1,7 @@
-import { shareText } from "../../result/findings/count-text.ts";
-import { timesOf, timeText } from "../../result/first/at-servers.ts";
-import { cameBack, degradedAnswers, missingFeatureText } from "../../result/first/left-out.ts";
-import { requestNoun } from "../../result/first/words.ts";
+import { shareText } from "../../answer/findings/count-text.ts";
+import { timesOf, timeText } from "../../answer/first/at-servers.ts";
+import { cameBack, degradedAnswers, missingFeatureText } from "../../answer/first/left-out.ts";
+import { requestNoun } from "../../answer/first/words.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import {
   capitaliseSentence,

@@ -1,4 +1,4 @@
-import type { Columns } from "../../result/first/columns.ts";
+import type { Columns } from "../../answer/first/columns.ts";
 import type { Span } from "../../result/span.ts";
 import type { Clock } from "../clock.ts";
 import { html, type Markup } from "../markup.ts";

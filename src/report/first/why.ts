@@ -1,17 +1,16 @@
-import { contextText, lastingText, otherSeedText, withoutText } from "../../result/findings/cause-text.ts";
-import { doubtText, outcome, overText, worseText } from "../../result/findings/change-text.ts";
-import { type Comparison, type Measure, recounted } from "../../result/findings/comparison.ts";
-import { kinds, lateWords, pairOf } from "../../result/findings/count-text.ts";
-import type { Finding, FindingOf } from "../../result/findings/finding.ts";
-import { findingText } from "../../result/findings/finding-text.ts";
-import { findingsOf } from "../../result/findings/findings.ts";
-import { conditionsText, ifText, luckText } from "../../result/findings/remedy-text.ts";
-import { goalsText as namedGoals, verdictText } from "../../result/findings/verdict-text.ts";
-import type { FaultGroup } from "../../result/first/fault-groups.ts";
-import { budgetOf } from "../../result/first/goal-words.ts";
-import { askCommand } from "../../result/first/next-question.ts";
-import { roundedCountText } from "../../result/first/people-text.ts";
-import { requestNoun } from "../../result/first/words.ts";
+import { contextText, lastingText, otherSeedText, withoutText } from "../../answer/findings/cause-text.ts";
+import { doubtText, outcome, overText, worseText } from "../../answer/findings/change-text.ts";
+import { type Comparison, type Measure, recounted } from "../../answer/findings/comparison.ts";
+import { kinds, lateWords, pairOf } from "../../answer/findings/count-text.ts";
+import type { Finding, FindingOf } from "../../answer/findings/finding.ts";
+import { findingText } from "../../answer/findings/finding-text.ts";
+import { findingsOf } from "../../answer/findings/findings.ts";
+import { conditionsText, ifText, luckText } from "../../answer/findings/remedy-text.ts";
+import { goalsText as namedGoals, verdictText } from "../../answer/findings/verdict-text.ts";
+import type { FaultGroup } from "../../answer/first/fault-groups.ts";
+import { budgetOf } from "../../answer/first/goal-words.ts";
+import { askCommand } from "../../answer/first/next-question.ts";
+import { requestNoun } from "../../answer/first/words.ts";
 import {
   capitaliseSentence,
   constant,
@@ -25,6 +24,7 @@ import {
   withText,
 } from "../../result/message.ts";
 import { countText } from "../../result/number-text.ts";
+import { roundedCountText } from "../../result/people-text.ts";
 import type { Rerun } from "../../result/reruns.ts";
 import type { Goal } from "../../result/result.ts";
 import { html, type Markup } from "../markup.ts";

@@ -1,5 +1,5 @@
+import { endsOf } from "../../answer/findings/moments/moment.ts";
 import { endMsOf } from "../../result/end-of-fault.ts";
-import { endsOf } from "../../result/findings/moments/moment.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";

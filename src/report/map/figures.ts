@@ -1,4 +1,4 @@
-import { faultyServersText } from "../../result/first/fault-words.ts";
+import { faultyServersText } from "../../answer/first/fault-words.ts";
 import { rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";

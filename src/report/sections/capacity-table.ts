@@ -1,12 +1,12 @@
+import { lateWords } from "../../answer/findings/count-text.ts";
+import { roomTold, smallestHeadroom } from "../../answer/room-left.ts";
 import { amountText, costText } from "../../result/bill.ts";
 import { aboutFile } from "../../result/command-text.ts";
-import { lateWords } from "../../result/findings/count-text.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { withText } from "../../result/message.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { kindText } from "../../result/parts/kinds.ts";
 import { partLoads } from "../../result/parts/part-loads.ts";
-import { roomTold, smallestHeadroom } from "../../result/parts/room-left.ts";
 import { hasScaling } from "../../result/resolved.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { bar, html, type Markup } from "../markup.ts";

@@ -1,5 +1,5 @@
-import { partsText } from "../../result/findings/moments/faults.ts";
-import { type FaultGroup, faultGroupsOf } from "../../result/first/fault-groups.ts";
+import { partsText } from "../../answer/findings/moments/faults.ts";
+import { type FaultGroup, faultGroupsOf } from "../../answer/first/fault-groups.ts";
 import { listText } from "../../result/listed.ts";
 import { cellAt, memberTable } from "../../result/member-table.ts";
 import { msg, sumAt, withTimeText } from "../../result/message.ts";

@@ -1,5 +1,5 @@
-import { headline } from "../../result/findings/headline.ts";
-import { judgementOf } from "../../result/judgement.ts";
+import { headline } from "../../answer/findings/headline.ts";
+import { judgementOf } from "../../answer/judgement.ts";
 import { msg, plainText, type Sentence } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";

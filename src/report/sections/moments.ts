@@ -1,7 +1,7 @@
-import { momentsOf } from "../../result/findings/findings.ts";
-import { brokeFirst } from "../../result/findings/moments/broke-first.ts";
+import { momentsOf } from "../../answer/findings/findings.ts";
+import { brokeFirst } from "../../answer/findings/moments/broke-first.ts";
+import { lostAtWorst, worstMinute } from "../../answer/worst-minute.ts";
 import { msg, type Sentence, withTimeText } from "../../result/message.ts";
-import { lostAtWorst, worstMinute } from "../../result/worst-minute.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";
 import type { View } from "../view.ts";

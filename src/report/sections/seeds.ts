@@ -1,4 +1,4 @@
-import { headline } from "../../result/findings/headline.ts";
+import { headline } from "../../answer/findings/headline.ts";
 import { plainText } from "../../result/message.ts";
 import type { Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";

@@ -1,9 +1,9 @@
+import { MORE_SEEDS, settingText } from "../../answer/compare/better-side.ts";
+import { byNotice } from "../../answer/compare/noticed.ts";
+import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../../result/answer.ts";
-import { MORE_SEEDS, settingText } from "../../result/compare/better-side.ts";
-import { byNotice } from "../../result/compare/noticed.ts";
 import { figureText } from "../../result/figure-text.ts";
-import { budgetIdOf } from "../../result/first/goal-words.ts";
 import { capitalised } from "../../result/message.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { meanInterval } from "../../stats/interval.ts";

@@ -1,6 +1,6 @@
+import { headline } from "../../answer/findings/headline.ts";
+import { judgementOf } from "../../answer/judgement.ts";
 import { figureText, limitText } from "../../result/figure-text.ts";
-import { headline } from "../../result/findings/headline.ts";
-import { judgementOf } from "../../result/judgement.ts";
 import { plainText } from "../../result/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";

@@ -1,4 +1,4 @@
-import { faultGroupsOf } from "../../result/first/fault-groups.ts";
+import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
 import { capitalised } from "../../result/message.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { OLDER } from "../../result/first/fault-words.ts";
 import { durationText } from "../../result/number-text.ts";
+import { OLDER } from "../../result/older-fault-words.ts";
 import type { FaultWords } from "../../result/result.ts";
 import {
   enumLeaf,

@@ -1,7 +1,7 @@
-import { findingText } from "../../../src/result/findings/finding-text.ts";
-import { findingsOf, momentsOf } from "../../../src/result/findings/findings.ts";
-import { headline } from "../../../src/result/findings/headline.ts";
-import { judgementOf } from "../../../src/result/judgement.ts";
+import { findingText } from "../../../src/answer/findings/finding-text.ts";
+import { findingsOf, momentsOf } from "../../../src/answer/findings/findings.ts";
+import { headline } from "../../../src/answer/findings/headline.ts";
+import { judgementOf } from "../../../src/answer/judgement.ts";
 import { REPORTED_MIN } from "../../../src/result/loss-windows.ts";
 import { plainText, type Sentence } from "../../../src/result/message.ts";
 import type { Result } from "../../../src/result/result.ts";

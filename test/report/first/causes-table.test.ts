@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { findingsOf } from "../../../src/answer/findings/findings.ts";
 import { why } from "../../../src/report/first/why.ts";
 import { viewOf } from "../../../src/report/view.ts";
-import { findingsOf } from "../../../src/result/findings/findings.ts";
 import { steady } from "../../ask/small-system.ts";
 import { resultOf } from "../../result/findings/claims-of.ts";
 

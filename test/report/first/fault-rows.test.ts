@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import type { Finding } from "../../../src/answer/findings/finding.ts";
+import { columnsOf } from "../../../src/answer/first/columns.ts";
+import { faultGroupsOf } from "../../../src/answer/first/fault-groups.ts";
 import { faultRows } from "../../../src/report/first/fault-rows.ts";
 import { first } from "../../../src/report/first/first.ts";
 import { viewOf } from "../../../src/report/view.ts";
-import type { Finding } from "../../../src/result/findings/finding.ts";
-import { columnsOf } from "../../../src/result/first/columns.ts";
-import { faultGroupsOf } from "../../../src/result/first/fault-groups.ts";
 import type { FaultHarm, Incident, Result } from "../../../src/result/result.ts";
 import { fixtureResult } from "../fixture.ts";
 

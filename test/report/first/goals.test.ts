@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import type { Finding } from "../../../src/answer/findings/finding.ts";
 import { goals } from "../../../src/report/first/goals.ts";
 import { viewOf } from "../../../src/report/view.ts";
-import type { Finding } from "../../../src/result/findings/finding.ts";
 import type { Goal, Result } from "../../../src/result/result.ts";
 import { fixtureResult } from "../fixture.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { apart } from "../../../src/result/compare/apart.ts";
+import { apart } from "../../../src/answer/compare/apart.ts";
 
 const scenario = (resolved: object, description = "") => ({ resolved, description, assumptions: [] });
 const before = scenario({ name: "A", sets: { count: 4 }, client: { retries: 2 } }, "A shop.");

@@ -1,10 +1,10 @@
 import { expect } from "vitest";
+import { findingRecords } from "../../../src/answer/findings/records.ts";
 import { causesOfRun } from "../../../src/ask/by-itself.ts";
 import { explain } from "../../../src/ask/explain.ts";
 import { withGoals } from "../../../src/ask/goals.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
-import { findingRecords } from "../../../src/result/findings/records.ts";
 import { run } from "../../../src/run/run.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { scenarioOf } from "../../laws/small-night.ts";

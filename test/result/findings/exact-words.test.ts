@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { headline } from "../../../src/result/findings/headline.ts";
+import { headline } from "../../../src/answer/findings/headline.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { rush, steady } from "../../ask/small-system.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { headline } from "../../../src/result/findings/headline.ts";
+import { headline } from "../../../src/answer/findings/headline.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { questioned } from "../../ask/every-question.ts";
 import { steady, system } from "../../ask/small-system.ts";

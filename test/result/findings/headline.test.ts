@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { compareCure, compareRerun } from "../../../src/result/findings/comparison.ts";
-import { findingText } from "../../../src/result/findings/finding-text.ts";
-import { findingsOf } from "../../../src/result/findings/findings.ts";
-import { headline } from "../../../src/result/findings/headline.ts";
+import { compareCure, compareRerun } from "../../../src/answer/findings/comparison.ts";
+import { findingText } from "../../../src/answer/findings/finding-text.ts";
+import { findingsOf } from "../../../src/answer/findings/findings.ts";
+import { headline } from "../../../src/answer/findings/headline.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { peopleOf } from "../../../src/result/people-of.ts";
 import type { Rerun } from "../../../src/result/reruns.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { LOST_AT } from "../../../src/answer/findings/moments/lost-at.ts";
 import { FAILURES, REFUSERS } from "../../../src/model/measure/step-counts.ts";
-import { LOST_AT } from "../../../src/result/findings/moments/lost-at.ts";
 
 test("Every reason for a lost request says where it was lost, except that its user gave up.", () => {
   const reasons = [...REFUSERS.map((why) => `refused.${why}`), ...FAILURES.map((why) => `failed.${why}`)];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { headline } from "../../../src/answer/findings/headline.ts";
+import { judgementOf } from "../../../src/answer/judgement.ts";
 import { withUnluckySeed } from "../../../src/ask/doubts.ts";
-import { headline } from "../../../src/result/findings/headline.ts";
-import { judgementOf } from "../../../src/result/judgement.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { questioned } from "../../ask/every-question.ts";
 import { steady, system } from "../../ask/small-system.ts";

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
-import { headline } from "../../../src/result/findings/headline.ts";
-import { findingRecords } from "../../../src/result/findings/records.ts";
+import { headline } from "../../../src/answer/findings/headline.ts";
+import { findingRecords } from "../../../src/answer/findings/records.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { answerAbout, questioned } from "../../ask/every-question.ts";

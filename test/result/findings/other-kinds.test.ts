@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { findingRecords } from "../../../src/answer/findings/records.ts";
 import { first } from "../../../src/report/first/first.ts";
 import { viewOf } from "../../../src/report/view.ts";
-import { findingRecords } from "../../../src/result/findings/records.ts";
 import { unansweredRequests } from "../../../src/result/unanswered.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { headline } from "../../../src/answer/findings/headline.ts";
+import { isOpeningFinal, opening, summary } from "../../../src/answer/summary.ts";
 import { renderReport } from "../../../src/report/report.ts";
-import { headline } from "../../../src/result/findings/headline.ts";
 import { plainText } from "../../../src/result/message.ts";
-import { isOpeningFinal, opening, summary } from "../../../src/result/summary.ts";
 import { steady } from "../../ask/some-minutes.ts";
 import { matching, resultOf, sentencesOf } from "./claims-of.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { headline } from "../../../src/answer/findings/headline.ts";
+import { peakOf } from "../../../src/answer/first/peak.ts";
 import { renderReport } from "../../../src/report/report.ts";
-import { headline } from "../../../src/result/findings/headline.ts";
-import { peakOf } from "../../../src/result/first/peak.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { customStep } from "../../../src/result/steps.ts";
 import { steady } from "../../ask/some-minutes.ts";

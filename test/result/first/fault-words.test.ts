@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { momentsOf } from "../../../src/result/findings/findings.ts";
-import { culprit, faultClause, faultSentence } from "../../../src/result/first/fault-words.ts";
+import { momentsOf } from "../../../src/answer/findings/findings.ts";
+import { culprit, faultClause, faultSentence } from "../../../src/answer/first/fault-words.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";

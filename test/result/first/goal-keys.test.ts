@@ -1,7 +1,7 @@
 import { group } from "d3-array";
 import { expect, test } from "vitest";
+import { budgetIdOf, goalWords } from "../../../src/answer/first/goal-words.ts";
 import { BUDGET_FIGURES, type BudgetFigureName } from "../../../src/result/figures/budget-figures.ts";
-import { budgetIdOf, goalWords } from "../../../src/result/first/goal-words.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { budgetsSchema } from "../../../src/scenario/parts/budgets.ts";

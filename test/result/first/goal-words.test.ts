@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { headline } from "../../../src/result/findings/headline.ts";
-import { goalWords } from "../../../src/result/first/goal-words.ts";
+import { headline } from "../../../src/answer/findings/headline.ts";
+import { goalWords } from "../../../src/answer/first/goal-words.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";

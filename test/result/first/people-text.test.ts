@@ -6,7 +6,7 @@ import {
   partsText,
   roundedCountText,
   wholeOf,
-} from "../../../src/result/first/people-text.ts";
+} from "../../../src/result/people-text.ts";
 
 test.each([
   [0, "0"],

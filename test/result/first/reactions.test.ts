@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { calledFault, faultSentence, faultWords } from "../../../src/answer/first/fault-words.ts";
+import { reactionsOf } from "../../../src/answer/first/reactions.ts";
 import { first } from "../../../src/report/first/first.ts";
 import { viewOf } from "../../../src/report/view.ts";
-import { calledFault, faultSentence, faultWords } from "../../../src/result/first/fault-words.ts";
-import { reactionsOf } from "../../../src/result/first/reactions.ts";
 import { plainText } from "../../../src/result/message.ts";
 import type { Rerun } from "../../../src/result/reruns.ts";
 import type { Incident, Result, Step } from "../../../src/result/result.ts";

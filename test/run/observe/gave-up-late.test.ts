@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { judgementOf } from "../../../src/result/judgement.ts";
-import { worstMinute } from "../../../src/result/worst-minute.ts";
+import { judgementOf } from "../../../src/answer/judgement.ts";
+import { worstMinute } from "../../../src/answer/worst-minute.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { goalWords } from "../../../src/answer/first/goal-words.ts";
 import type { Figure } from "../../../src/result/figures/figure.ts";
-import { goalWords } from "../../../src/result/first/goal-words.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
 import { smallNight } from "../../laws/small-night.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { faultGroupsOf } from "../../../src/result/first/fault-groups.ts";
+import { faultGroupsOf } from "../../../src/answer/first/fault-groups.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 

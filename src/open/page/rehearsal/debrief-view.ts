@@ -1,6 +1,6 @@
 import { html, type Markup, raw } from "../../../report/markup.ts";
-import { roundedCountText } from "../../../result/first/people-text.ts";
 import { windowsOf } from "../../../result/loss-windows.ts";
+import { roundedCountText } from "../../../result/people-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { groupTotals } from "../../../result/steps.ts";
 import type { BestPlan, Effect } from "./debrief.ts";

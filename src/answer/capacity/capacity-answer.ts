@@ -1,0 +1,100 @@
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { capitalised } from "../../result/message.ts";
+import { clip, plainLine, wrapped } from "../../result/terminal-text.ts";
+import { sharesOfLimit } from "./budget-used.ts";
+import { faultsText, loadAnswer, proofCommand } from "./load-words.ts";
+import { atText, goalText, numbersOf, type SearchAnswer, sureText, valueTexts } from "./search-words.ts";
+import { valueAnswer } from "./value-words.ts";
+
+/** The largest load or the smallest size at which all goals are met, the part that is full first, and the cost of more capacity. */
+export function capacityAnswer(result: CapacityResult): SearchAnswer {
+  const { axis, system, gap, limit, find, proven } = result;
+  const found = axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result);
+  const answer: SearchAnswer =
+    system?.caveat === undefined
+      ? found
+      : {
+          ...found,
+          tone: found.tone === "good" ? "warn" : found.tone,
+          details: [
+            ...found.details,
+            `A warning from the runs ${proven ? atText(result, proven.at) : "that met all goals"}: ${system.caveat}.`,
+          ],
+        };
+  if (gap === undefined || limit === null) return answer;
+  const [figure, missed] = valueTexts(result, gap);
+  const met = find === "largest" ? limit.low : limit.high;
+  const opening = system?.withoutFaults === undefined ? "No" : "Without the faults, no";
+  return {
+    ...{ ...answer, figure, more: [], tone: answer.tone === "bad" ? "bad" : "warn" },
+    headline: `${opening} clear limit: a goal is missed ${atText(result, gap)}, but not ${atText(result, met)}`,
+    details: [
+      `Plan for ${find === "largest" ? "less" : "more"} than ${missed}.`,
+      ...(system && axis === LOAD ? faultsText(system) : []),
+    ],
+  };
+}
+
+/** The result of a search for a terminal, with the answer first. */
+export function capacityLines(result: CapacityResult): string[] {
+  const { system, notes, runs, axis, tested } = result;
+  const { headline, details, more, but } = capacityAnswer(result);
+  const prove = system && result.gap === undefined ? proofCommand(system) : undefined;
+  const { flags, points } = tested.plan;
+  return [
+    `${headline}.`,
+    ...details,
+    ...(but === undefined ? [] : [but]),
+    ...more,
+    ...firstText(result, (id) =>
+      system?.goals[id] === undefined ? `“${id}”` : `“${id}” (${goalText(result, id)})`,
+    ),
+    ...sureText(result),
+    ...notes.map((note) => `Note: ${note}.`),
+  ]
+    .flatMap((line) => wrapped(line))
+    .concat(
+      prove === undefined ? [] : [`Simulate the larger system: ${plainLine(prove)}`],
+      clip(
+        `${runs} runs, ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`,
+        300,
+      ),
+    );
+}
+
+/** The first goal to break, and the next goal whose figure a run has seen beyond its limit. */
+export function firstText(
+  result: CapacityResult,
+  named = (id: string) => `“${goalText(result, id)}”`,
+): string[] {
+  const { first, next, budgets, tested, limit, find, isGrowing } = result;
+  if (first === null || limit === null) return [];
+  const places = numbersOf(result).map((number, i) => ({
+    number,
+    text: tested.plan.points[i]?.values[0] ?? "",
+  }));
+  const beyond =
+    find === "largest"
+      ? places.filter(({ number }) => number > limit.at.number && number >= limit.high.number)
+      : places.filter(({ number }) => number < limit.at.number && number <= limit.low.number).reverse();
+  const seenAt = (id: string) => {
+    const shares = budgets.flatMap((budget) => (budget.id === id ? sharesOfLimit(tested, budget) : []));
+    return beyond.find((place) => shares.some(({ text, value }) => text === place.text && value > 1));
+  };
+  const isRequired = budgets.some(({ id, severity }) => id === next && severity === "error");
+  const [firstAt, nextAt] = [seenAt(first), next !== null && isRequired ? seenAt(next) : undefined];
+  if (next !== null && nextAt !== undefined && nextAt === beyond[0] && firstAt === nextAt)
+    return [`${capitalised(atText(result, nextAt))}, both ${named(first)} and ${named(next)} are missed.`];
+  return [
+    [
+      result.axis !== LOAD && firstAt !== undefined && firstAt === beyond[0]
+        ? `${capitalised(atText(result, firstAt))}, ${named(first)} is missed.`
+        : `The first goal to break: ${named(first)}.`,
+      ...(isGrowing
+        ? ["Just beyond the limit, waits keep growing, so only a longer run misses that goal."]
+        : []),
+      ...(next && nextAt ? [`${capitalised(atText(result, nextAt))}, ${named(next)} is missed, too.`] : []),
+    ].join(" "),
+  ];
+}

@@ -1,0 +1,142 @@
+import type { Answer } from "../../result/answer.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
+import type { MixResult } from "../../result/capacity/mix-result.ts";
+import type { System } from "../../result/capacity/system.ts";
+import { figureText, limitText } from "../../result/figure-text.ts";
+import { listText } from "../../result/listed.ts";
+import { capitalised } from "../../result/message.ts";
+import { countText, factorText, percentText } from "../../result/number-text.ts";
+import { inOwnWords } from "../../result/parts/kinds.ts";
+import { countWithDigits } from "../../result/people-text.ts";
+import { brokenThroughout } from "./budget-used.ts";
+import { groupedText, nounAt, partText } from "./size-words.ts";
+
+/** The answer of a search. Its page and the terminal begin with it. */
+export interface SearchAnswer extends Answer {
+  /** The figure that the headline is about. */
+  readonly figure: string;
+  /** Further sentences for the terminal. The page shows them in its picture and below it. */
+  readonly more: readonly string[];
+  /** A warning in red: the effect of losing a data centre. */
+  readonly but?: string | undefined;
+}
+
+/** "163,000", "8.4": requests in the busiest second at a load. With two digits, the loads on both sides of a limit would look alike. */
+export function perSecondText({ own }: Pick<System, "own">, load: number): string {
+  const perSecond = (own.perSecond * load) / own.load;
+  return perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
+}
+
+/** "160,000 requests a second" */
+export const requestsText = (figure: string): string =>
+  `${figure} ${figure === "1" ? "request" : "requests"} a second`;
+
+/** Most scenarios have one set, and do not know the word. */
+export const inScenarioWords = (system: System | undefined, text: string): string =>
+  system?.hasOneSet ? inOwnWords(text, true) : text;
+
+/** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests a second". */
+export function valueTexts(
+  { axis, system }: Pick<CapacityResult, "axis" | "system">,
+  { number, text }: Place,
+): [string, string] {
+  if (axis !== LOAD)
+    return nounAt(axis) === undefined
+      ? [text, text]
+      : [groupedText(text), inScenarioWords(system, partText(axis, text))];
+  if (system === undefined) return [factorText(number), `${factorText(number)} times the scenario’s traffic`];
+  const figure = perSecondText(system, number);
+  return [figure, requestsText(figure)];
+}
+
+/** "at 140 requests a second", "with 3 servers of web", "with client.retries=2" */
+export function atText(result: Pick<CapacityResult, "axis" | "system">, place: Place): string {
+  const { axis } = result;
+  if (axis !== LOAD && nounAt(axis) === undefined) return `with ${axis}=${place.text}`;
+  return `${axis === LOAD ? "at" : "with"} ${valueTexts(result, place)[1]}`;
+}
+
+/** The numbers of all tested values. */
+export const numbersOf = ({ values, tested }: CapacityResult): readonly number[] =>
+  values ?? tested.plan.points.map((point) => Number.parseFloat(point.values[0] ?? ""));
+
+export const goalText = ({ system }: CapacityResult, id: string): string => system?.goals[id] ?? id;
+
+/** "“99 of 100 reservations answered within 2 s” is missed"; several goals go by their ids. */
+export function missedText(result: CapacityResult): string {
+  const [first, ...others] = brokenThroughout(result);
+  if (first === undefined) return "A goal is missed";
+  return others.length === 0
+    ? `“${goalText(result, first.id)}” is missed`
+    : `The goals ${listText([first, ...others].map(({ id }) => `“${id}”`))} are missed`;
+}
+
+/**
+ * A missed goal with its figure at a tested value: "“99 of 100 payments answered within 2 s” is missed: 2.4 s".
+ *
+ * @param goals in words, by the ids of their budgets
+ */
+export function missAt(
+  { budgets, tested }: Pick<MixResult, "budgets" | "tested">,
+  goals: System["goals"] | undefined,
+  place: number,
+  id: string,
+): string {
+  const words = goals?.[id];
+  const budget = budgets.find((budget) => budget.id === id);
+  const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
+  const estimate = tested.points[place]?.figures[at]?.estimate;
+  const missed = `“${words ?? id}” is missed`;
+  if (budget === undefined) return missed;
+  const { max, min, unit } = budget;
+  const limit = words === undefined ? `, ${limitText(max, min, unit)}` : "";
+  const isWithin = estimate !== undefined && estimate <= (max ?? estimate) && estimate >= (min ?? estimate);
+  // A goal can be missed although its figure is within the limit, because the figure would grow in a longer run.
+  if (isWithin) return `${missed} in a longer run`;
+  if (estimate === undefined) return `${missed}: it has no end in sight${limit}`;
+  // The words of a goal count the unanswered requests, and its figure the answered ones.
+  const isOfAnswers = words !== undefined && unit === "share" && min !== null;
+  return `${missed}: ${figureText(estimate, unit, max, min)}${isOfAnswers ? " are answered" : limit}`;
+}
+
+/** The part with the highest utilisation, for the end of a sentence: "; web servers 97 % busy". */
+export function fullestText(
+  parts: readonly { readonly name: string; readonly busy: number | null }[],
+): string {
+  const [most] = [...parts].sort((a, b) => (b.busy ?? 0) - (a.busy ?? 0));
+  if (most === undefined || most.busy === null || most.busy === 0) return "";
+  return `; ${most.name} ${most.busy >= 1 ? "full" : `${busyText(most.busy)} busy`}`;
+}
+
+/** How well the limit is known, in sentences. */
+export function sureText(result: CapacityResult): string[] {
+  const { limit, proven, axis, budgets } = result;
+  if (limit === null || result.gap !== undefined) return [];
+  const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
+  const count = budgets.filter(({ severity }) => severity === "error").length;
+  const what = result.find === "smallest" ? "minimum" : "limit";
+  const where =
+    low === high
+      ? `is ${nounAt(axis) === undefined ? "about " : ""}${most}`
+      : `lies between ${low} and ${most}`;
+  if (proven === null)
+    return [
+      `The ${what} ${where}.`,
+      "That is an estimate. No value near it has passed a check, which may take longer runs.",
+    ];
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.`;
+  // A second minimum would compete with the proven one.
+  if (result.find === "smallest" && nounAt(axis) !== undefined) return [passed];
+  if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];
+  const nearest = result.find === "smallest" ? limit.high : limit.low;
+  const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
+  return [`The ${what} ${where}${isApart ? ", but a check needs a margin" : ""}.`, passed];
+}
+
+/** A proven value that is further from the limit needs a reason. */
+const APART = 0.02;
+
+/** "97 %", "full" */
+export const busyText = (busy: number | null): string =>
+  busy === null ? "-" : busy >= 1 ? "full" : percentText(busy, 2);

@@ -1,0 +1,171 @@
+import type { Answer } from "../../result/answer.ts";
+import { amountText, costText } from "../../result/bill.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
+import { listText } from "../../result/listed.ts";
+import { countText } from "../../result/number-text.ts";
+import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
+import {
+  atText,
+  inScenarioWords,
+  missedText,
+  perSecondText,
+  requestsText,
+  type SearchAnswer,
+  valueTexts,
+} from "./search-words.ts";
+import { nounAt } from "./size-words.ts";
+
+/** The values that meet all goals, if the search varied another key than the load, such as servers or a partner's latency. */
+export function valueAnswer(result: CapacityResult): SearchAnswer {
+  const { axis, from, to, bound, assumes, status, find, limit, proven, inside, system } = result;
+  const valueWords = (place: Place): string => valueTexts(result, place)[1];
+  const vary = `--vary ${axis}=LOWEST..HIGHEST`;
+  const [odd] = result.budgets.flatMap((budget) =>
+    budget.severity === "error" ? sharesOfLimit(result.tested, budget).filter(({ value }) => value > 1) : [],
+  );
+  const elsewhere = `${odd ? `But a goal was missed with ${axis}=${odd.text}` : "No tested value misses a goal"}. To search further: ${vary}`;
+  const answer = (
+    tone: Answer["tone"],
+    place: Place,
+    headline: string,
+    ...details: readonly string[]
+  ): SearchAnswer => ({
+    ...{ tone, headline, figure: valueTexts(result, place)[0], more: [] },
+    details: [
+      ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
+      ...details,
+      ...(system?.hasFaults && status === "found" ? ["These runs include the scenario’s faults."] : []),
+      ...(bound === undefined ? [] : [`Values above ${to.text} were not tested: ${bound}.`]),
+      ...(system?.plan
+        ? [
+            `This is for today’s traffic. For the plan, add --plan ${countText(system.plan.load / system.own.load)}.`,
+          ]
+        : []),
+    ],
+  });
+  const isCounted = nounAt(axis) !== undefined;
+  const forLoad =
+    system === undefined || !isCounted ? "" : ` for ${requestsText(perSecondText(system, system.own.load))}`;
+  const enough = (place: Place) =>
+    system?.caveat === undefined
+      ? `${enoughText(valueWords(place), place)}${forLoad}`
+      : `With ${valueWords(place)}, the goals are met, but the runs have a warning`;
+  if (result.isLeast === true)
+    return answer("good", from, enough(from), ...differenceFromToday(result, from));
+  if (status === "all hold")
+    return isCounted
+      ? answer("good", from, enough(from), elsewhere)
+      : answer(
+          "good",
+          to,
+          axis === LOAD
+            ? `All goals are met from ${from.text} to ${valueWords(to)}`
+            : `All goals are met if ${axis} is ${from.text}, and if it is ${to.text}`,
+          elsewhere,
+        );
+  if (inside !== undefined)
+    return answer(
+      "warn",
+      inside,
+      `All goals are met ${atText(result, inside)}, but not with ${from.text} or ${to.text}`,
+      `To find the limits: --vary ${axis}=${from.text}..${inside.text}, then ${inside.text}..${to.text}`,
+    );
+  if (status === "none holds") {
+    const noun = nounAt(axis);
+    // While the varied part is still full, time-outs may keep a figure from getting better.
+    const isStillFull = alwaysFull(result).some((name) => name.split(" ").includes(axis.split(".")[1] ?? ""));
+    const isHopeless = !isStillFull && bound === undefined && !isBetterWithMore(result);
+    return answer(
+      "bad",
+      axis === LOAD ? from : to,
+      axis === LOAD
+        ? `Not even ${valueWords(from)} meets all goals`
+        : noun === undefined
+          ? `No tested value of ${axis} from ${from.text} to ${to.text} meets all goals`
+          : isHopeless
+            ? `More ${noun.one}s${inScenarioWords(system, noun.where)} are no fix: no tested number up to ${to.text} meets all goals`
+            : `Not even ${enoughText(valueWords(to), to)}${forLoad}`,
+      `${missedText(result)} at every tested value.`,
+      ...obstacleText(result),
+      `Ask “why” for the cause${isHopeless || system?.isMetWithoutFaults || bound !== undefined ? "." : `, or search another range: ${vary}`}`,
+    );
+  }
+  if (limit === null)
+    return answer(
+      "warn",
+      to,
+      "The limit is not known",
+      `A goal has no figure at an end of ${axis} from ${from.text} to ${to.text}.`,
+    );
+  const { at, low, high } = limit;
+  // At an estimate, about half of the runs miss a goal.
+  const sure = proven?.at ?? (find === "largest" ? low : high);
+  const [tone, met] =
+    proven === null ? (["warn", "The goals may be met"] as const) : (["good", "All goals are met"] as const);
+  if (axis === LOAD && find === "largest" && high.number < 1)
+    return answer(
+      "bad",
+      at,
+      `The scenario’s traffic does not fit: the first goal breaks at about ${valueWords(at).replace("the scenario’s", "that")}`,
+    );
+  if (!isCounted && axis !== LOAD)
+    return answer(
+      tone,
+      sure,
+      `${met} if ${axis} is at ${find === "largest" ? "most" : "least"} ${sure.text}`,
+      ...(system && !/^(traffic|sources)\./.test(axis)
+        ? [`That is for ${requestsText(perSecondText(system, system.own.load))}.`]
+        : []),
+    );
+  if (find === "largest") return answer(tone, sure, `${met} up to ${valueWords(sure)}`);
+  if (!isCounted) return answer(tone, sure, `${met} from ${valueWords(sure)} on`);
+  return answer(
+    tone,
+    sure,
+    proven === null ? `${valueWords(sure)} may be enough${forLoad}` : enough(sure),
+    ...differenceFromToday(result, sure),
+    ...(proven !== null && at.number < sure.number
+      ? [`With ${at.text}, the goals are met on average, but the margin is too small to be sure.`]
+      : []),
+  );
+}
+
+/** Figures that differ by less than this share are the same. */
+const SAME = 0.05;
+
+/** Whether each goal that all values miss is closer to its limit with the largest value than with the smallest. */
+const isBetterWithMore = (result: CapacityResult): boolean =>
+  brokenThroughout(result).every((budget) => {
+    const shares = sharesOfLimit(result.tested, budget).map(({ value }) => value);
+    return (shares.at(-1) ?? 0) < (1 - SAME) * (shares[0] ?? 0);
+  });
+
+/** The parts that are full at every tested value. */
+const alwaysFull = ({ system }: CapacityResult): string[] =>
+  system?.parts.flatMap(({ name }, part) =>
+    system.loads.every(({ busy }) => busy[part] === 1) ? name : [],
+  ) ?? [];
+
+/** What the runs show about the reason why no value meets all goals. */
+function obstacleText(result: CapacityResult): string[] {
+  if (result.system?.isMetWithoutFaults)
+    return ["Without the faults, the unchanged system met all goals in one simulation."];
+  const full = alwaysFull(result);
+  return full.length === 0 ? [] : [`Full at every tested value: ${listText(full)}.`];
+}
+
+const enoughText = (what: string, { text }: Place): string => `${what} ${text === "1" ? "is" : "are"} enough`;
+
+/** "That is 3 fewer than today, and saves 900 EUR/month." */
+function differenceFromToday({ axis, system }: CapacityResult, { number }: Place): string[] {
+  if (system?.varied === undefined || axis === LOAD) return [];
+  const { today, each } = system.varied;
+  const more = number - today;
+  if (more === 0) return ["That is as many as today."];
+  const cost =
+    each === null || system.bill === null
+      ? ""
+      : `, and ${more > 0 ? "costs" : "saves"} ${costText(Math.abs(more) * each, system.bill.unit)}${more > 0 ? " more" : ""}`;
+  return [`That is ${amountText(Math.abs(more))} ${more > 0 ? "more" : "fewer"} than today${cost}.`];
+}

@@ -1,0 +1,139 @@
+import { inPlainWords } from "../../lab/result/lab-figures.ts";
+import {
+  type ComparedFigure,
+  type ComparedSide,
+  type Comparison,
+  MOVE_SIGNS,
+  NO_SAMPLES,
+} from "../../result/compare/comparison.ts";
+import { changeIntervalText, changeText, figureText, relativeText } from "../../result/figure-text.ts";
+import type { Tone } from "../../result/report-table.ts";
+import { firstRows, type ReportDocument, type ReportTable } from "../../result/report-table.ts";
+import { comparisonAnswer, settingsIn, surenessText } from "./better-side.ts";
+import { byNotice, isAskedFor, isRedundant, movesFar, omitsLosses, onceEach } from "./noticed.ts";
+
+const TONES: Readonly<Partial<Record<ComparedFigure["move"], Tone>>> = {
+  better: "good",
+  worse: "bad",
+  "perhaps better": "warn",
+  "perhaps worse": "warn",
+};
+
+const CHANGES_MAX = 80;
+
+/** A comparison for every medium: the better side, the changed settings, then the figures. */
+export function comparisonDocument(comparison: Comparison): ReportDocument {
+  const { a, b, changes, pairs, flags } = comparison;
+  const { headline, details } = comparisonAnswer(comparison);
+  const isRun = pairs > 0;
+  return {
+    title: "hongbao compare",
+    sentences: [
+      ...(isRun
+        ? [headline, ...details]
+        : ["No run was needed: every figure would be the same to the digit."]),
+      `A: ${sideText(a)}`,
+      `B: ${sideText(b)}`,
+      ...(flags.length === 0 ? [] : [`both ${flags.join(" ")}`]),
+    ],
+    tables: [changesTable(changes), ...(isRun ? [figuresTable(comparison)] : [])],
+  };
+}
+
+/** The settings that differ between two sides. */
+export function changesTable(all: Comparison["changes"]): ReportTable {
+  const changes = settingsIn(all);
+  return firstRows(
+    {
+      caption: changes.length === 0 ? "In the scenario nothing changed." : "In the scenario",
+      columns: ["setting", "A", "B"],
+      rows: changes.map(({ path, before, after }) => [path, before, after]),
+    },
+    CHANGES_MAX,
+    "the JSON (--json)",
+  );
+}
+
+/** A large difference that may be chance, because the runs of a side differ as much. */
+const isUnclear = (figure: ComparedFigure): boolean => figure.move === "no change seen" && movesFar(figure);
+
+/** A share of at most 100 % cannot change by more. */
+const possible = (change: number | null, { unit, a, b }: ComparedFigure): number | null =>
+  change !== null && unit === "share" && Math.max(a, b) <= 1 ? Math.max(-1, Math.min(1, change)) : change;
+
+/** The figures that differ, over all seeds of both sides. Figures that users notice first come first. */
+export function figuresTable(comparison: Comparison): ReportTable {
+  const { leftOut, confidence } = comparison;
+  const isStill = (figure: ComparedFigure) => figure.move === "no change seen" && !isUnclear(figure);
+  const counted = { ...comparison, figures: onceEach(comparison.figures) };
+  const figures = counted.figures
+    .filter((figure) => figure.move !== "same" && !isRedundant(figure, comparison.figures))
+    .toSorted(
+      (a, b) =>
+        Number(isStill(a)) - Number(isStill(b)) ||
+        Number(isAskedFor(b)) - Number(isAskedFor(a)) ||
+        byNotice(a, b),
+    );
+  const interval = `${Math.round(100 * confidence)} % interval`;
+  return {
+    caption: "In the figures",
+    columns: ["moved", "figure", "A", "B", "change", "in per cent", interval, "in words"],
+    terminalColumns: 7,
+    rows: figures.map((figure) => [
+      isUnclear(figure) ? "? unclear" : `${MOVE_SIGNS[figure.move]} ${figure.move}`,
+      figure.id,
+      figureText(figure.a, figure.unit, figure.b),
+      figureText(figure.b, figure.unit, figure.a),
+      changeText(figure.change, figure.unit),
+      relativeText(figure.relative),
+      changeIntervalText(possible(figure.low, figure), possible(figure.high, figure), figure.unit),
+      inPlainWords(figure.text),
+    ]),
+    marks: figures.map((figure) => ({ tone: isUnclear(figure) ? "warn" : TONES[figure.move] })),
+    notes: [
+      ...figures
+        .filter((figure) => omitsLosses(figure, comparison.figures))
+        .slice(0, 1)
+        .map(({ id }) => `Latencies such as ${id} leave out the requests without an answer.`),
+      ...leftOut
+        .filter(({ id, why }) => !(id.includes(".") && why.startsWith(NO_SAMPLES)))
+        .map(({ id, why }) => `not compared: ${id}, ${why}`),
+      `${countsText(counted, figures.length)}.`,
+      methodText(counted),
+    ],
+  };
+}
+
+/** "night.yaml --set a=1: A night (scale 1/319, 5 seeds from gala on, hongbao 0.1.0)", and incomplete runs. */
+function sideText({ file, flags, name, k, seeds, engine, incomplete }: ComparedSide): string {
+  const under = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds from ${seeds[0]} on`;
+  const facts = [
+    ...(k === null ? [] : [`scale 1/${k}`]),
+    seeds.length === 0 ? "not run" : under,
+    `hongbao ${engine}`,
+    ...incomplete.map((why) => `INCOMPLETE: ${why}`),
+  ];
+  return `${[file, ...flags].join(" ")}: ${name} (${facts.join(", ")})`;
+}
+
+/** The number of figures, and why some have no row. */
+function countsText({ figures, pairs }: Comparison, listed: number): string {
+  if (figures.length === 0) return "Nothing is compared: no figure is in both with enough samples";
+  const all = `${figures.length} figure${figures.length === 1 ? "" : "s"}`;
+  if (figures.every(({ move }) => move === "not judged"))
+    return `${all}, none of them judged: ${pairs < 2 ? "one run of each side gives no interval" : "a run was cut short"}`;
+  if (figures.every(({ move }) => move === "same")) return `${all}, all the same to the digit`;
+  return listed === figures.length
+    ? all
+    : `${all}, of which ${listed} ${listed === 1 ? "is" : "are"} listed. The others hardly moved, or follow from these (--json has all)`;
+}
+
+/** The basis of the intervals, and the meaning of "better" and "perhaps". */
+function methodText({ pairs, paired, confidence, figures }: Comparison): string {
+  const traffic = paired
+    ? "Both runs of a pair had the same seed, and so the same traffic."
+    : "The two sides ran under different seeds: part of every difference is chance.";
+  if (pairs < 2)
+    return `One run of each side, so there is no interval: several seeds would give one. ${traffic}`;
+  return `${pairs} pairs of runs. ${traffic} ${surenessText({ confidence, figures })}`;
+}

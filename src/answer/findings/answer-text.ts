@@ -1,0 +1,284 @@
+import type { AskResult } from "../../result/ask/asked.ts";
+import { listText } from "../../result/listed.ts";
+import { capitalised, plainText } from "../../result/message.ts";
+import { durationText, percentText } from "../../result/number-text.ts";
+import type { Result } from "../../result/result.ts";
+import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
+import { blockedThreadsText } from "./blocked-threads.ts";
+import { openRunsText } from "./chance-text.ts";
+import { comparisonOf, type Finding, type Question } from "./finding.ts";
+import { findingText, triedText } from "./finding-text.ts";
+import { findingsOf } from "./findings.ts";
+import { type LimitFinding, limitText } from "./limit-text.ts";
+import { type RecoveryFinding, recoveryText } from "./recovery-text.ts";
+import { type SwitchFinding, switchTexts } from "./switch-text.ts";
+import { goalsText, reasonText } from "./verdict-text.ts";
+
+/**
+ * What the experiments of a question have shown: findings of its run, and those of searches, which try many values. Only `answerText` makes
+ * sentences of them, so that all questions use the same words for the same evidence.
+ */
+export type AnswerFinding =
+  | AlertsFinding
+  | LimitFinding
+  | RecoveryFinding
+  | SwitchFinding
+  | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
+  /** `isClear`: no goal is undecided either. */
+  | {
+      readonly kind: "noneMissed";
+      readonly isClear: boolean;
+      readonly isAfterHarm?: boolean;
+    }
+  /** The run harmed messages, and its file has no goals. */
+  | { readonly kind: "noGoal" }
+  /** Threads that were still blocked long after a trouble: "tax does not answer for 8 s". */
+  | {
+      readonly kind: "blocked";
+      readonly after: string;
+      readonly threads: string;
+      readonly downMs: number | null;
+    }
+  /** The answer is about the run with another seed, because the scenario's own run misses no goal. */
+  | ({ readonly kind: "unlucky" } & NonNullable<Result["missedByChance"]>)
+  /** Goals close to their limits, and the few of many runs that miss one, all narrowly. */
+  | {
+      readonly kind: "nearLimit";
+      readonly goals: readonly string[];
+      readonly runs: number;
+      readonly of: number;
+    }
+  /** Why the met goals of a run say less than they seem to. */
+  | { readonly kind: "caveat"; readonly run: string; readonly caveat: string }
+  /** A limit near which some seeds miss a goal by far, and the number of runs that confirmed it. */
+  | { readonly kind: "tipping"; readonly runs: number }
+  /** Values that miss no further goal, and lose not many more requests. */
+  | { readonly kind: "noWorse"; readonly setting: string; readonly range: string; readonly now: string }
+  /** No change of this kind helps without other harm: "switch". */
+  | { readonly kind: "helpless"; readonly tried: string; readonly aim?: string }
+  /** The scenario has nothing that the question could vary. */
+  | { readonly kind: "lacking"; readonly what: string; readonly example?: string }
+  /** A goal on the whole run, which hides short failures. */
+  | { readonly kind: "wholeRun"; readonly goal: string; readonly runMs: number }
+  /** A goal that the scenario lacks. */
+  | { readonly kind: "assumedGoal"; readonly goal: string; readonly min: number; readonly isOfCore: boolean }
+  | Listed;
+
+/** Goals, values or changes of which the same is true. None give no sentence. */
+interface Listed {
+  readonly kind: keyof typeof LISTED;
+  readonly all: readonly string[];
+  /** What was tried: "switch", or " without the faults". */
+  readonly tried?: string;
+}
+
+const LISTED = {
+  /** Goals on which seeds disagree. */
+  undecided: (all) =>
+    `In the unchanged system, chance may decide ${goals(all)}: three runs are too few to tell. The command “check” tries more seeds.`,
+  /** Goals on which seeds disagree, because waits keep growing in some runs. */
+  growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${reasonText(all, why)}.`,
+  /** Goals without a verdict in a single run, which questions count as missed. */
+  growing: (all, why = "") =>
+    `${capitalised(goals(all))} ${all.length === 1 ? "is at risk, so this answer counts it" : "are at risk, so this answer counts them"} as missed: ${reasonText(all, why)}.`,
+  /** Goals that the unchanged scenario misses, in an answer about other values. */
+  missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
+  /** Goals so close to their limits that any change may decide them. */
+  close: (all) => `Left out, because runs with other random numbers may disagree: ${goals(all)}.`,
+  /** Goals that are missed now, and that no lower load meets with all seeds. */
+  noLimit: (all) =>
+    `At the lower loads that were tried, some runs may still miss ${goals(all)}, so no limit was found.`,
+  /** Harm that no goal limits. */
+  uncovered: (all, at = "") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
+  /** Switches that get in each other's way. */
+  notTogether: (all, best) =>
+    `Do not combine ${names(all, "or")} with ${best}: that is worse than ${best} alone.`,
+  /** Helpful switches that add nothing to better switches. */
+  needless: (all, best) => `With ${best}, there is no need for ${names(all, "or")}.`,
+  /** Goals that a handful of requests decide, so that any limit would be chance. */
+  byChance: (all) => `Only a few requests decide ${goals(all)}, so finding a limit takes a longer run.`,
+  /** Goals on a rate of answers, in a search for a lower load. */
+  needingLoad: (all) =>
+    `Left out, because a lower load cannot meet a goal for a rate of answers: ${goals(all)}.`,
+  /** Goals that only warn, and so limit nothing. */
+  warning: (all) => `Left out as only a warning: ${goals(all)}.`,
+  /** Goals that need a finer scale than the search could afford. */
+  unjudged: (all) => `The scale was too coarse to judge ${goals(all)}.`,
+  /** Goals that no change meets, unless it does other harm. */
+  unmet: (all, tried) =>
+    `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goals(all)}.`,
+  /** Goals on a recovery that a fault outlasts. */
+  outlasted: (all) =>
+    `The fault itself lasts longer than ${goals(all)} ${all.length === 1 ? "allows" : "allow"} for a recovery, which counts from the start of the fault.`,
+  /** Goals that depend on none of the suspects. */
+  unexplained: (all) => `No cause was found for missing ${goals(all)}.`,
+  /** Goals that are missed without the causes that were found, too. */
+  anyway: (all) => `Even without the cause, ${goals(all)} would have been missed.`,
+  /** Goals on which seeds disagree without the causes that were found. */
+  perhapsAnyway: (all) => `Without the cause, chance may decide ${goals(all)}.`,
+  /** Goals on which seeds disagree without all their suspects. */
+  mayMissAnyway: (all, change) => `Even ${change}, other runs may miss ${goals(all)}.`,
+  /** Goals that have no proven cause, but are met with some seeds without a suspect. */
+  metInSome: (all, change = "") => `${capitalised(change)}, some runs would have met ${goals(all)}.`,
+  /** The moment at which a burst overloaded the first part. */
+  brokeFirst: ([moment], at) => `The overload shows from ${at} on (${moment}).`,
+  /** Changes that a search has tried. */
+  tried: (all) => triedText(all, TRIED_MAX),
+  /** Values or changes that decide no goal. */
+  idle: (all, tried) =>
+    tried === undefined
+      ? `In one run each, these settings decided no goal, from an eighth to 8 times their value: ${names(all)}.`
+      : `No verdict changes ${tried} ${names(all, "or")}.`,
+  /** Switches that help or harm with some seeds only. */
+  unsureSwitch: (all) => `The runs disagree on the effect of the switch ${names(all, "or")}.`,
+  /** The time that lost servers need to start. */
+  startTime: ([time]) => `However short the fault is, lost servers need ${time} to start.`,
+  /** Switches for the servers of an autoscaled service. */
+  undone: (all) => `A scaling rule may undo ${names(all)}. Try a higher minimum of servers instead.`,
+  /** Faults that miss no goal without the others. */
+  harmless: (all) => `No switch is needed for ${names(all, "or")} alone.`,
+  /** Values that meet no missed goal. They may still do harm. */
+  noFix: (all) => `The following settings fix no goal, from an eighth to 8 times their value: ${names(all)}.`,
+  /** Goals that more or faster retries meet, or more room to wait in. */
+  risky: (all, values) =>
+    `Setting ${values} met ${goals(all)} in a run. That is not advised, because it can prolong an overload.`,
+  /** Settings whose range has only the current value. */
+  noLeeway: (all) => `Keep ${names(all)}: other values may do harm.`,
+  neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
+  /** Goals that all seeds meet, close to their limits. */
+  narrow: (all, at = "") =>
+    `${capitalised(at)}, ${goals(all)} ${all.length === 1 ? "is" : "are"} met only narrowly.`,
+  /** Goals that set a limit, although they only warn. */
+  limitingWarning: (all) =>
+    `Missing ${goals(all)} is only a warning. For the limit of the other goals, add ${all.map((id) => `--set budgets.${id}.severity=off`).join(" ")}`,
+  /** Calls and requests that a fault loses. */
+  endless: (all) => `${capitalised(names(all))} have no time-out, so they wait forever for a lost answer.`,
+  /** Goals with too few requests for a figure. */
+  unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
+  /** Values that decide a goal when halved or doubled. */
+  decisive: (all) => `Halved or doubled, these decide a goal, too: ${names(all)}.`,
+  /** The override that leaves out the only fault that was varied. */
+  firstOnly: ([off]) => `Only the first fault was varied. To ask about the next one, add --set ${off}.`,
+  /** Goals that a run has enough requests to miss, but too few to meet. */
+  unprovable: (all) =>
+    `A single run has too few requests to judge ${goals(all)} after a change. Make the run longer, or judge a change with the command “check”.`,
+  /** Settings with a range each. */
+  eachAlone: () => "Each setting was varied alone. Two changes together may do harm.",
+  /** What a question does not vary. */
+  fixed: (all) => `Not varied: ${names(all)}.`,
+  /** Values that decide a goal narrowly, or with some seeds only. */
+  unsure: (all) => `Halved or doubled, these values may decide a goal: ${names(all)}.`,
+  /** Changes that do as much as the one before. */
+  alike: (all, met) => `Also worth trying for ${met}: ${names(all, "or")}.`,
+  /** What was skipped to save time. */
+  untried: (all) =>
+    `Not tried, to save time: ${names(all)}. The same command with a larger --runs goes on from there.`,
+} as const satisfies Readonly<Record<string, (all: readonly string[], tried?: string) => string>>;
+
+const NAMES_MAX = 8;
+const TRIED_MAX = 16;
+const names = (all: readonly string[], word?: "or") => listText(all, NAMES_MAX, word);
+const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
+
+/** The findings of a run on a question. */
+export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
+  findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
+
+/** The largest harm that a run has counted, as the first sentence of `hongbao run` tells it. */
+export const mainHarmOf = (result: Result): AnswerFinding[] =>
+  findingsOn("what", result)
+    .filter((one) => one.kind === "ofRun" && ["unanswered", "late", "twice"].includes(one.finding.kind))
+    .slice(0, 1);
+
+/** The reason why a question counts goals as missed that the run leaves undecided. */
+export function growingIn({ goals = [] }: Result, missed: readonly string[]): AnswerFinding {
+  const open = goals.filter(
+    ({ id, isKept, unsettled }) => isKept === null && unsettled && missed.includes(id),
+  );
+  const why = open[0]?.unsettled ?? "";
+  return {
+    kind: "growing",
+    all: open.flatMap(({ id, unsettled }) => (unsettled === why ? [id] : [])),
+    tried: why,
+  };
+}
+
+/**
+ * A system that answers again has not recovered if a trouble has blocked threads for good.
+ *
+ * @param downMs a longer duration, after which requests keep failing
+ */
+export function blockedIn(
+  result: Result,
+  lastsMs: number,
+  lasts: string,
+  downMs: number | null = null,
+): AnswerFinding[] {
+  const threads = blockedThreadsText(result);
+  const after = `${lasts} ${durationText(lastsMs, 2)}`;
+  return threads === undefined ? [] : [{ kind: "blocked", after, threads: plainText(threads), downMs }];
+}
+
+/** A finding as the document of an answer holds it. */
+export function answerRecords(finding: AnswerFinding): NonNullable<AskResult["findings"]> {
+  const { kind } = finding.kind === "ofRun" ? finding.finding : finding;
+  const set =
+    finding.kind === "ofRun"
+      ? comparisonOf(finding.finding)?.set
+      : "set" in finding
+        ? finding.set
+        : undefined;
+  return [answerText(finding)].flat().map((text) => ({ kind, text, ...(set && { set: [...set] }) }));
+}
+
+/** A finding of an answer in words: usually a sentence, several for alerts, and none for an empty list. */
+function answerText(finding: AnswerFinding): string | string[] {
+  switch (finding.kind) {
+    case "alerts":
+      return alertsTexts(finding);
+    case "ofRun":
+      return plainText(findingText(finding.result, finding.finding));
+    case "limit":
+      return limitText(finding);
+    case "recovery":
+    case "overload":
+    case "staysDown":
+    case "heldTraffic":
+    case "fixedBurst":
+    case "ownLength":
+    case "oneAtATime":
+    case "assumedFault":
+      return recoveryText(finding);
+    case "messages":
+    case "inTime":
+      return switchTexts(finding);
+    case "blocked":
+      return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
+    case "noGoal":
+      return "The scenario has no goal for its messages.";
+    case "noneMissed":
+      return `${finding.isAfterHarm ? "Even so, no" : "No"} goal ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
+    case "unlucky":
+      return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.${openRunsText(finding)} This answer is about one of these runs, with the random numbers of --seed=${finding.seed}.`;
+    case "nearLimit":
+      return finding.runs === 0
+        ? `All ${finding.of} runs meet ${goals(finding.goals)}, some of them only narrowly.`
+        : `The scenario narrowly misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.`;
+    case "caveat":
+      return `A warning from ${finding.run}: ${finding.caveat}.`;
+    case "tipping":
+      return `Near this limit, some runs fare far worse than others. Within the limit, all ${finding.runs} runs passed, but a rare run may not.`;
+    case "noWorse":
+      return `Keep ${finding.setting} ${finding.range.startsWith("at ") ? "" : "at "}${finding.range} (now ${finding.now}): other values may do harm.`;
+    case "helpless":
+      return `No ${finding.tried} that was tried ${finding.aim ?? "helps"}.`;
+    case "lacking":
+      return `The scenario has no ${finding.what}.${finding.example === undefined ? "" : ` To add one: ${finding.example}`}`;
+    case "wholeRun":
+      return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
+    case "assumedGoal":
+      return `The scenario has no goal for its requests, so the goal “${finding.goal}” was added: at least ${percentText(finding.min)}${finding.isOfCore ? " of the core requests" : ""} get an answer.`;
+    default:
+      return finding.all.length === 0 ? [] : LISTED[finding.kind](finding.all, finding.tried);
+  }
+}

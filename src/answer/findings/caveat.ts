@@ -1,0 +1,213 @@
+import { greatest, min } from "d3-array";
+import type { Caveat } from "../../result/figures/figure.ts";
+import { queuesWithGoal } from "../../result/late-messages.ts";
+import { RECOVERY_MS, REPORTED_MIN } from "../../result/loss-windows.ts";
+import { LOSS_SHARES } from "../../result/losses.ts";
+import {
+  constant,
+  joined,
+  minus,
+  msg,
+  plainText,
+  type Sentence,
+  sumAt,
+  withText,
+} from "../../result/message.ts";
+import { durationText } from "../../result/number-text.ts";
+import { BUSY, FULL, hasServiceAbove } from "../../result/parts/part-loads.ts";
+import { repeatedMessages } from "../../result/people-of.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { coreStepsOf, hasPackets, stepsOfBudget } from "../../result/steps.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
+import { failuresOf, optionalCalls } from "../first/gone-without.ts";
+import { mostReduced } from "../first/left-out.ts";
+import { requestNoun } from "../first/words.ts";
+import { undeliveredText } from "../undelivered.ts";
+import { blockedThreadsText } from "./blocked-threads.ts";
+import { count, partOf } from "./count-text.ts";
+import { cutOffText } from "./cut-off.ts";
+import { endOfFault } from "./harm-at-time.ts";
+import { idleFaultText } from "./idle-fault.ts";
+import { saturatedAtEndText } from "./saturated-at-end.ts";
+import { standstillText } from "./standstill.ts";
+
+interface Source {
+  readonly kind: Caveat["kind"];
+  /** Returns a clause that fits after "but". */
+  readonly textOf: (result: Result) => Sentence | undefined;
+}
+
+/** Caveats for which a run has no other finding. */
+const OF_RUN: readonly Source[] = [
+  { kind: "untested", textOf: idleFaultText },
+  { kind: "harm", textOf: standstillText },
+  { kind: "untested", textOf: cutOffText },
+  { kind: "degraded", textOf: lenientCheckText },
+  { kind: "harm", textOf: recognisedText },
+  { kind: "unrecovered", textOf: stillDegradedText },
+];
+
+const atEnd = (what: Sentence | undefined) => what && msg`at the end, ${what}`;
+
+/** Caveats that `hongbao run` tells as findings of their own. */
+const OF_CHECK: readonly Source[] = [
+  { kind: "harm", textOf: (result) => atEnd(blockedThreadsText(result)) },
+  { kind: "unanswered", textOf: unjudgedLossesText },
+  {
+    kind: "missing",
+    textOf: (result) =>
+      atEnd(hasPackets(result) ? undefined : undeliveredText(result, queuesWithGoal(result))),
+  },
+  { kind: "saturated", textOf: (result) => atEnd(saturatedAtEndText(result)) },
+  { kind: "harm", textOf: repeatsText },
+  { kind: "degraded", textOf: mostlyDegradedText },
+];
+
+const ALSO = ". Also, ";
+
+/** The reasons why the met goals of a run say less than they seem to, after a first one of the caller. */
+export function caveatText(result: Result, first?: Sentence): Sentence | undefined {
+  const all = [first, ...OF_RUN.map(({ textOf }) => textOf(result))].filter((text) => text !== undefined);
+  return all.length === 0 ? undefined : joined(all, ALSO);
+}
+
+/** All reasons why met goals say less than they seem to, for commands that print no other findings of a run. */
+export const caveatsOf = (result: Result): Caveat[] =>
+  [...OF_RUN, ...OF_CHECK].flatMap(({ kind, textOf }) => {
+    const text = textOf(result);
+    return text === undefined ? [] : [{ kind, text: plainText(text) }];
+  });
+
+/** Caveats as one warning, without its last full stop; undefined if there are none. */
+export const warningText = (caveats: readonly Caveat[] = []): string | undefined =>
+  caveats.map(({ text }) => text).join(ALSO) || undefined;
+
+/** An optional call that began to fail with a fault, and never worked again. Degraded answers meet a goal on recovery. */
+export function stillDegradedText(result: Result): Sentence | undefined {
+  const { incidents = [], clock } = result;
+  const ends = incidents.map((_, place) => endOfFault(result, place) ?? constant(clock.toMs));
+  const over = greatest(ends, ({ value }) => value);
+  if (over === undefined || over.value + RECOVERY_MS > clock.toMs) return undefined;
+  const found = optionalCalls(result).find((call) => {
+    const failures = failuresOf(result, call, 0, LOSS_SHARES.most);
+    const beganMs = min(failures, ({ toMs }) => toMs) ?? 0;
+    return (
+      incidents.some(({ atMs }) => atMs < beganMs) &&
+      failures.some(({ fromMs, toMs }) => fromMs < clock.toMs && toMs >= clock.toMs)
+    );
+  });
+  const since = withText(minus(sumAt(result, "clock", "toMs"), over), (ms) => durationText(ms));
+  return (
+    found &&
+    msg`most calls from ${{ name: found.caller }} to ${{ name: found.to }} still failed at the end, ${since} after the ${ends.length > 1 ? "last " : ""}fault`
+  );
+}
+
+/** A health check makes its call as requests do, so it survives a failure that a real probe may not survive. */
+function lenientCheckText(result: Result): Sentence | undefined {
+  const found = optionalCalls(result).find(
+    (call) =>
+      String(scenarioValue(result, "services", call.caller, "health", "needs")).split("/")[0] === call.to &&
+      failuresOf(result, call).length > 0,
+  );
+  return (
+    found &&
+    msg`the simulation assumes that the health checks of ${{ name: found.caller }} pass while ${{ name: found.to }} fails, because ${{ name: "`whenFailed`" }} also applies to them`
+  );
+}
+
+/** The first of the scenario's own queues for which a count covers many of its messages. */
+const queueWithMany = (result: Result, countOf: (queue: string) => number): string | undefined =>
+  Object.entries(hasPackets(result) ? {} : (result.books ?? {})).find(
+    ([name, { owed }]) => countOf(name) >= Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * owed),
+  )?.[0];
+
+/** A copy of a message does no harm in the simulation by default, but a partner gets a call for it. */
+function recognisedText(result: Result): Sentence | undefined {
+  const calledBy = (queue: string) => String(scenarioValue(result, "queues", queue, "calls"));
+  const copiesIn = (queue: string) => sumAt(result, "books", queue, "duplicatesStopped");
+  const queue = queueWithMany(result, (name) =>
+    scenarioValue(result, "partners", calledBy(name)) === undefined ? 0 : copiesIn(name).value,
+  );
+  return queue === undefined
+    ? undefined
+    : msg`the simulation assumes that ${{ name: calledBy(queue) }} recognises ${count(copiesIn(queue))} repeated messages from the queue ${{ name: queue }}`;
+}
+
+/** Many messages of one of the scenario's own queues that were handled twice. */
+function repeatsText(result: Result): Sentence | undefined {
+  const queue = queueWithMany(result, (name) => repeatedMessages(result, name).value);
+  if (queue === undefined) return undefined;
+  const part = { count: repeatedMessages(result, queue), of: sumAt(result, "books", queue, "owed") };
+  return msg`${partOf(result, part)} messages in the queue ${{ name: queue }} were handled twice`;
+}
+
+/** Many unanswered requests of a core kind that no goal on availability covers. */
+export function unjudgedLosses(result: Result) {
+  const judged = scenarioList(result, "budgets")
+    .filter(({ figure, severity }) => figure === "availability" && severity !== "off")
+    .flatMap((budget) => stepsOfBudget(result, budget));
+  return (hasPackets(result) ? [] : coreStepsOf(result))
+    .map((step) => ({
+      step,
+      count: unansweredRequests(result, step),
+      of: sumAt(result, "totals", step, "offered"),
+    }))
+    .find(
+      ({ step, count, of }) =>
+        count.value > Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.many * of.value) &&
+        !judged.includes(step),
+    );
+}
+
+function unjudgedLossesText(result: Result): Sentence | undefined {
+  const found = unjudgedLosses(result);
+  return (
+    found &&
+    msg`${partOf(result, found)} ${requestNoun(result, found.step)} went unanswered, and no goal on availability covers them`
+  );
+}
+
+export function mostlyDegradedText(result: Result): Sentence | undefined {
+  const most = mostReduced(result);
+  if (most === undefined || most.share.value <= LOSS_SHARES.most) return undefined;
+  const isAll = result.totals[most.step].answered.full === 0;
+  return msg`${isAll ? "all" : "most"} answers to ${requestNoun(result, most.step)} were degraded`;
+}
+
+/** Whether services repeat calls. Retries may bring down a few runs, of which the other runs show nothing. */
+export const hasRetries = ({ services = {}, scale }: Result): boolean =>
+  Object.values(services).some(({ calls, tries }) => tries - calls >= REPORTED_MIN * scale.k);
+
+export function hasRetriesByUsers(result: Result): boolean {
+  const all = (name: string) => sumAt(result, "totals", "*", name).value;
+  return (
+    all("attempts") - all("offered") >=
+    Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * all("offered"))
+  );
+}
+
+/** Whether retries, a busy service or a warning suggest that a run with other random numbers may fare far worse. */
+export const mayBeLuckyRun = (result: Result): boolean =>
+  hasRetries(result) || hasServiceAbove(result, BUSY) || caveatsOf(result).length > 0;
+
+/** Whether a fault or a saturated service may make services or users repeat calls that have timed out. */
+export function mayRetryUnderStress(result: Result): boolean {
+  const names = Object.keys(result.services ?? {});
+  if (names.length === 0) return false;
+  const isRetried = (from: string, to: string) =>
+    ["retries", "timeout"].every(
+      (key) => Number(scenarioValue(result, "services", from, "calls", to, key)) > 0,
+    );
+  const callees = [...names, ...Object.keys(result.series.parts.partners ?? {})];
+  const areCallsRetried = names.some((from) => callees.some((to) => isRetried(from, to)));
+  if (areCallsRetried && result.incidents?.length) return true;
+  const mayUsersRetry = coreStepsOf(result).some(
+    (step) =>
+      Number(
+        scenarioValue(result, "requests", step, "retries") ?? scenarioValue(result, "client", "retries"),
+      ) > 0,
+  );
+  return (areCallsRetried || mayUsersRetry) && hasServiceAbove(result, FULL);
+}

@@ -1,0 +1,145 @@
+import { LOSS_SHARES } from "../../result/losses.ts";
+import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/message.ts";
+import { countText, wholeText } from "../../result/number-text.ts";
+import { countWithDigits, magnitudeText, roundedCountText } from "../../result/people-text.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { isRough } from "../../result/significance.ts";
+import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { requestNoun } from "../first/words.ts";
+
+/** Maximum number of kinds of requests that a sentence names. */
+export const NAMED_MAX = 3;
+/** A smaller share than 1 in 100 says less than the count beside it. */
+export const SHARE_MIN = 0.01;
+const NEARLY_ALL = 0.975;
+export const TENTH = 0.1;
+/** Shares that people say. Others are rounded to one of these. */
+const SPOKEN = [
+  ...[
+    [1, 10],
+    [1, 8],
+    [1, 7],
+    [1, 6],
+    [1, 5],
+    [1, 4],
+    [3, 10],
+    [1, 3],
+    [2, 5],
+    [1, 2],
+    [3, 5],
+    [2, 3],
+    [7, 10],
+  ],
+  ...[
+    [3, 4],
+    [4, 5],
+    [6, 7],
+    [9, 10],
+    [19, 20],
+  ],
+] as [number, number][];
+
+/** "9 in 10", "nearly all" */
+export const shareText = (share: SourcedNumber) =>
+  withText(share, (part) =>
+    part >= NEARLY_ALL
+      ? `${part < 1 ? "nearly " : ""}all`
+      : part === 0
+        ? "no"
+        : part < TENTH
+          ? `1 in ${roundWhole(1 / part)}`
+          : tenthsText(part),
+  );
+
+/** A number from 10 to 100 as people say it: 12, 25, 40. */
+const roundWhole = (whole: number): number => (whole < 15 ? Math.round(whole) : 5 * Math.round(whole / 5));
+
+/** A share as people say it: "half of the", "2 in 3", "9 in 10". */
+function tenthsText(share: number): string {
+  const [part, whole] = SPOKEN.toSorted(
+    ([a, b], [c, d]) => Math.abs(a / b - share) - Math.abs(c / d - share),
+  )[0] ?? [1, 1];
+  return `${part} in ${whole}`;
+}
+
+/** "browse and buy requests"; "requests" if these are all kinds, or too many to name. */
+export function kinds(result: Result, steps: readonly Step[]): Sentence {
+  const all = stepsOf(result).filter((step) => result.totals[step].offered > 0);
+  if (steps.length === all.length && all.length > 1) return ["requests"];
+  if (steps.length > NAMED_MAX) return ["requests"];
+  const labels = steps.map((step) => requestNoun(result, step));
+  const isPlain = labels.every((label) => label.at(-1) === " requests");
+  const named = isPlain
+    ? labels.map((label, i) => (i < labels.length - 1 ? label.slice(0, -1) : label))
+    : labels;
+  return named.flatMap((label, i) => (i === 0 ? label : [i === named.length - 1 ? " and " : ", ", ...label]));
+}
+
+/** Messages that never arrive are counted with the late ones. */
+export const lateWords = (result: Result): string =>
+  (hasPackets(result) ? result.money.missingCredits : sumAt(result, "books", "*", "missing").value) > 0
+    ? "late or missing"
+    : "late";
+
+/** A noun in the plural, or in the singular after "1". */
+export function inNumber({ value }: SourcedNumber, noun: Sentence): Sentence {
+  const last = noun.at(-1);
+  return roundedCountText(value) === "1" && typeof last === "string" && last.endsWith("s")
+    ? [...noun.slice(0, -1), last.slice(0, -1)]
+    : noun;
+}
+
+export const count = (number: SourcedNumber) => withText(number, roundedCountText);
+
+/** Requests or messages, and how many there were in all. */
+interface Part {
+  readonly count: SourcedNumber;
+  readonly of: SourcedNumber;
+}
+
+/** "11,000", or its order of magnitude if a coarse scale tells no more. */
+const roughCount = ({ scale: { k } }: Result, { count: part, of }: Part) =>
+  isRough(part.value, of.value, k) ? withText(part, magnitudeText) : count(part);
+
+/** "21,700 of 22,400" */
+export function exactPartOf(part: Part): Sentence {
+  const [some, all] = pairOf(part.count, part.of);
+  return msg`${some} of ${all}`;
+}
+
+/** "nearly all" or "all", if only more digits than other sentences have could tell a part from the whole. */
+export const nearlyAllText = (part: Part): string | undefined =>
+  part.count.value < NEARLY_ALL * part.of.value || count(part.count).text !== count(part.of).text
+    ? undefined
+    : `${part.count.value < part.of.value ? "nearly " : ""}all`;
+
+/** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
+export function partOf(result: Result, part: Part): Sentence {
+  const some = roughCount(result, part);
+  if (some.text === count(part.of).text) return exactPartOf(part);
+  return msg`${some}${/\d/.test(some.text) ? "" : " out"} of ${count(part.of)}`;
+}
+
+/** "11,000 requests", "hundreds of thousands of requests" */
+export function several(result: Result, part: Part, noun: Sentence): Sentence {
+  const many = roughCount(result, part);
+  return msg`${many}${/\d/.test(many.text) ? " " : " of "}${noun}`;
+}
+
+/** A number of requests a second, which may be small. */
+export const perSecond = (number: SourcedNumber) =>
+  withText(number, (value) => (value < 10 ? countText(value, 2) : roundedCountText(value)));
+
+/** Two counts, with as many digits as distinguish them. */
+export function pairOf(a: SourcedNumber, b: SourcedNumber) {
+  const digits = [2, 3].find(
+    (digits) => a.value === b.value || countWithDigits(a.value, digits) !== countWithDigits(b.value, digits),
+  );
+  const text = (value: number) =>
+    digits === undefined ? wholeText(Math.round(value)) : countWithDigits(value, digits);
+  return [withText(a, text), withText(b, text)] as const;
+}
+
+/** Whether a count is a large enough share of all requests to need a sentence. */
+export const areManyRequests = (result: Result, { value }: SourcedNumber): boolean =>
+  value > LOSS_SHARES.some * sumAt(result, "totals", "*", "offered").value;

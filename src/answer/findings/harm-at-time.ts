@@ -1,0 +1,103 @@
+import { sum } from "d3-array";
+import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
+import { minus, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
+import type { FaultHarm, Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+import type { FaultGroup } from "../first/fault-groups.ts";
+import { requests, windowAt } from "./moments/moment.ts";
+
+/** What users suffered while a group of faults lasted, as the run counted it. */
+export interface HarmAtTime {
+  readonly count: SourcedNumber;
+  readonly harm: FaultHarm;
+  /** The counts over time, of each fault that is part of `count`. */
+  readonly over: readonly FaultHarm[];
+  /** Whether a notable part of `count` came after the end of the faults. */
+  readonly hasAftermath: boolean;
+  /** Requests that went unanswered at the same time, of kinds that `count` leaves out; absent if they are few. */
+  readonly others?: SourcedNumber;
+}
+
+/** When the fault at this index ended, or a rolling update had replaced all servers; undefined if that was not within the run. */
+export function endOfFault(result: Result, place: number): SourcedNumber | undefined {
+  const { untilMs = null, updatedAfterMs } = result.incidents?.[place] ?? {};
+  const at = (name: string) => sumAt(result, "incidents", place, name);
+  if (updatedAfterMs != null) return plus(at("atMs"), at("updatedAfterMs"));
+  return untilMs === null ? undefined : at("untilMs");
+}
+
+/** A share of a count that is worth a word. */
+const NOTABLE = 0.1;
+
+/** Undefined if nobody suffered, and in results of earlier versions. */
+export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGroup): HarmAtTime | undefined {
+  const all = places.flatMap((place) => {
+    const { harm, part } = result.incidents?.[place] ?? {};
+    // Nobody waits for the messages of a queue, so slow answers at the time of its fault have another cause.
+    const isApart = harm?.kind === "slow" && result.books?.[part ?? ""] !== undefined;
+    return harm === undefined || harm.count === 0 || isApart ? [] : [{ place, part, harm }];
+  });
+  const [worst] = all.toSorted((a, b) => b.harm.count - a.harm.count);
+  if (worst === undefined || isOfLaterFault(result, atMs, worst.harm)) return undefined;
+  const { kind, of } = worst.harm;
+  // Each request belongs to one set, so the counts of several sets add up. Others count the same requests.
+  const isOwn = hasPackets(result) && of === undefined && (kind === "unanswered" || kind === "putOff");
+  const some = isOwn
+    ? all.filter(
+        ({ part, harm }, i) => harm.kind === kind && all.findIndex((other) => other.part === part) === i,
+      )
+    : [worst];
+  const count = some.map(({ place }) => sumAt(result, "incidents", place, "harm", "count")).reduce(plus);
+  // At a coarse scale, a few simulated requests may be chance, and so may a few slow answers.
+  const isFew = (result.scale.k > 1 || kind === "slow") && count.value < REPORTED_MIN * result.scale.k;
+  if (isFew) return undefined;
+  const over = some.map(({ harm }) => harm);
+  const after = sum(over, ({ fromMs, windowMs, counts }) =>
+    sum(counts.filter((_, w) => untilMs !== null && fromMs + w * windowMs >= untilMs)),
+  );
+  const others =
+    kind === "unanswered" && !hasPackets(result) ? minus(lostDuring(result, worst.harm), count) : undefined;
+  // In the midst of another outage, a rare kind of requests may fare a little worse by chance.
+  if (others !== undefined && count.value < REPORTED_MIN && count.value < NOTABLE * others.value)
+    return undefined;
+  return {
+    ...{ count, harm: worst.harm, over, hasAftermath: after > NOTABLE * count.value },
+    ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
+  };
+}
+
+/** A fault has done no harm if nearly all harm of its time began only when a later fault came, which counts them, too. */
+function isOfLaterFault(
+  result: Result,
+  sinceMs: number,
+  { kind, of, count, counts, fromMs, windowMs }: FaultHarm,
+): boolean {
+  const lostBefore = (ms: number) => sum(counts.slice(0, Math.max(0, Math.floor((ms - fromMs) / windowMs))));
+  return (
+    !hasPackets(result) &&
+    (result.incidents ?? []).some(
+      ({ atMs, harm }) =>
+        atMs > sinceMs + WINDOW_MS &&
+        harm?.kind === kind &&
+        harm.of === of &&
+        harm.count >= (1 - 2 * NOTABLE) * count &&
+        lostBefore(atMs) <= NOTABLE * count,
+    )
+  );
+}
+
+/** Unanswered requests of all kinds in the windows of a harm. */
+function lostDuring(result: Result, { fromMs, windowMs, counts }: FaultHarm): SourcedNumber {
+  const span = [windowAt(result, fromMs), windowAt(result, fromMs + counts.length * windowMs)] as const;
+  return requests(result, span, "refused", "failed");
+}
+
+/** Whether most requests were lost anyway while faults lasted, so that their own harm cannot be counted. */
+export function isHiddenByOutage(result: Result, { atMs, untilMs }: FaultGroup): boolean {
+  const span = [windowAt(result, atMs), windowAt(result, untilMs ?? result.clock.toMs)] as const;
+  const [lost, answered] = [
+    requests(result, span, "refused", "failed"),
+    requests(result, span, "full", "degraded"),
+  ];
+  return lost.value > answered.value;
+}

@@ -1,0 +1,192 @@
+import { groups } from "d3-array";
+import { hasLateCredits, lateText } from "../../../result/late-messages.ts";
+import type { Window } from "../../../result/loss-windows.ts";
+import { countAt, joined, minus, msg, sumAt, withText } from "../../../result/message.ts";
+import { countText, durationText } from "../../../result/number-text.ts";
+import { connectionRefusers } from "../../../result/parts/bottlenecks.ts";
+import { pairText } from "../../../result/parts/kinds.ts";
+import { scenarioValue } from "../../../result/resolved.ts";
+import type { Result } from "../../../result/result.ts";
+import { keepsConnections } from "../connections-text.ts";
+import type { Moment } from "../finding.ts";
+import { failedChecksText, isOneOut } from "./left-out.ts";
+import { endsOf, eventAt, moment } from "./moment.ts";
+
+type Event = Result["timeline"][number];
+
+/** The first event of each group among the events of some kinds, with its time. */
+function firstEvents(
+  result: Result,
+  kinds: readonly string[],
+  groupOf: (event: Event) => string,
+  isTold = (_event: Event) => true,
+) {
+  const all = result.timeline.flatMap((event, i) =>
+    kinds.includes(event.kind) && isTold(event) ? [{ ...event, at: eventAt(result, i) }] : [],
+  );
+  return groups(all, groupOf).flatMap(([, some]) => some.slice(0, 1));
+}
+
+/** Operators' actions. The first one that limits admission also shows how many requests that rejected. */
+export function byHand(result: Result): Moment[] {
+  const keptOut = sumAt(result, "totals", "*", "refused", "admission");
+  const door = result.timeline.findIndex(({ kind, part }) => kind === "action" && part === "access servers");
+  return result.timeline.flatMap(({ kind, untilMs = null, part, text }, i) => {
+    if (kind !== "action") return [];
+    const at = eventAt(result, i);
+    const lasts =
+      untilMs === null || untilMs > result.clock.endedMs
+        ? []
+        : msg` for ${withText(minus(sumAt(result, "timeline", i, "untilMs"), at), durationText)}`;
+    const others =
+      i === door && keptOut.value > 0 ? msg`; ${withText(keptOut, countText)} were rejected` : [];
+    return [moment(result, at, "hand", msg`By hand: ${{ name: part }}, ${{ name: text }}${lasts}${others}`)];
+  });
+}
+
+/** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, and an overload that a rule missed. */
+export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
+  const groupOf = ({ atMs, kind, part, text }: Event) =>
+    `${kind} ${part} ${text.split(" ")[0]} ${trouble !== undefined && atMs >= trouble.atMs}`;
+  return firstEvents(result, ["scale", "scaleMissed"], groupOf).map(({ at, part, text }) =>
+    moment(result, at, "hand", msg`Scaling rule: ${{ name: part }} ${{ name: text }}`),
+  );
+}
+
+/**
+ * When health checks first took out servers of a service that no fault had hit: checks that need another part, or a free thread. Also when they took
+ * out a single bad server, which ends its harm before its fault.
+ */
+export function failedChecks(result: Result): Moment[] {
+  const { incidents = [] } = result;
+  const isNews = ({ part }: Event) =>
+    scenarioValue(result, "services", part) !== undefined &&
+    incidents
+      .filter((fault) => fault.kind === "loseIdc" || endsOf(fault.part).at(-1) === part)
+      .every(({ kind }) => kind === "grayService" && isOneOut(result, part));
+  return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
+    moment(result, at, "broke", failedChecksText(result, part), [], part),
+  );
+}
+
+/** Nobody notices a lack of connections up to this length [ms], as when an old server finishes its last requests. */
+const NOTICED_MS = 1000;
+
+/** When servers of a service first had no connection to another one, because that refused more. */
+export function refusedConnections(result: Result): Moment[] {
+  const isEnd = ({ kind, text }: Event) => kind === "connections" && !text.startsWith("no ");
+  const isNoticed = (event: Event) =>
+    !result.timeline.some(
+      (end) =>
+        isEnd(end) &&
+        end.part === event.part &&
+        end.atMs >= event.atMs &&
+        end.atMs <= event.atMs + NOTICED_MS,
+    );
+  return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(({ at, part, text }) => {
+    // The timeline has an event whenever more servers lack connections.
+    const since = result.timeline.filter(
+      (event) => event.kind === "connections" && event.part === part && event.atMs >= at.value,
+    );
+    const end = since.findIndex(isEnd);
+    const most = since.slice(0, end < 0 ? undefined : end).at(-1)?.text ?? text;
+    const later = most === text ? [] : msg`later ${{ name: most.replace(/^.* (?=on )/, "") }}`;
+    // Requests fail only once these servers have started, so the time would seem wrong.
+    const areStarting =
+      Number(scenarioValue(result, "services", part, "start", "takes")) >= NOTICED_MS &&
+      result.timeline.some(
+        (event) => event.kind === "scale" && event.part === part && event.atMs === at.value,
+      );
+    const which = areStarting ? ", counting those that are still starting" : "";
+    const [to = ""] = connectionRefusers({ ...result, timeline: since });
+    // Without new servers, a reader who adds up the pools would not see who has the other connections.
+    const isScaled = result.timeline.some((event) => event.kind === "scale" && event.part === part);
+    const why =
+      keepsConnections(result, part, to) && !isScaled && result.services?.[to]?.timedOut
+        ? ["calls that time out keep their connections"]
+        : [];
+    const detail = joined([later, why].filter(({ length }) => length > 0));
+    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}${which}`, detail, part);
+  });
+}
+
+/**
+ * Route switches, circuit breakers and similar events, each kind once.
+ *
+ * @param kinds by default all of them
+ */
+export const overloads = (result: Result, kinds = ["overload", "switch", "breaker", "cap"]): Moment[] =>
+  firstEvents(result, kinds, ({ kind }) => kind).flatMap(({ at, part, text }) => {
+    const opened = part.includes(" > ") ? openings(result, part) : [];
+    return opened.length > 0
+      ? opened
+      : moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part);
+  });
+
+/** The first and the last time that a circuit breaker opened. Each may begin an outage of its own. */
+function openings(result: Result, pair: string): Moment[] {
+  const all = result.timeline.flatMap(({ part, text }, i) => {
+    const [, why] = /^calls stopped: (.+)/.exec(text) ?? [];
+    return part === pair && why !== undefined ? { at: eventAt(result, i), why } : [];
+  });
+  const again = all.length === 2 ? " again" : " for the last time";
+  return all
+    .filter((_, i) => i === 0 || i === all.length - 1)
+    .map(({ at, why }, i) => {
+      const text = msg`The circuit breaker ${{ name: pairText(pair) }} opens${i === 0 ? "" : again}`;
+      return moment(result, at, "broke", text, [{ name: why }], pair);
+    });
+}
+
+export function givenUp(result: Result): Moment[] {
+  const { timeline, ladder = [] } = result;
+  const first = timeline.findIndex(({ kind }) => kind === "rung");
+  const part = timeline[first]?.part;
+  if (part === undefined) return [];
+  const taken = ladder.flatMap(({ rung, parts }, i) => (parts > 0 ? [{ rung, parts, i }] : []));
+  const [widest] = taken.toSorted((a, b) => b.parts - a.parts);
+  const who =
+    widest === undefined || widest.parts === 1
+      ? msg`${{ name: part }}`
+      : msg`Up to ${withText(sumAt(result, "ladder", widest.i, "parts"), countText)} parts`;
+  const names = taken.length === 0 ? [] : [{ name: taken.map(({ rung }) => rung).join(", ") }];
+  const text = msg`${who} switched off features to reduce load`;
+  return [moment(result, eventAt(result, first), "saved", text, names, part)];
+}
+
+/** Masked sets without a fault. */
+export function masks(result: Result): Moment[] {
+  const { timeline, series, incidents = [] } = result;
+  const struck = new Set(incidents.flatMap(({ part }) => [part, part.replace(/\/.*$/, "")]));
+  const first = timeline.findIndex(
+    ({ kind, part }) => kind === "mask" && !struck.has(part) && part in (series.parts.sets ?? {}),
+  );
+  const part = timeline[first]?.part;
+  if (part === undefined) return [];
+  const masked = countAt(result, ["series", "parts", "sets", "*", "maskedShare"], [">", 0]);
+  const text =
+    masked.value < 2
+      ? msg`${{ name: part }} is masked`
+      : msg`${withText(masked, countText)} sets are masked, ${{ name: part }} first`;
+  return [
+    moment(
+      result,
+      eventAt(result, first),
+      "broke",
+      text,
+      [`${masked.value < 2 ? "it gets" : "they get"} no new orders`],
+      part,
+    ),
+  ];
+}
+
+/** Late credits without a fault of their queue. */
+export function money(result: Result): Moment[] {
+  const wrong = result.timeline.findIndex(({ kind }) => kind === "moneyWrong");
+  const isOwned = (result.incidents ?? []).some(({ touched }) => (touched.creditsLate ?? 0) > 0);
+  if (!hasLateCredits(result) || isOwned) return [];
+  // For credits that were late before `fromMs` there is no event.
+  const at = wrong < 0 ? sumAt(result, "clock", "fromMs") : eventAt(result, wrong);
+  const text = wrong < 0 ? msg`Credits are late from the beginning` : msg`Credits fall behind`;
+  return [moment(result, at, "broke", text, lateText(result), "wallet")];
+}

@@ -1,0 +1,244 @@
+import { capitalised } from "../../result/message.ts";
+import { GRAY, kind, OLDER } from "../../result/older-fault-words.ts";
+import {
+  isJsonRecord,
+  type JsonRecord,
+  scenarioList,
+  scenarioValue,
+  textMember,
+} from "../../result/resolved.ts";
+import type { FaultWords, Incident, Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { partLabel, regionName } from "./words.ts";
+
+/** Adjectives that replace "failing", by the text of the fault. */
+const ADJECTIVES: readonly (readonly [RegExp, string])[] = [
+  [/(?:later|times as slow)(?: \(.*\))?$/s, "slow"],
+  [/^never answers/, "silent"],
+  [/^stands still/, "frozen"],
+];
+
+const older = (kind: string): FaultWords | undefined =>
+  Object.hasOwn(OLDER, kind) ? OLDER[kind as keyof typeof OLDER] : undefined;
+
+/** Words for a fault's kind; for an unknown kind, the fault's text. */
+export function faultWords({
+  kind: id,
+  text,
+  words: own,
+}: Pick<Incident, "kind" | "text" | "words">): FaultWords {
+  const words = own ?? older(id) ?? kind(text, text, `*: ${text}`);
+  if (text.startsWith("all tables ")) return { ...words, happens: "all tables of * are locked" };
+  const adjective = words.happens === GRAY ? ADJECTIVES.find(([says]) => says.test(text))?.[1] : undefined;
+  if (adjective === undefined) return words;
+  const withAdjective = (noun: string) => noun.replace("failing", adjective);
+  return { ...words, one: withAdjective(words.one), many: withAdjective(words.many) };
+}
+
+/** What a reader calls the fault that a budget refers to: its own name, or the words for its kind. */
+export function calledFault(result: Result, name: string): string {
+  const incident = result.incidents?.find(({ kind }) => kind === name);
+  return incident === undefined ? (older(name)?.one ?? name) : faultWordsIn(result, incident).one;
+}
+
+/** The name that the scenario gives a fault, or "". */
+export function ownFaultName(result: Result, { text }: Incident): string {
+  const faultNames = scenarioList(result, "faults").map((fault) => textMember(fault, "name"));
+  return faultNames.find((name) => name !== "" && (text === name || text.endsWith(` (${name})`))) ?? "";
+}
+
+/** The name by which budgets refer to a fault. */
+export const faultId = (result: Result, incident: Incident): string =>
+  ownFaultName(result, incident) || incident.kind;
+
+/** The scenario's entries for an incident: several if they hit the part at the same time. */
+export const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRecord[] =>
+  scenarioList(result, "faults").filter(
+    (fault) => textMember(fault, "kind") === kind && fault.at === atMs && Object.values(fault).includes(part),
+  );
+
+/** " in Frankfurt", if a fault hit a service in only one of several regions. */
+export function inRegionText(result: Result, incident: Incident): string {
+  const [region, ...others] = new Set(faultsOf(result, incident).map((fault) => textMember(fault, "region")));
+  const isOfService = scenarioValue(result, "services", incident.part) !== undefined;
+  return region && others.length === 0 && isOfService && scenarioList(result, "regions").length > 1
+    ? ` in ${regionName(result, region)}`
+    : "";
+}
+
+/** The part that a fault hit, or both sides of a split: "Shenzhen and Shanghai". */
+function labelOf(result: Result, incident: Incident): string {
+  const { kind, part, atMs } = incident;
+  const sides = scenarioList(result, "faults").flatMap(({ kind: other, at, between }) =>
+    other === kind && at === atMs && Array.isArray(between) && between.join("-") === part
+      ? between.map(String)
+      : [],
+  );
+  return sides.length === 2
+    ? sides.map((id) => regionName(result, id)).join(" and ")
+    : `${partLabel(result, part)}${inRegionText(result, incident)}`;
+}
+
+/** How many servers or shards of a service a fault hit, and of how many if neither scaling nor an action changes that; undefined if it hit the whole service. */
+function serversHit(
+  result: Result,
+  incident: Incident,
+): { hit: number; of?: number; unit: "server" | "shard" } | undefined {
+  // The text of a loss has its number of servers, but not of shards.
+  const isOfShards = incident.text.startsWith("servers lost");
+  const faults = incident.kind === "grayService" || isOfShards ? faultsOf(result, incident) : [];
+  const hasNumber = (key: string) =>
+    faults.length > 0 && faults.every((fault) => typeof fault[key] === "number");
+  if (!hasNumber("servers")) {
+    const [hit, of] = [
+      Math.max(...faults.map(({ shards }) => Number(shards))),
+      scenarioValue(result, "services", incident.part, "shards"),
+    ];
+    return hasNumber("shards") && hit < Number(of) ? { hit, of: Number(of), unit: "shard" } : undefined;
+  }
+  const of = scenarioValue(result, "services", incident.part, "servers");
+  const regions = isJsonRecord(of) ? Object.keys(of) : scenarioList(result, "regions");
+  // A fault hits this number in each region.
+  const hit = Math.max(
+    ...faults.map(({ servers, region }) => Number(servers) * (region === undefined ? regions.length : 1)),
+  );
+  const isResized = scenarioList(result, "actions").some(
+    ({ set, off }) => off !== true && set === `services.${incident.part}.servers`,
+  );
+  if (
+    typeof of !== "number" ||
+    isResized ||
+    scenarioValue(result, "services", incident.part, "scaling") !== undefined
+  )
+    return { hit, unit: "server" };
+  return hit < of ? { hit, of, unit: "server" } : undefined;
+}
+
+/** The words for a fault's kind, which tell a slow server from a slow service. */
+export function faultWordsIn(result: Result, incident: Incident): FaultWords {
+  const words = faultWords(incident);
+  const { unit } = serversHit(result, incident) ?? {};
+  return unit === undefined ? words : serverWords(words, unit);
+}
+
+/** The words for a fault of single servers: "slow server" instead of "slow service". */
+export const serverWords = (words: FaultWords, unit = "server"): FaultWords => ({
+  ...words,
+  one: words.one.replace("service", unit),
+  many: words.many.replace("service", unit),
+});
+
+/** A fault as a noun: the fault “failover” by its own name, "the cut line", "the slow service data", "the slow server of data". */
+export function culprit(result: Result, incident: Incident): string {
+  const name = ownFaultName(result, incident);
+  if (name !== "") return `the fault “${name}”`;
+  const { one, many } = faultWordsIn(result, incident);
+  if (incident.kind !== "grayService" && incident.kind !== "grayPartner") return `the ${one}`;
+  // The name of a service or partner says what it is.
+  const label = partLabel(result, incident.part);
+  const servers = serversHit(result, incident);
+  if (servers !== undefined) return `the ${servers.hit === 1 ? one : many} of ${label}`;
+  return label.startsWith("the ") ? `the ${one.split(" ")[0]} ${label.slice(4)}` : `the ${one} ${label}`;
+}
+
+/** From this share of failing calls on, a part fails "often". */
+const OFTEN = 0.1;
+
+/** Whether the part was slow, failed or both, as the scenario says. */
+function grayText(result: Result, incident: Incident): string {
+  const faults = faultsOf(result, incident);
+  const most = (...keys: string[]) =>
+    Math.max(0, ...faults.flatMap((fault) => keys.map((key) => Number(fault[key] ?? 0))));
+  if (faults.some(({ silent }) => silent === 1)) return "* never answers";
+  if (faults.some(({ frozen }) => frozen === true)) return "* stands still";
+  const [isSlow, share] = [most("delay", "slower") > 0, most("failures", "silent")];
+  if (share === 0) return isSlow ? "* is slow" : GRAY;
+  const verb = most("failures") > 0 ? "fails" : "hangs";
+  const fails = share === 1 ? verb : share >= OFTEN ? `often ${verb}` : `${verb} now and then`;
+  return isSlow ? `* is slow, and ${fails}` : `* ${fails}`;
+}
+
+/** Whether a failover began when a copy of a database crashed. The gala's readers know the copies by their names. */
+export const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boolean =>
+  kind === "crashReplica" &&
+  !hasPackets(result) &&
+  result.timeline.some(
+    (one) => one.kind === "failover" && one.atMs === atMs && part.startsWith(`${one.part}/`),
+  );
+
+/** What happened, with a star for the part: "servers of * are lost". */
+function happensText(result: Result, incident: Incident): string {
+  const { happens } = faultWords(incident);
+  if (happens === GRAY) return grayText(result, incident);
+  if (incident.kind === "degradeCalls" && !incident.text.startsWith("calls lost or"))
+    return happens.replace(incident.text.startsWith("calls take") ? "get lost or " : " or come late", "");
+  if (isOfPrimary(result, incident))
+    return `the primary of the ${partLabel(result, incident.part.split("/")[0] ?? "")} crashes`;
+  if (incident.text.startsWith("1 server ")) return happens.replace("servers of * are", "a server of * is");
+  // A part may be called "database set-01".
+  return /^database\b/.test(partLabel(result, incident.part))
+    ? happens.replace("the database of *", partLabel(result, incident.part) === "database" ? "the *" : "*")
+    : happens;
+}
+
+/** What happened, for a reader who does not know the system: "Fibre broken: the line sz-sh-main is cut". */
+export function faultSentence(result: Result, incident: Incident): string {
+  const isSeveral = (serversHit(result, incident)?.hit ?? 1) > 1;
+  const happens = happensText(result, incident)
+    .replace(
+      /\b(?:is|stands|fails|hangs|answers)\b/g,
+      (verb) => (isSeveral ? PLURAL[verb] : undefined) ?? verb,
+    )
+    .replace("*", () => oneOfMany(result, incident));
+  const name = ownFaultName(result, incident);
+  return capitalised(name === "" ? happens : `${name}: ${happens}`);
+}
+
+const PLURAL: Readonly<Record<string, string>> = {
+  ...{ is: "are", stands: "stand", fails: "fail", hangs: "hang", answers: "answer" },
+};
+
+/** Verbs of `FaultWords.happens`, and their past tense. */
+const PAST: Readonly<Record<string, string>> = {
+  ...{ is: "was", are: "were", fails: "failed", hangs: "hung", crashes: "crashed", stands: "stood" },
+  // "Never answered" would claim that the part was silent in the whole run.
+  "never answers": "stopped answering",
+  ...{ cannot: "could not", loses: "lost", lag: "lagged", get: "got", come: "came" },
+};
+
+/** What happened, as a clause in the past tense: "the line sz-sh-main was cut". */
+export function faultClause(result: Result, incident: Incident): string {
+  const past = happensText(result, incident).replace(
+    /\b(?:is|are|fails|hangs|crashes|stands|cannot|loses|lag|get|come|never answers)\b/g,
+    (verb) => PAST[verb] ?? verb,
+  );
+  const label = labelOf(result, incident);
+  const { hit, unit } = serversHit(result, incident) ?? {};
+  if (hit === undefined) return past.replace("*", () => label);
+  if (hit === 1) return past.replace("*", () => `a ${unit} of ${label}`);
+  return past.replace(/\bwas\b/g, "were").replace("*", () => `${hit} ${unit}s of ${label}`);
+}
+
+/** "1 slow server", "2 failing shards"; undefined if the fault hit the whole part. */
+export function faultyServersText(result: Result, incident: Incident): string | undefined {
+  const { hit } = serversHit(result, incident) ?? {};
+  const { one, many } = faultWordsIn(result, incident);
+  return hit === undefined ? undefined : `${hit} ${hit === 1 ? one : many}`;
+}
+
+/** The servers that a fault hit: "1 of 4 servers of node"; undefined if it hit the whole part. */
+export function serversHitText(result: Result, incident: Incident): string | undefined {
+  const { hit, of, unit } = serversHit(result, incident) ?? {};
+  if (hit === undefined) return undefined;
+  const servers = (of ?? hit) === 1 ? unit : `${unit}s`;
+  return `${hit}${of === undefined ? "" : ` of ${of}`} ${servers} of ${partLabel(result, incident.part)}`;
+}
+
+/** The part that was hit, and how many of its kind there are: "set-07 (1 of 12 sets)", "1 of 9 shards of data". */
+function oneOfMany(result: Result, incident: Incident): string {
+  const { part } = incident;
+  const sets = Object.keys(result.series.parts.sets ?? {});
+  const name = labelOf(result, incident);
+  if (sets.length > 1 && sets.includes(part)) return `${name} (1 of ${sets.length} sets)`;
+  return serversHitText(result, incident) ?? name;
+}

@@ -1,0 +1,41 @@
+import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
+import { isJsonRecord, scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+
+/** A call whose caller answers without it if it fails. */
+interface OptionalCall {
+  readonly caller: string;
+  readonly to: string;
+}
+
+/** All optional calls, in the scenario's order. */
+export function optionalCalls(result: Result): OptionalCall[] {
+  const services = scenarioValue(result, "services");
+  return Object.entries(isJsonRecord(services) ? services : {}).flatMap(([caller, service]) =>
+    Object.entries(isJsonRecord(service) && isJsonRecord(service.calls) ? service.calls : {}).flatMap(
+      ([to, terms]) => (isJsonRecord(terms) && terms.whenFailed === "goOn" ? [{ caller, to }] : []),
+    ),
+  );
+}
+
+/** When calls between two services failed, in any region. Starts no earlier than the fault, which may begin within a window. */
+export function failuresOf(
+  { series }: Result,
+  { caller, to }: OptionalCall,
+  sinceMs = 0,
+  shareMin: number = REPORTED_SHARE_MIN,
+): Span[] {
+  const { fromMs, partWindowMs, parts } = series;
+  const call = `${caller} > ${to}`;
+  const all = Object.entries(parts.calls ?? {}).filter(
+    ([part]) => part === call || part.startsWith(`${call}:`),
+  );
+  return all.flatMap(([, { failShare = [] }]) =>
+    failShare.flatMap((share, window) => {
+      const atMs = fromMs + window * partWindowMs;
+      const toMs = atMs + partWindowMs;
+      return (share ?? 0) > shareMin && toMs > sinceMs ? [{ fromMs: Math.max(sinceMs, atMs), toMs }] : [];
+    }),
+  );
+}

@@ -1,0 +1,83 @@
+import type { Sentence } from "../../result/message.ts";
+import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+
+/** Words for the gala's own steps. */
+const BUILT_IN: Readonly<Record<string, Sentence>> = {
+  shake: ["shakes"],
+  send: ["packets to send"],
+  share: ["packets to share"],
+  grab: ["grabs"],
+  open: ["openings"],
+};
+
+/** The scenario's own word for a step, part or group of users, or "". */
+function ownWord(result: Result, name: string): string {
+  const word = scenarioValue(result, "words", name);
+  if (typeof word === "string") return word;
+  return isJsonRecord(word) ? textMember(word, "many") : "";
+}
+
+/** Noun for requests without a word of their own, after the step's name. */
+const REQUESTS = " requests";
+
+/** Noun for a step's requests: "shakes", "payments". */
+export function requestNoun(result: Result, step: Step): Sentence {
+  const own = ownWord(result, step);
+  const builtIn = hasPackets(result) ? BUILT_IN[step] : undefined;
+  return own === "" ? (builtIn ?? [{ name: step }, REQUESTS]) : [{ name: own }];
+}
+
+/** Names of part families: in the gala, and in other systems. */
+const FAMILIES: Readonly<Record<string, readonly [string, string]>> = {
+  clusters: ["access servers", "access servers"],
+  carriers: ["networks", "users' network"],
+  sets: ["sets", "database"],
+  lines: ["lines between regions", "lines between regions"],
+  bank: ["bank", "bank"],
+};
+
+export const familyWord = (result: Result, family: string): string | undefined =>
+  FAMILIES[family]?.[hasPackets(result) ? 0 : 1];
+
+/** Replaces the gala's "set-00" by "database". Several keep their ids, by which the file names them. */
+export function databaseWords(result: Result, name: string): string {
+  if (hasPackets(result)) return name;
+  const isOne = scenarioValue(result, "sets", "count") === 1;
+  return name
+    .replace(/^set-\d+\/(?=\D)/, isOne ? "" : "$&")
+    .replace(/\b(set-\d+)\/(\d+)\b/g, "copy $2 of $1")
+    .replace(/(?<!database )\bset-\d+\b/g, (set) => (isOne ? "database" : `database ${set}`));
+}
+
+/** A region's name, or else its id. */
+export const regionName = (result: Result, id: string): string =>
+  textMember(
+    scenarioList(result, "regions").find((region) => textMember(region, "id") === id) ?? {},
+    "name",
+  ) || id;
+
+/** A part's own word or its name: "mobile in Shanghai" for a part of a region, "web to store" for calls. */
+export function partLabel(result: Result, part: string): string {
+  const word = ownWord(result, part);
+  if (word !== "") return word;
+  const ends = part.split(" > ");
+  if (ends.length > 1) return ends.map((end) => partLabel(result, end)).join(" to ");
+  const nameOf = (id: string) => regionName(result, id);
+  const [, line, from, to] = /^(.+):([^:>]+)>([^:>]+)$/.exec(part) ?? [];
+  if (line !== undefined && from !== undefined && to !== undefined)
+    return `${partLabel(result, line)} from ${nameOf(from)} to ${nameOf(to)}`;
+  const [service, within] = part.split(":");
+  if (
+    service !== undefined &&
+    scenarioList(result, "regions").some((one) => textMember(one, "id") === within)
+  )
+    return `${partLabel(result, service)} in ${nameOf(within ?? "")}`;
+  const [, set, copy] = /^(set-\d+)\/(\d+)$/.exec(part) ?? [];
+  if (set !== undefined && !hasPackets(result)) return `no. ${copy} of ${databaseWords(result, set)}`;
+  const [place = "", ...rest] = part.split("/");
+  const region = scenarioList(result, "regions").find((entry) => textMember(entry, "id") === place);
+  if (region === undefined || rest.length === 0) return databaseWords(result, part);
+  return `${ownWord(result, rest.join("/")) || rest.join("/")} in ${nameOf(place)}`;
+}
