@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { otherSeedSchema, peopleSchema } from "./people.ts";
+import { evidenceSchema } from "./trials.ts";
 
 /** A size that was increased. */
 const more = z.strictObject({
@@ -75,12 +76,17 @@ export const cureSchema = z.strictObject({
   missing: z.number().nonnegative().optional(),
   /** Number of messages that are still handled twice; absent if none are in either run. */
   twice: z.number().nonnegative().optional(),
+  /** Goals and counts, in the same form for every trial; absent in older results. */
+  evidence: evidenceSchema.optional(),
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** The change in words, if it is not a size: "keeping at least 20 servers of web". */
   what: z.string().optional(),
   /** What must be true for the change to do no harm, and the scenario does not say: "web may answer without ads". */
   condition: z.string().optional(),
+  /** The single changes in words, sizes included, and the single conditions with their kinds; absent in older results. */
+  changes: z.array(z.string()).optional(),
+  conditions: z.array(z.strictObject({ kind: z.string(), text: z.string() })).optional(),
   /** Whether a smaller change of its number was not tried. */
   isUntuned: z.boolean().optional(),
   /** Requests that it refuses on purpose, by step. */

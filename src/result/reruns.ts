@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { longList } from "./long-list.ts";
 import { otherSeedSchema, peopleSchema } from "./people.ts";
+import { evidenceSchema } from "./trials.ts";
 
 const count = z.number().nonnegative();
 export const counts = longList(count, (item) => Number.isFinite(item) && Number(item) >= 0);
@@ -37,6 +38,8 @@ export const rerunSchema = z.strictObject({
   twice: peopleSchema.shape.twice,
   messages: peopleSchema.shape.messages,
   lostUntilMs: peopleSchema.shape.lostUntilMs,
+  /** Goals and counts, in the same form for every trial; absent in older results. */
+  evidence: evidenceSchema.optional(),
   /** How users fared with other seeds. */
   others: z.array(otherSeedSchema).optional(),
   /** Answered, degraded and unanswered requests by step, in each `stepWindowMs` of the run. Only for charts; older results lack `degraded`. */

@@ -6,6 +6,7 @@ import { FIGURE_UNITS } from "./figures/figure.ts";
 import { longList } from "./long-list.ts";
 import { needSchema } from "./parts/need.ts";
 import { counts, rerunSchema } from "./reruns.ts";
+import { searchSchema } from "./trials.ts";
 
 export { CORE_STEPS, STEPS, type Step } from "./step-names.ts";
 
@@ -723,6 +724,8 @@ export const resultSchema = z.strictObject({
   runsWithoutCure: z.number().optional(),
   /** If no change was enough: the changes that were tried, in words. */
   changesTried: z.array(z.string()).optional(),
+  /** How the searches for causes and fixes ended, and what they tried; absent without a search, and in older results. */
+  search: searchSchema.optional(),
   /** Goals that this run does not miss, but that `runs` out `of` all seeds tried do, and the first such seed. */
   missedByChance: missedByChanceSchema.optional(),
   /**

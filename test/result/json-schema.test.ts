@@ -42,7 +42,10 @@ test("the published schema describes every member of a result and allows no othe
   expect(schema.$schema).toContain("draft-07");
   // The sample has a verdict, so it does not say why there is none. Findings are derived when a result is written.
   const described = Object.keys(schema.properties).filter(
-    (name) => !["undecided", "findings", "runsWithoutCure", "changesTried", "missedByChance"].includes(name),
+    (name) =>
+      !["undecided", "findings", "runsWithoutCure", "changesTried", "search", "missedByChance"].includes(
+        name,
+      ),
   );
   expect(described).toEqual(Object.keys(sampleResult()));
   expect(schema.additionalProperties).toBe(false);

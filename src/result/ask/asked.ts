@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { peopleSchema } from "../people.ts";
+import { evidenceSchema, searchSchema } from "../trials.ts";
 import { alertsSchema } from "./alerts.ts";
 
 export const ASKED_FORMAT = "hongbao-answer";
@@ -26,6 +27,8 @@ const tried = z.strictObject({
   people: peopleSchema,
   /** How they fared with each seed; absent in older answers. */
   bySeed: z.array(peopleSchema).optional(),
+  /** Goals and counts, in the same form for every trial; absent in older answers. */
+  evidence: evidenceSchema.optional(),
   /** Runs the variant again, with its first seed. */
   command: z.string(),
 });
@@ -243,6 +246,8 @@ export const askedSchema = z.strictObject({
     .optional(),
   /** For `alerts`: when alerting rules fire. */
   alerts: alertsSchema.optional(),
+  /** For `why` and `cure`: how the search ended, and what it tried; absent in older answers. */
+  search: searchSchema.optional(),
   /** The runs that the answer is based on. */
   tries: z.array(tried),
   /** Total number of runs and events. */

@@ -120,7 +120,7 @@ const recoverySchema = z.strictObject({
 export type Recovery = z.infer<typeof recoverySchema>;
 
 /** Why met goals say less than they seem to: "most answers to page requests were degraded". */
-const caveatSchema = z.strictObject({
+export const caveatSchema = z.strictObject({
   kind: z.enum(["untested", "saturated", "unanswered", "degraded", "missing", "harm", "unrecovered"]),
   text: z.string(),
 });
