@@ -16,15 +16,15 @@ test("the README shows what its first scenario prints", () =>
   expectToday("README.md", { "shop.yaml": shop }));
 
 test("the page of traces shows one of that scenario's requests", () =>
-  expectToday("src/model/trace/README.md", { "shop.yaml": shop }));
+  expectToday("docs/how-to/traces.md", { "shop.yaml": shop }));
 
 test("the page of labs shows what its first lab prints", () => {
-  const [lab = ""] = blocksOf("src/lab/README.md", "yaml");
-  return expectToday("src/lab/README.md", { "lab.yaml": lab });
+  const [lab = ""] = blocksOf("docs/reference/labs.md", "yaml");
+  return expectToday("docs/reference/labs.md", { "lab.yaml": lab });
 });
 
 test("the commands on the page about a dashboard print the shown output", async () => {
-  const page = "scenarios/own-system.md";
+  const page = "docs/tutorials/own-system.md";
   const [traffic = "", latency = "", cpu = ""] = blocksOf(page, "").filter((text) =>
     text.startsWith("Time,"),
   );

@@ -179,7 +179,7 @@ describe.runIf(haveRedis())("runs that go through a queue", () => {
   });
 
   test("need only the permissions that the page lists", async () => {
-    const page = readFileSync(new URL("../../src/execute/README.md", import.meta.url), "utf8");
+    const page = readFileSync(new URL("../../docs/how-to/many-machines.md", import.meta.url), "utf8");
     const [, words = ""] = /^ACL (SETUSER hongbao .*)$/m.exec(page) ?? [];
     await redis.call("ACL", ...words.replace("PASSWORD", "narrow").split(" "));
     await redis.call("ACL", "LOG", "RESET");

@@ -85,7 +85,7 @@ test("a folder imports only the folders in its list", () => {
 });
 
 test("a folder imports only from layers below its own in the diagram of ARCHITECTURE.md", () => {
-  const page = readFileSync(join(ROOT, "ARCHITECTURE.md"), "utf8");
+  const page = readFileSync(join(ROOT, "docs/ARCHITECTURE.md"), "utf8");
   const lines = (/```text\n(cli [\s\S]*?)```/.exec(page)?.[1] ?? "").trimEnd().split("\n").reverse();
   const folders = Object.keys(MAY_IMPORT).filter((name) => name !== "index.ts");
   const layers = lines.map((line) => line.slice(0, WORDS_FROM).trim().split(/\s+/));

@@ -9,7 +9,6 @@ const TOP_LEVEL = new Set([
   ".gitattributes",
   ".github",
   ".gitignore",
-  "ARCHITECTURE.md",
   "LICENSE",
   "README.md",
   "bin",

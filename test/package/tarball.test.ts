@@ -63,7 +63,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 test("the tarball holds the program, its gallery and its sources, but no tests", () => {
   const installed = readdirSync(join(repository, "node_modules/hongbao"));
   expect(installed).toEqual(
-    expect.arrayContaining(["bin", "dist", "scenarios", "src", "LICENSE", "README.md"]),
+    expect.arrayContaining(["bin", "dist", "docs", "scenarios", "src", "LICENSE", "README.md"]),
   );
   expect(installed).not.toContain("test");
   // What selftest runs.
@@ -86,10 +86,10 @@ test("the scenario that the installed init writes can be run to its end", () => 
   expect(existsSync(join(out, "report.html"))).toBe(true);
 });
 
-const PAGE = readFileSync(join(ROOT, "src/kernel/README.md"), "utf8");
-const EXAMPLES = [...PAGE.matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g)].map(
-  ([, code = "", output = ""]) => ({ code, output }),
-);
+const PAGE = readFileSync(join(ROOT, "docs/reference/library.md"), "utf8");
+const EXAMPLES = [
+  ...PAGE.slice(PAGE.indexOf("## The kernel")).matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g),
+].map(([, code = "", output = ""]) => ({ code, output }));
 
 test("a program can import the package, types included, and the kernel's examples print what its page says", () => {
   expect(existsSync(join(repository, "node_modules/hongbao/dist/index.d.ts"))).toBe(true);

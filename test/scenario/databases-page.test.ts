@@ -7,7 +7,7 @@ import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
-const PAGE = readFileSync("scenarios/databases.md", "utf8");
+const PAGE = readFileSync("docs/how-to/databases.md", "utf8");
 const [, SHOP = ""] = /```yaml\n(.*?)```/s.exec(PAGE) ?? [];
 
 test("The shop on the page answers everybody, and its pools let as many pages pass as the page says.", async () => {

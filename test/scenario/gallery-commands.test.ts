@@ -19,8 +19,9 @@ test("the example on the gallery's page loads", () => {
   expect(loaded.ok && loaded.scenario.faults.map(({ kind }) => kind)).toEqual(["cutLine"]);
 });
 
-test("the remedies on the gallery's page can be set in the avalanche", () => {
-  const table = PAGE.slice(PAGE.indexOf("| remedy |"));
+test("the remedies in the manual can be set in the avalanche", () => {
+  const page = readFileSync("docs/explanation/degradation-and-masking.md", "utf8");
+  const table = page.slice(page.indexOf("| remedy |"));
   const remedies = [...table.matchAll(/`'?([a-zA-Z.]+=[^`]*?)'?`/g)].map(([, set = ""]) => set);
   expect(remedies.length).toBeGreaterThan(5);
   expect(problemsOf("avalanche", remedies)).toEqual([]);

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { loadAny, loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 
-const PAGE = readFileSync("src/scenario/README.md", "utf8");
+const PAGE = readFileSync("docs/reference/scenario-files.md", "utf8");
 const BLOCKS = [...PAGE.matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text ?? "");
 
 test("every scenario on the page loads", () => {
@@ -50,7 +50,7 @@ test("the budgets on the page are valid in a scenario of the gallery", () => {
 });
 
 test("the network on the page of measurements is valid", () => {
-  const page = readFileSync("src/scenario/tables/README.md", "utf8");
+  const page = readFileSync("docs/reference/input-files.md", "utf8");
   const [, carriers = ""] = /```yaml\n(carriers:.*?)```/s.exec(page) ?? [];
   const text = `version: 1\ndefaults: neutral\nname: a test\ntraffic: {browse: {}}\nrequests: {browse: {does: [read: 1]}}\n${carriers}`;
   const loaded = loadScenario({ text, name: "scenarios/page.yaml" });

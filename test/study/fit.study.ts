@@ -4,7 +4,7 @@ import { type Answer, askFitted } from "../fit/ask-fitted.ts";
 import { randomSystem } from "../fit/random-system.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = fileURLToPath(new URL("../../src/fit/README.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../docs/explanation/accuracy.md", import.meta.url));
 const ANSWERS = ["right", "range", "refused", "misled"] as const satisfies readonly Answer[];
 
 /** A hundred systems in ten slices, so that one of them can be run again by itself. */
@@ -32,7 +32,7 @@ afterAll(() => {
   const count = Math.max(...[...found.values()].map(({ length }) => length));
   putTable(
     PAGE,
-    "How often it is right",
+    "Fitted service times",
     [head, "| --- | --- | --- | --- | --- |", ...rows, "", `Each row has ${count} systems.`].join("\n"),
     true,
   );

@@ -36,7 +36,7 @@ const KNOWN: readonly KnownFigure[] = [
   slicesOf(failures(0.01, 10_000, 0.05), 20),
 ];
 
-/** Prints a row for each figure: per cent that pass / fail / are undecided / seeds taken. Summed up in src/check/README.md. */
+/** Prints a row for each figure: per cent that pass / fail / are undecided / seeds taken. Summed up in docs/explanation/verdicts.md. */
 test("a figure 3 % beyond its limit passes in under 1 of 100 checks, one 3 % inside fails in under 5, at the limit most are undecided", () => {
   const rows = KNOWN.map((known) => {
     const [beyond, at, inside] = [0.03, 0, -0.03].map((by) => tallyOf(known, by, CHECKS));

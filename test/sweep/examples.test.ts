@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { ROOT } from "../house/sources.ts";
 
-const page = readFileSync(join(ROOT, "src/sweep/README.md"), "utf8");
+const page = readFileSync(join(ROOT, "docs/how-to/many-machines.md"), "utf8");
 const manifests = [...page.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, text = ""]) => parseDocument(text));
 
 test("the page's manifests are YAML as it should be", () => {

@@ -64,7 +64,7 @@ function pauseMs(options: MessageQueueOptions, n: number): number {
  *
  * Messages (int32) go to the partitions in turn, or by user. A batch of one partition occupies one consumer for the
  * sum of its messages' service times. Messages stay in the queue while all consumers are busy. A batch needs about one
- * event: its effects are computed when it is taken, with the times at which they happen. README.md explains the model.
+ * event: its effects are computed when it is taken, with the times at which they happen. See docs/explanation/eventual-consistency.md.
  */
 export class MessageQueue extends QueueCounts {
   /** The highest age of the oldest message, measured before consumers take it [ms]. */

@@ -71,7 +71,7 @@ const NEVER = Number.POSITIVE_INFINITY;
  *
  * Results are computed at once: `write` returns when it is acknowledged, `read` when it is answered; Infinity when
  * too few replicas are up. Staleness is measured: a read is stale if it misses a write that was acknowledged when it
- * began. Formulas, disciplines and limits: README.md.
+ * began. Formulas, disciplines and limits: docs/explanation/eventual-consistency.md.
  */
 export class ReplicaGroup {
   readonly name: string;

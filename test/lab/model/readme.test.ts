@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { labTwin, runLab } from "../../../src/lab/run/lab-run.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
 
-const PAGE = readFileSync(new URL("../../../src/lab/README.md", import.meta.url), "utf8");
+const PAGE = readFileSync(new URL("../../../docs/reference/labs.md", import.meta.url), "utf8");
 const EXAMPLES = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, text = ""]) => text);
 
 test.each(EXAMPLES)("An example of the page runs: %s", async (text) => {
