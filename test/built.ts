@@ -1,14 +1,17 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { delimiter, dirname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vitest/config";
+import { findProgram } from "./programs.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const SRC = join(ROOT, "src/");
 
-const builtOf = (source: string): string => join(ROOT, "dist", source.slice(SRC.length).replace(/ts$/, "js"));
+/** Vite names modules with forward slashes on every system. */
+const builtOf = (source: string): string =>
+  join(ROOT, "dist", source.slice(SRC.length).replace(/ts$/, "js")).replaceAll(sep, "/");
 
 /**
  * Has tests import the build of a source. Node loads it as it does for users; vitest would wrap each import in a getter,
@@ -31,7 +34,10 @@ export default function build(): () => void {
   const { status } = spawnSync(process.execPath, [join(ROOT, "test/fresh.js")], { stdio: "inherit" });
   if (status !== 0) throw new Error("the build failed");
   // The tests' processes inherit this folder, so that their temporary files are removed with it.
-  const folder = mkdtempSync(join(tmpdir(), "hb-"));
-  process.env.TMPDIR = folder;
+  const folder = mkdtempSync(join(realpathSync(tmpdir()), "hb-"));
+  for (const name of ["TMPDIR", "TEMP", "TMP"]) process.env[name] = folder;
+  // hongbao itself looks for promtool only on the PATH.
+  const promtool = findProgram("promtool");
+  if (promtool !== undefined) process.env.PATH += delimiter + dirname(promtool);
   return () => rmSync(folder, { recursive: true, force: true });
 }

@@ -15,4 +15,5 @@ if (
   readdirSync(join(ROOT, "src"), { recursive: true }).some((name) => name.endsWith(".ts") && isOld(name))
 )
   process.exitCode =
-    spawnSync("npm", ["run", "build", "--silent"], { cwd: ROOT, stdio: "inherit" }).status ?? 1;
+    // On Windows, only a shell can start npm.
+    spawnSync("npm run build --silent", { shell: true, cwd: ROOT, stdio: "inherit" }).status ?? 1;

@@ -1,29 +1,17 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
-import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { importBuilt } from "./built.ts";
+import { LONG_TIER } from "./tiers.ts";
 
-/** Files that take 5 to 30 s of the processor's time, though some of them are short. */
-const LONG =
-  /\/(?:report\/browser|what-if\/browser|scenario\/(?:outages|every-key)|laws\/world-random|run\/troubled-peaks)\.test\.ts$/;
-
-/** Starts long files first: the last file to start runs alone, while the other core has nothing to do. */
-class LongFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    const isLong = ({ moduleId }: TestSpecification) => LONG.test(moduleId);
-    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
-  }
-}
-
-export default defineConfig({
+/** `--mode quick` and `--mode long` choose a tier. Without a mode, any file can be run. */
+export default defineConfig(({ mode }) => ({
   plugins: [importBuilt()],
   test: {
     root: fileURLToPath(new URL("..", import.meta.url)),
     // A test that hangs is found; one on a slow and busy machine is not.
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
-    globalSetup: "test/built.ts",
+    testTimeout: 900_000,
+    hookTimeout: 900_000,
+    globalSetup: [...(mode === "long" ? ["test/long-setup.ts"] : []), "test/built.ts"],
     // Two cores: more forks only make each other slow.
     maxWorkers: 2,
     // Tests make many short worlds: room for what these leave behind saves an eighth of the processor's time. Under
@@ -44,9 +32,8 @@ export default defineConfig({
     },
     // One process reads and compiles the simulator once for many files, which is a quarter of the suite's time.
     isolate: false,
-    sequence: { sequencer: LongFirst },
-    include: ["test/**/*.test.ts"],
-    exclude: ["test/study/**"],
+    include: mode === "long" ? LONG_TIER : ["test/**/*.test.ts"],
+    exclude: mode === "quick" ? LONG_TIER : [],
     server: { deps: { external: [/\/dist\//] } },
   },
-});
+}));

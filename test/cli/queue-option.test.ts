@@ -2,11 +2,11 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openQueue } from "../../src/cli/open-executor.ts";
 import { queueAddress } from "../../src/execute/queue/address.ts";
 import { connect } from "../../src/execute/queue/connect.ts";
-import { haveRedis, RedisServer } from "../execute/redis-server.ts";
+import { RedisServer } from "../execute/redis-server.ts";
 import { smallNight } from "../laws/small-night.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
-describe.runIf(haveRedis())("a Redis queue", () => {
+describe("a Redis queue", () => {
   let server: RedisServer;
   beforeAll(async () => {
     server = await RedisServer.start();

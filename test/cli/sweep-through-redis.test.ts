@@ -3,12 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
-import { haveRedis } from "../execute/redis-server.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 import { deskFile, finished } from "./sweep-process.ts";
 import { throughRedis } from "./sweep-through-redis.ts";
 
-describe.runIf(haveRedis())("a sweep through Redis", () => {
+describe("a sweep through Redis", () => {
   test("continues after a worker and the sweep were killed (-9) and Redis lost its data, and gives the same bytes as without Redis", async () => {
     const folder = mkdtempSync(join(tmpdir(), "hongbao-redis-sweep-"));
     try {

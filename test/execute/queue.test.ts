@@ -11,7 +11,7 @@ import { type QueueWorkerOptions, queueWorker } from "../../src/execute/queue/qu
 import type { Task } from "../../src/execute/task.ts";
 import { lab } from "../lab/run/lab-text.ts";
 import { smallNight } from "../laws/small-night.ts";
-import { haveRedis, RedisServer } from "./redis-server.ts";
+import { RedisServer } from "./redis-server.ts";
 
 const WORKER = new URL("../../dist/execute/worker.js", import.meta.url);
 const AT_ONCE = new URL("at-once.js", import.meta.url);
@@ -29,7 +29,7 @@ function desks(count: number, name: string): Task[] {
   return Array.from({ length: count }, (_, i) => ({ scenario: desk, seed: `${name} ${i}` }));
 }
 
-describe.runIf(haveRedis())("runs that go through a queue", () => {
+describe("runs that go through a queue", () => {
   let server: RedisServer;
   let redis: Redis;
   const stop = new AbortController();

@@ -1,19 +1,10 @@
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
 import { freePort } from "../free-port.ts";
-
-/** Whether this machine has redis-server. Where it has not, one line says so; on a CI server that is a failure. */
-export function haveRedis(): boolean {
-  const found = spawnSync("redis-server", ["--version"]).status === 0;
-  if (!found)
-    test.runIf(process.env.CI)("redis-server is installed", () => expect.fail("redis-server is missing"));
-  if (!found && !process.env.CI) console.warn("redis-server is missing: tests of the queue are skipped");
-  return found;
-}
+import { programPath } from "../programs.ts";
 
 /** A server of its own, in memory only: what it held is gone once it has been restarted. */
 export class RedisServer {
@@ -50,7 +41,7 @@ export class RedisServer {
       this.folder,
       ...secret,
     ];
-    this.process = spawn("redis-server", words, { stdio: ["ignore", "pipe", "ignore"] });
+    this.process = spawn(programPath("redis-server"), words, { stdio: ["ignore", "pipe", "ignore"] });
     let log = "";
     for await (const chunk of this.process.stdout ?? []) {
       log += chunk;

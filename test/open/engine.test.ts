@@ -10,7 +10,7 @@ import { unpacked } from "../../src/open/page/unpacked.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
 import { ROOT } from "../house/sources.ts";
-import { launch, present } from "../report/chromium.ts";
+import { launch } from "../report/chromium.ts";
 
 /** A shop whose payment provider becomes slow. */
 const SHOP = readFileSync(join(ROOT, "scenarios/start/web-shop.yaml"), "utf8")
@@ -32,7 +32,7 @@ declare const Worker: new (
   postMessage(message: object): void;
 };
 
-describe.runIf(present)("the engine in a real Chromium", () => {
+describe("the engine in a real Chromium", () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-engine-"));
   let browser: Browser;
   let page: Page;

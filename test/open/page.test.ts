@@ -6,12 +6,12 @@ import { deflateRawSync } from "node:zlib";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { ROOT } from "../house/sources.ts";
-import { launch, present } from "../report/chromium.ts";
+import { launch } from "../report/chromium.ts";
 
 const PAGE = pathToFileURL(join(ROOT, "dist/browser/open.html")).href;
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-describe.runIf(present)("the page of hongbao open, in a real Chromium without a network", () => {
+describe("the page of hongbao open, in a real Chromium without a network", () => {
   let browser: Browser | undefined;
   const errors: string[] = [];
 

@@ -9,21 +9,14 @@ import { renderCheck } from "../../src/report/check/check-page.ts";
 import { renderReport } from "../../src/report/report.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { launch, openPage, present } from "./chromium.ts";
+import { launch, openPage } from "./chromium.ts";
 import { drawnGala } from "./drawn.ts";
 import { fixtureResult } from "./fixture.ts";
 import { monsterPage } from "./monster.ts";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-if (!present)
-  console.log("left out: the report in a real browser; `apt-get install chromium-headless-shell` brings it");
-
 const WIDTHS = [1440, 390];
-
-test.runIf(process.env.CI === "true")("continuous integration has the browser that these tests need", () => {
-  expect(present, "apt-get install chromium-headless-shell").toBe(true);
-});
 
 test("300 sets with 6,000 masks, 300 faults and 300 rounds make a page below 3 MB", () => {
   const html = monsterPage();
@@ -31,7 +24,7 @@ test("300 sets with 6,000 masks, 300 faults and 300 rounds make a page below 3 M
   expect(html).toContain("64 of 300 are drawn");
 });
 
-describe.runIf(present)("the report in a real Chromium", () => {
+describe("the report in a real Chromium", () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-report-"));
   const file = join(folder, "report.html");
   let browser: Browser;

@@ -1,13 +1,6 @@
-import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
-
-/** Without a window's parts, Chromium takes a third of the processor's time; the whole one does as well. */
-const installed = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find((file) => existsSync(file));
-const executablePath = process.env.CHROMIUM ?? installed ?? "";
-
-/** Whether the browser that these tests need is installed; `apt-get install chromium-headless-shell` brings it. */
-export const present = existsSync(executablePath);
+import { programPath } from "../programs.ts";
 
 export function launch(): Promise<Browser> {
   const args = [
@@ -19,7 +12,7 @@ export function launch(): Promise<Browser> {
     "--disable-component-update",
     "--disable-sync",
   ];
-  return chromium.launch({ executablePath, args });
+  return chromium.launch({ executablePath: programPath("chromium"), args });
 }
 
 /** A page, and whatever it said or asked for that it should not have. */

@@ -11,7 +11,7 @@ import { encodeResult } from "../../src/result/encode.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioHash } from "../../src/scenario/canonical.ts";
 import { scenarioOf as loaded } from "../laws/small-night.ts";
-import { launch, present } from "../report/chromium.ts";
+import { launch } from "../report/chromium.ts";
 import { tinyNight } from "./tiny-night.ts";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -19,10 +19,7 @@ const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 /** What nobody has thrown changes nothing. */
 const PREPARED = "switches=[{name: fewer let in, set: access.admit, to: 10%}]";
 
-if (!present)
-  console.log("left out: what-if in a real browser; `apt-get install chromium-headless-shell` brings it");
-
-describe.runIf(present)("a report that is asked in a real Chromium without a network", () => {
+describe("a report that is asked in a real Chromium without a network", () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-what-if-"));
   const file = join(folder, "report.html");
   const plain = join(folder, "plain.html");

@@ -10,7 +10,7 @@ import { first } from "../../../src/report/first/first.ts";
 import { patterns } from "../../../src/report/page-head.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import type { Incident, Result } from "../../../src/result/result.ts";
-import { launch, present } from "../chromium.ts";
+import { launch } from "../chromium.ts";
 import { fixtureResult } from "../fixture.ts";
 
 const SECONDS = 1200;
@@ -110,7 +110,7 @@ const CLASHES = `(() => {
   return clashes;
 })()`;
 
-describe.runIf(present)("the first page in a real Chromium", () => {
+describe("the first page in a real Chromium", () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-first-"));
   let browser: Browser;
   beforeAll(async () => {
