@@ -36,7 +36,7 @@ export function withWindow(file: string, { window = {} }: Baseline, args: Argume
 }
 
 /**
- * @throws InputError if the baseline was written by another version of hongbao, or for another simulation: then its figures
+ * @throws InputError if the baseline was written by another minor version of hongbao, or for another simulation: then its figures
  * cannot be compared. The message contains the command that writes the baseline again.
  */
 export function refuseIncomparable(
@@ -47,14 +47,15 @@ export function refuseIncomparable(
   const isSame =
     scenario.simulation === undefined ? scenario.sha256 === sha256 : scenario.simulation === simulation;
   const version = engineVersion();
-  if (engine.version === version && isSame) return;
+  const isSameEngine = minorVersion(engine.version) === minorVersion(version);
+  if (isSameEngine && isSame) return;
   const where = ["--out", source, "--seeds", String(seeds.length)];
   const command = `${hongbao("baseline", "write")} ${fileWord(file)} ${commandText([...where, ...flags])}`;
   // The command is split over two lines, because programs look for a line that begins with "hongbao".
   const renew = command.replace(" hongbao ", " \\\nhongbao ");
   // A baseline without a simulation hash comes from an earlier build, which may have had other defaults.
   const build = engine.version === version ? ", an earlier build" : "";
-  if (engine.version !== version || scenario.simulation === undefined)
+  if (!isSameEngine || scenario.simulation === undefined)
     throw new InputError(
       `${source} is not comparable: hongbao ${engine.version}${build} wrote it, and this is ${version}. To write it again:\n${renew}`,
     );
@@ -62,3 +63,6 @@ export function refuseIncomparable(
     `${source} is not comparable: ${file} has changed since. To write it again:\n${renew}\nTo judge the change itself, use hongbao compare`,
   );
 }
+
+/** "0.50" of "0.50.3". It rises when simulated figures change; all other changes raise the patch version. */
+const minorVersion = (version: string): string => version.split(".", 2).join(".");

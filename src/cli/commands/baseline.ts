@@ -164,10 +164,10 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   return exitOfCheck(report, policy, ran.interrupted);
 }
 
-/** Scenario, seeds and version are equal here, so any difference comes from changed code. */
+/** Scenario, seeds and minor version are equal here, so any difference comes from changed code. */
 function identityText(differing: number, figures: number, source: string): string {
   if (differing === 0) return `All ${figures} figures are identical to those in ${source}`;
-  return `${differing} of ${figures} figures differ from ${source}, although scenario, seeds and version are the same: hongbao's code has changed`;
+  return `${differing} of ${figures} figures differ from ${source}, although scenario, seeds and minor version are the same: hongbao's code has changed`;
 }
 
 /** Runs a scenario once under each seed. */
