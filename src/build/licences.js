@@ -1,11 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, sep } from "node:path";
+
+/** The folder of a module's package; undefined for own modules, and for virtual modules, whose names begin with NUL. */
+export const packageFolder = (id) => /^[^\0]*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(id)?.[0];
 
 /** The licences of the packages in a bundle: each text once, below the packages that it is for. */
 export function licencesOf(modules) {
-  const folders = new Set(
-    modules.flatMap((id) => /^\/.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id)?.[0] ?? []),
-  );
+  const folders = new Set(modules.flatMap((id) => packageFolder(id)?.replaceAll(sep, "/") ?? []));
   const packages = new Map();
   for (const folder of [...folders].sort()) {
     const { name, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));

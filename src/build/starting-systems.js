@@ -48,5 +48,5 @@ function extendedFiles(place) {
   const { extends: path } = parse(readFileSync(place, "utf8"));
   if (path === undefined) return {};
   const other = new URL(path, place);
-  return { [basename(other.pathname)]: readFileSync(other, "utf8"), ...extendedFiles(other) };
+  return { [basename(path)]: readFileSync(other, "utf8"), ...extendedFiles(other) };
 }

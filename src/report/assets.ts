@@ -30,7 +30,7 @@ function sourceFolder(): URL {
   for (let folder = new URL("./", import.meta.url); ; folder = new URL("../", folder)) {
     const candidate = new URL("src/report/", folder);
     if (existsSync(new URL(STYLES[0] ?? "", candidate))) return candidate;
-    if (folder.pathname === "/")
+    if (new URL("../", folder).href === folder.href)
       throw new Error("the report's style is missing: the package was unpacked without src/report");
   }
 }

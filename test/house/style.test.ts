@@ -87,6 +87,19 @@ test("every package that package.json promises is imported from src, and no othe
   expect([...packages].sort()).toEqual(Object.keys({ ...dependencies, ...peerDependencies }).sort());
 });
 
+test("every package that a source, the build or a test imports is declared", () => {
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  const declared = { ...dependencies, ...devDependencies };
+  const pattern = /(?:^(?:import|export|\}) (?:[^"\n]* )?from |^import |\bimport\()"(@?\w[\w@./-]*)"/gm;
+  const undeclared = everything.flatMap(({ path, code }) =>
+    [...code.matchAll(pattern)]
+      .map(([, name = ""]) => packageOf(name))
+      .filter((name) => name !== "hongbao" && !(name in declared))
+      .map((name) => `${path}: ${name}`),
+  );
+  expect(undeclared).toEqual([]);
+});
+
 test("the lock file names no host to download from", () => {
   expect(readFileSync(join(ROOT, "package-lock.json"), "utf8")).not.toMatch(/"resolved"/);
 });

@@ -43,7 +43,7 @@ describe("the engine in a real Chromium", () => {
     const built = JSON.parse(readFileSync(join(ROOT, "dist/browser/what-if.json"), "utf8")) as {
       packed: string;
     };
-    const [code = ""] = unpacked(built.packed);
+    const [code = ""] = await unpacked(built.packed);
     await page.evaluate((script) => {
       const worker = new Worker(URL.createObjectURL(new Blob([script])));
       const answers: Engine["answers"] = [];

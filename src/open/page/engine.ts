@@ -5,7 +5,7 @@ type Tell = (part: AnswerPart) => void;
 
 /** The engine in its worker. It stays warm, because a warm engine is three times as fast. */
 export class Engine {
-  private readonly worker: Worker;
+  private readonly worker: Promise<Worker>;
   private readonly tellPage: Tell;
   /** Receives the answers to the newest text. */
   private tell: Tell;
@@ -13,21 +13,21 @@ export class Engine {
   /** Whether a rehearsal uses the engine, so that the page's own system has to wait. */
   isReserved = false;
 
-  private constructor(worker: Worker, tellPage: Tell) {
-    this.worker = worker;
+  /** @param tellPage called with each part of the answer to the newest text of `simulate` */
+  constructor(tellPage: Tell) {
     this.tellPage = tellPage;
     this.tell = tellPage;
+    this.worker = this.startWorker();
+  }
+
+  private async startWorker(): Promise<Worker> {
+    const [code = ""] = await unpacked(document.getElementById("engine")?.textContent ?? "");
+    const worker = new Worker(URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
     worker.onmessage = ({ data }: MessageEvent<Answer>) => {
       if (data.id === this.id) this.tell(data);
     };
     worker.onerror = ({ message }) => this.tell({ kind: "failed", message });
-  }
-
-  /** @param tell called with each part of the answer to the newest text of `simulate` */
-  static start(tell: Tell): Engine {
-    const [code = ""] = unpacked(document.getElementById("engine")?.textContent ?? "");
-    const script = URL.createObjectURL(new Blob([code], { type: "text/javascript" }));
-    return new Engine(new Worker(script), tell);
+    return worker;
   }
 
   /** Simulates a text, and looks for causes and fixes. Work on the text before stops at once. */
@@ -49,7 +49,9 @@ export class Engine {
   }
 
   private post(system: Omit<SystemToSimulate, "id">): void {
-    this.id++;
-    this.worker.postMessage({ ...system, id: this.id });
+    const id = ++this.id;
+    this.worker
+      .then((worker) => worker.postMessage({ ...system, id }))
+      .catch((error) => this.tell({ kind: "failed", message: `the engine did not start: ${error}` }));
   }
 }

@@ -18,7 +18,7 @@ import { SystemPage } from "./system-page.ts";
 /** The page as it came, before any script has changed it. */
 const source = `<!doctype html>\n${document.documentElement.outerHTML}\n`;
 
-const engine = Engine.start((part) => page.show(part));
+const engine = new Engine((part) => page.show(part));
 const page = new SystemPage(engine, () => {
   byId<HTMLButtonElement>("undo").disabled = !page.editor.canUndo;
   byId<HTMLButtonElement>("redo").disabled = !page.editor.canRedo;

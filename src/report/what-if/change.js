@@ -8,7 +8,7 @@ const escapedText = (text) =>
   text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("\n", "&#10;");
 
 async function showPage() {
-  const [, page] = unpackedOnce();
+  const [, page] = await unpackedOnce();
   // A link may hold another system.
   const own = location.hash === CHANGE ? (await ask({ ask: "file" })).file : undefined;
   const meta = own === undefined ? "" : `<meta name="hongbao-own" content="${escapedText(own)}">\n`;

@@ -16,7 +16,8 @@ export function unpackedOnce() {
 let address;
 
 /** The address of the simulator, from which workers start. */
-const engineAddress = () => URL.createObjectURL(new Blob([unpackedOnce()[0]], { type: "text/javascript" }));
+const engineAddress = () =>
+  unpackedOnce().then(([code]) => URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
 
 /** A worker that waits for the next question. Its code is already compiled and optimised. */
 let idle;
@@ -24,7 +25,8 @@ let idle;
 /** Asks a worker. It ends after an error, or when `signal` aborts. */
 export async function ask(question, { onShare, signal } = {}) {
   address ??= engineAddress();
-  const worker = idle ?? new Worker(address);
+  const script = await address;
+  const worker = idle ?? new Worker(script);
   idle = undefined;
   try {
     const answer = await new Promise((resolve, reject) => {
