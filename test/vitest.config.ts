@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { importBuilt } from "./built.ts";
+import { HANG_MS } from "./platform.ts";
 import { LONG_TIER } from "./tiers.ts";
 
 /** `--mode quick` and `--mode long` choose a tier. Without a mode, any file can be run. */
@@ -8,9 +9,8 @@ export default defineConfig(({ mode }) => ({
   plugins: [importBuilt()],
   test: {
     root: fileURLToPath(new URL("..", import.meta.url)),
-    // A test that hangs is found; one on a slow and busy machine is not.
-    testTimeout: 900_000,
-    hookTimeout: 900_000,
+    testTimeout: HANG_MS,
+    hookTimeout: HANG_MS,
     globalSetup: [...(mode === "long" ? ["test/long-setup.ts"] : []), "test/built.ts"],
     // Two cores: more forks only make each other slow.
     maxWorkers: 2,

@@ -69,7 +69,7 @@ faults: [{kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 10s}]`,
     "edge",
   );
   expect(all[0]).toMatch(/^The system does not recover if bank does not answer for 1 s\./);
-}, 300_000);
+});
 
 /** The sentences of an answer about a real system, none of which its runs refute. */
 async function readBack(question: Parameters<typeof asked>[0], text: string): Promise<string[]> {
@@ -159,7 +159,7 @@ faults: [{kind: grayService, service: web, slower: 10, at: 10s, for: 20s}]`,
   expect(all).toContain(
     "Recovery was tried at a steady 30 requests a second. The scenario has between 8 and 30.",
   );
-}, 300_000);
+});
 
 test("An outage of the scenario's own run overrules a search that did not find it.", async () => {
   const all = await readBack(
@@ -169,7 +169,7 @@ traffic: {get: {background: [{from: 0s, to: 90s, rate: 30/s}, {from: 40s, to: 50
 faults: [{kind: grayService, service: web, delay: 1ms, at: 10s, for: 5s}]`,
   );
   expect(all).toEqual([expect.stringMatching(/^The system does not recover in the scenario’s own run\./)]);
-}, 300_000);
+});
 
 test("A duration next to a cliff is confirmed with more than three seeds.", async () => {
   const { trials, scenario } = madeUpTrials({
@@ -193,7 +193,7 @@ faults: [{kind: degradeCalls, from: web, to: stock, loss: 5%, at: 10s, for: 70s}
 budgets: [{id: up, figure: availability, min: 99%}]`,
   );
   expect(first).toMatch(/^What would help: .*threads.*, and .*retr.* This meets the goal “up”/);
-}, 300_000);
+});
 
 test("Where some seeds collapse, a duration is promised only a fifth below the first collapse.", async () => {
   const { duration } = await madeUp("duration", (one, seed) => ({

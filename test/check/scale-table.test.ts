@@ -50,7 +50,7 @@ test("each scale runs in its own process, which reports time, memory and the bud
   writeFileSync(
     file,
     `version: 1
-extends: ${ROOT}/scenarios/spring-festival-2015.yaml
+extends: ${JSON.stringify(`${ROOT}/scenarios/spring-festival-2015.yaml`)}
 name: a town
 population: {users: 200k}
 traffic:

@@ -13,10 +13,11 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
+import { dirname, join, relative, sep } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
+import { HANG_MS, IS_LINUX, IS_UNIX } from "../platform.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -37,9 +38,11 @@ interface Ended {
   stderr: string;
 }
 
-function hongbao(...words: string[]): Ended {
-  return spawnSync(process.execPath, [BIN, ...words], { cwd: folder, encoding: "utf8", timeout: 100_000 });
+function node(words: string[], env = process.env): Ended {
+  return spawnSync(process.execPath, words, { cwd: folder, encoding: "utf8", env, timeout: HANG_MS });
 }
+
+const hongbao = (...words: string[]): Ended => node([BIN, ...words]);
 
 /** Runs a command in this process, and checks that no input has added a member to every object. */
 async function here(...words: string[]): Promise<Ended> {
@@ -56,16 +59,24 @@ async function here(...words: string[]): Promise<Ended> {
 }
 
 function shell(script: string): SpawnSyncReturns<string> {
-  const env = { ...process.env, hongbao: `${process.execPath} ${BIN}` };
-  return spawnSync("bash", ["-c", script], { cwd: folder, encoding: "utf8", env, timeout: 100_000 });
+  const env = { ...process.env, NODE: process.execPath, BIN };
+  return spawnSync("bash", ["-c", `hongbao() { "$NODE" "$BIN" "$@"; }; ${script}`], {
+    cwd: folder,
+    encoding: "utf8",
+    env,
+    timeout: HANG_MS,
+  });
 }
 
 test("--help is quick, because it loads neither the simulator nor the code that draws reports.", () => {
   // The bundle is a single script, so its modules tell which code is loaded.
-  const start = `import { main } from "${join(ROOT, "dist/cli/main.js")}"; await main(["--help"]);`;
-  const { status } = shell(`NODE_V8_COVERAGE=loaded node --input-type=module -e '${start}' > said.txt`);
+  const start = `import { main } from "${pathToFileURL(join(ROOT, "dist/cli/main.js"))}"; await main(["--help"]);`;
+  const { status } = node(["--input-type=module", "-e", start], {
+    ...process.env,
+    NODE_V8_COVERAGE: "loaded",
+  });
   expect(status).toBe(0);
-  const sources = loadedSources(join(folder, "loaded"));
+  const sources = loadedSources(join(folder, "loaded")).map((path) => path.replaceAll(sep, "/"));
   expect(sources).toContain("src/cli/main.ts");
   expect(sources.filter((path) => /^src\/(?:kernel|model|run|report)\/|\/vega/.test(path))).toEqual([]);
   expect(hongbao("--help").stdout).toMatch(/^Usage: hongbao COMMAND/);
@@ -102,8 +113,6 @@ const bad: [what: string, make: (file: string) => void, message: RegExp][] = [
   ["a file of comments alone", (file) => writeFileSync(file, "# nothing\n\n"), /found nothing/],
   ["a directory", (file) => mkdirSync(file), /is a directory/],
   ["a missing file", () => {}, /does not exist/],
-  ["a path below a file", (file) => symlinkSync("/dev/null/below", file), /does not exist/],
-  ["a symbolic link to itself", (file) => symlinkSync(file, file), /cannot be read/],
   [
     "a file of 100 MB",
     (file) => {
@@ -122,7 +131,6 @@ const bad: [what: string, make: (file: string) => void, message: RegExp][] = [
     (file) => writeFileSync(file, Buffer.from([0x89, 0x50, 0xff, 0, 1, 2])),
     /has bytes that are not valid UTF-8/,
   ],
-  ["a pipe that never ends", (file) => symlinkSync("/dev/zero", file), /is not a regular file/],
   ["an alias bomb", (file) => writeFileSync(file, ALIAS_BOMB), /aliases/],
   [
     "a key __proto__",
@@ -131,6 +139,12 @@ const bad: [what: string, make: (file: string) => void, message: RegExp][] = [
   ],
   ["a text in place of a map", (file) => writeFileSync(file, "hello\n"), /found "hello"/],
 ];
+if (IS_UNIX)
+  bad.push(
+    ["a path below a file", (file) => symlinkSync("/dev/null/below", file), /does not exist/],
+    ["a symbolic link to itself", (file) => symlinkSync(file, file), /cannot be read/],
+    ["a pipe that never ends", (file) => symlinkSync("/dev/zero", file), /is not a regular file/],
+  );
 
 test("run refuses a file of broken YAML: exit 2, a clear message, no stack, and nothing is written", () => {
   writeFileSync(join(folder, "scenario.yaml"), "run: [1, {\n");
@@ -162,7 +176,7 @@ test.each(["__proto__.polluted=1", "access.servers=many"])("run refuses --set %s
   expectRefusal(await here("run", "scenario.yaml", "--set", set), /--set /);
 });
 
-test.each(["scenario.yaml/below", "/proc/hongbao"])(
+test.each(["scenario.yaml/below", ...(IS_LINUX ? ["/proc/hongbao"] : [])])(
   "run refuses an output folder that cannot be created: %s",
   async (out) => {
     writeFileSync(join(folder, "scenario.yaml"), GOOD);
@@ -175,20 +189,23 @@ test("report refuses a file that is not a result", async () => {
   expectRefusal(await here("report", "result.json"), /^result\.json is not JSON/);
 });
 
-test("If the reader of a pipe stops early, as head does, hongbao exits with 0 and without a message.", () => {
-  const { status, stdout, stderr } = shell("set -o pipefail; $hongbao schema result | head -c 1");
-  expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: "{", stderr: "" });
-});
+test.runIf(IS_UNIX)(
+  "If the reader of a pipe stops early, as head does, hongbao exits with 0 and without a message.",
+  () => {
+    const { status, stdout, stderr } = shell("set -o pipefail; hongbao schema result | head -c 1");
+    expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: "{", stderr: "" });
+  },
+);
 
-test("A full disk behind standard output is reported.", () => {
-  const { status, stderr } = shell("$hongbao schema result > /dev/full");
+test.runIf(IS_LINUX)("A full disk behind standard output is reported.", () => {
+  const { status, stderr } = shell("hongbao schema result > /dev/full");
   expect(stderr).toMatch(/^cannot write to standard output: .+\n$/);
   expect(status).toBe(2);
 });
 
-test("A run continues when its messages cannot be written.", () => {
+test.runIf(IS_LINUX)("A run continues when its messages cannot be written.", () => {
   writeFileSync(join(folder, "scenario.yaml"), GOOD);
-  const { status, stdout } = shell("$hongbao run scenario.yaml --scale 1/20000 --no-report 2> /dev/full");
+  const { status, stdout } = shell("hongbao run scenario.yaml --scale 1/20000 --no-report 2> /dev/full");
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining("Wrote result.json") });
 });
 
@@ -204,7 +221,7 @@ test("An old Node gets a message that names the needed version.", () => {
     join(folder, "old.cjs"),
     'Object.defineProperty(process, "versions", { value: { ...process.versions, node: "18.19.0" } });',
   );
-  const { status, stderr } = shell('node -r ./old.cjs "$(echo $hongbao | cut -d " " -f 2)" --help');
+  const { status, stderr } = node(["-r", "./old.cjs", BIN, "--help"]);
   expect(stderr).toBe("hongbao needs Node.js 20 or newer, but this is 18.19.0.\n");
   expect(status).toBe(2);
 });
@@ -235,7 +252,7 @@ test("An installed hongbao that was never built says how to install it.", () => 
   mkdirSync(join(installed, "bin"), { recursive: true });
   cpSync(BIN, join(installed, "bin/hongbao.js"));
   writeFileSync(join(installed, "package.json"), '{"type":"module"}');
-  const { status, stderr } = shell("node node_modules/hongbao/bin/hongbao.js");
+  const { status, stderr } = node(["node_modules/hongbao/bin/hongbao.js"]);
   expect(stderr).toContain("install it from its tarball");
   expect(status).toBe(2);
 });

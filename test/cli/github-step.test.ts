@@ -10,7 +10,7 @@ beforeEach(() => {
   mkdirSync(join(top, "repo/sim"), { recursive: true });
   for (const name of ["repo/sim/night.yaml", "repo/..night.yaml", "night.yaml"])
     writeFileSync(join(top, name), "");
-  symlinkSync("repo", join(top, "link"));
+  symlinkSync(join(top, "repo"), join(top, "link"), "junction");
 });
 afterEach(() => rmSync(top, { recursive: true, force: true }));
 

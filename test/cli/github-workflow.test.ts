@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { IS_UNIX } from "../platform.ts";
 
 /** Runs a command of hongbao in a folder of a new git repository. */
 function inRepository(...words: readonly string[]) {
@@ -51,35 +52,38 @@ case "$3" in
 esac
 `;
 
-test("the weekly workflow imports again, commits the model, and fails only if the verdict changes", () => {
-  const { perf, status, jobsOf, remove } = inRepository(
-    "init",
-    "shop.yaml",
-    "--own",
-    "--ci",
-    "github",
-    "--weekly",
-  );
-  expect(status).toBe(0);
-  const script: string = jobsOf("hongbao-renewal.yml").renew.steps.at(-1).run;
-  writeFileSync(join(perf, "npx"), NPX, { mode: 0o755 });
-  const git = (...words: readonly string[]) =>
-    spawnSync("git", words, { cwd: perf, encoding: "utf8" }).stdout;
-  git("init", "--quiet");
-  git("init", "--quiet", "--bare", "origin");
-  git("remote", "add", "origin", "origin");
-  git("config", "push.autoSetupRemote", "true");
-  const weekly = (...codes: readonly number[]) => {
-    writeFileSync(join(perf, "codes"), codes.join("\n"));
-    const env = { PATH: `${perf}:${process.env.PATH}`, GITHUB_STEP_SUMMARY: "summary", HOME: perf };
-    return spawnSync("bash", ["-e", "-c", script], { cwd: perf, env, encoding: "utf8" });
-  };
-  expect(weekly(0, 0)).toMatchObject({ status: 0 });
-  expect(weekly(1, 1)).toMatchObject({ status: 0 });
-  expect(weekly(0, 1)).toMatchObject({ status: 1, stdout: expect.stringContaining("::error::") });
-  expect(readFileSync(join(perf, "shop.measured.yaml"), "utf8")).toContain(
-    "import shop metrics.json my k8s\n",
-  );
-  expect(git("log", "--oneline").trim().split("\n")).toHaveLength(3);
-  remove();
-});
+test.runIf(IS_UNIX)(
+  "the weekly workflow imports again, commits the model, and fails only if the verdict changes",
+  () => {
+    const { perf, status, jobsOf, remove } = inRepository(
+      "init",
+      "shop.yaml",
+      "--own",
+      "--ci",
+      "github",
+      "--weekly",
+    );
+    expect(status).toBe(0);
+    const script: string = jobsOf("hongbao-renewal.yml").renew.steps.at(-1).run;
+    writeFileSync(join(perf, "npx"), NPX, { mode: 0o755 });
+    const git = (...words: readonly string[]) =>
+      spawnSync("git", words, { cwd: perf, encoding: "utf8" }).stdout;
+    git("init", "--quiet");
+    git("init", "--quiet", "--bare", "origin");
+    git("remote", "add", "origin", "origin");
+    git("config", "push.autoSetupRemote", "true");
+    const weekly = (...codes: readonly number[]) => {
+      writeFileSync(join(perf, "codes"), codes.join("\n"));
+      const env = { PATH: `${perf}:${process.env.PATH}`, GITHUB_STEP_SUMMARY: "summary", HOME: perf };
+      return spawnSync("bash", ["-e", "-c", script], { cwd: perf, env, encoding: "utf8" });
+    };
+    expect(weekly(0, 0)).toMatchObject({ status: 0 });
+    expect(weekly(1, 1)).toMatchObject({ status: 0 });
+    expect(weekly(0, 1)).toMatchObject({ status: 1, stdout: expect.stringContaining("::error::") });
+    expect(readFileSync(join(perf, "shop.measured.yaml"), "utf8")).toContain(
+      "import shop metrics.json my k8s\n",
+    );
+    expect(git("log", "--oneline").trim().split("\n")).toHaveLength(3);
+    remove();
+  },
+);

@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { beforeEach, expect, test } from "vitest";
 import { processTerminal } from "../../src/cli/process-terminal.ts";
 import { decodeResult } from "../../src/result/decode.ts";
+import { IS_LINUX, IS_UNIX } from "../platform.ts";
 import { COMMANDS, interrupted, SHORT_COMMANDS } from "./interrupted-command.ts";
 
 const BIN = fileURLToPath(new URL("../../bin/hongbao.js", import.meta.url));
@@ -77,14 +78,17 @@ function expectPartialResult(): void {
   expect(result.incompleteBecause).toEqual(["interrupted"]);
 }
 
-test("Ctrl-C ends a run with exit code 130, and what was simulated so far is written and marked incomplete", async () => {
-  const { child, end } = await startRun();
-  child.kill("SIGINT");
-  expect(await end).toEqual({ code: 130, signal: null });
-  expectPartialResult();
-});
+test.runIf(IS_LINUX)(
+  "Ctrl-C ends a run with exit code 130, and what was simulated so far is written and marked incomplete",
+  async () => {
+    const { child, end } = await startRun();
+    child.kill("SIGINT");
+    expect(await end).toEqual({ code: 130, signal: null });
+    expectPartialResult();
+  },
+);
 
-test("after Ctrl-C no report is drawn, which would take longer than all else", async () => {
+test.runIf(IS_LINUX)("after Ctrl-C no report is drawn, which would take longer than all else", async () => {
   const { child, end } = start("run", "long.yaml");
   await hasWorked("long", child.pid, IN_SWING_MS);
   child.kill("SIGINT");
@@ -93,7 +97,7 @@ test("after Ctrl-C no report is drawn, which would take longer than all else", a
   expect(readdirSync(join(folder, "reports/long"))).not.toContain("report.html");
 });
 
-test("Ctrl-C ends a run whose world is still being built, and writes nothing", async () => {
+test.runIf(IS_LINUX)("Ctrl-C ends a run whose world is still being built, and writes nothing", async () => {
   writeFileSync(join(folder, "large.yaml"), LARGE);
   const { child, end } = start("run", "large.yaml");
   await hasWorked("large", child.pid, 500);
@@ -102,17 +106,18 @@ test("Ctrl-C ends a run whose world is still being built, and writes nothing", a
   expect(readdirSync(join(folder, "reports/large"))).toEqual([]);
 });
 
-test("SIGTERM interrupts as Ctrl-C does", async () => {
+test.runIf(IS_UNIX)("SIGTERM interrupts as Ctrl-C does", async () => {
   const interrupted = new Promise<void>((resolve) => processTerminal().onInterrupt(resolve));
   process.kill(process.pid, "SIGTERM");
   await interrupted;
 });
 
-test("closing the terminal ends a run as Ctrl-C does", async () => {
+test.runIf(IS_LINUX)("closing the terminal ends a run as Ctrl-C does", async () => {
   // The shell that survives the terminal writes down how the run ended.
-  const night = `sh -c 'echo $$ > pid; exec ${process.execPath} ${BIN} run long.yaml --no-report'`;
+  const night = `sh -c 'echo $$ > pid; exec "$NODE" "$BIN" run long.yaml --no-report'`;
   const run = `(trap "" HUP; ${night}; echo $? > code) & wait`;
-  const terminal = spawn("script", ["-qec", run, "/dev/null"], { cwd: folder, stdio: "ignore" });
+  const env = { ...process.env, SHELL: "/bin/sh", NODE: process.execPath, BIN };
+  const terminal = spawn("script", ["-qec", run, "/dev/null"], { cwd: folder, env, stdio: "ignore" });
   const written = async (name: string): Promise<string> => {
     const text = () => (existsSync(join(folder, name)) ? readFileSync(join(folder, name), "utf8") : "");
     while (text() === "") await sleep(20);
@@ -124,7 +129,7 @@ test("closing the terminal ends a run as Ctrl-C does", async () => {
   expectPartialResult();
 });
 
-test("a second Ctrl-C ends a run at once, and no half-written result stays", async () => {
+test.runIf(IS_LINUX)("a second Ctrl-C ends a run at once, and no half-written result stays", async () => {
   const { child, end } = await startRun();
   while (child.exitCode === null && child.signalCode === null) {
     child.kill("SIGINT");
@@ -135,10 +140,12 @@ test("a second Ctrl-C ends a run at once, and no half-written result stays", asy
 });
 
 // `npm run study -- test/study/interrupts.study.ts` interrupts each command at ten random moments.
-test.each([
-  ...COMMANDS.map((words, i) => [words.join(" "), words, 900 + 250 * i] as const),
-  ...SHORT_COMMANDS.map((words, i) => [words.join(" "), words, 250 + 50 * i] as const),
-])(
+test
+  .runIf(IS_LINUX)
+  .each([
+    ...COMMANDS.map((words, i) => [words.join(" "), words, 900 + 250 * i] as const),
+    ...SHORT_COMMANDS.map((words, i) => [words.join(" "), words, 250 + 50 * i] as const),
+  ])(
   'Ctrl-C in the middle of "%s" is no bug of hongbao, and leaves each scenario whole',
   async (_, words, cpuMs) => {
     const { code, stderr, isWhole } = await interrupted(words, cpuMs);

@@ -8,6 +8,7 @@ import { main } from "../../src/cli/main.ts";
 import { OVERVIEW } from "../../src/cli/parser.ts";
 import { tables } from "../../src/result/csv/tables.ts";
 import { decodeResult } from "../../src/result/decode.ts";
+import { IS_LINUX } from "../platform.ts";
 import { sampleResult } from "../result/sample-result.ts";
 import { fakeEngine } from "./fake-engine.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
@@ -320,7 +321,7 @@ test("an output folder that cannot be created, as when a file has its name, is r
       return sampleResult();
     },
   });
-  for (const folder of [file, join(file, "below"), "/proc/hongbao"]) {
+  for (const folder of [file, join(file, "below"), ...(IS_LINUX ? ["/proc/hongbao"] : [])]) {
     const { code, stderr } = await hongbao(["run", "a.yaml", "--out", folder], engine);
     expect(code).toBe(2);
     expect(stderr).toMatch(new RegExp(`^cannot write to the folder ${folder}: .+\n$`));

@@ -16,6 +16,7 @@ import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { prepareFile, prepareFolder, temporaryName, writeFiles } from "../../src/cli/output-folder.ts";
+import { IS_UNIX } from "../platform.ts";
 
 let folder = "";
 beforeEach(() => {
@@ -64,7 +65,7 @@ test("if one of several files cannot be created, none is replaced and no tempora
   expect(readFileSync(join(folder, "a.txt"), "utf8")).toBe("old");
 });
 
-test("a file that is replaced keeps its mode", async () => {
+test.runIf(IS_UNIX)("a file that is replaced keeps its mode", async () => {
   const file = join(folder, "a.txt");
   writeFileSync(file, "old");
   for (const mode of [0o666, 0o600, 0o444]) {
@@ -91,28 +92,33 @@ test("a folder that has the name of an output file is an error, and no temporary
   expect(readdirSync(folder)).toEqual(["a.txt"]);
 });
 
-test("if a write fails in the middle of a file, the error says why, and no file stays", async () => {
-  // A limit on file sizes stands in for a full disk: the write fails in the middle of the file.
-  const script = `ulimit -f 64; exec "$0" --input-type=module -e '${WRITER}' "$1" once`;
-  const child = spawn("bash", ["-c", script, process.execPath, folder], {
-    stdio: ["ignore", "ignore", "pipe"],
-  });
-  let stderr = "";
-  child.stderr.on("data", (data) => {
-    stderr += data;
-  });
-  await new Promise((resolve) => child.on("close", resolve));
-  expect(stderr).toContain(
-    `InputError: cannot write to the folder ${folder}: files of this size are not allowed here`,
-  );
-  expect(readdirSync(folder)).toEqual([]);
-});
+test.runIf(IS_UNIX)(
+  "if a write fails in the middle of a file, the error says why, and no file stays",
+  async () => {
+    // A limit on file sizes stands in for a full disk: the write fails in the middle of the file.
+    const script = `ulimit -f 64; exec "$0" --input-type=module -e "$2" "$1" once`;
+    const child = spawn("bash", ["-c", script, process.execPath, folder, WRITER], {
+      stdio: ["ignore", "ignore", "pipe"],
+    });
+    let stderr = "";
+    child.stderr.on("data", (data) => {
+      stderr += data;
+    });
+    await new Promise((resolve) => child.on("close", resolve));
+    expect(stderr).toContain(
+      `InputError: cannot write to the folder ${folder}: files of this size are not allowed here`,
+    );
+    expect(readdirSync(folder)).toEqual([]);
+  },
+);
 
 test("a killed process leaves no half-written file under its final name, and the next run deletes its temporary files", async () => {
   const temporaries = () => readdirSync(folder).filter((name) => name.endsWith(".tmp")).length;
   let killedInTheMiddle = 0;
   // Kills while the first file is written, or the second; whole ones of an earlier round are there.
-  for (const underWay of [1, 2, 1, 2, 1, 2]) {
+  // On a busy machine a kill may come too late, and proves nothing. Then there are more rounds.
+  for (let round = 0; killedInTheMiddle < 4 && round < 100; round++) {
+    const underWay = 1 + (round % 2);
     const child = spawn(process.execPath, ["--input-type=module", "-e", WRITER, folder], {
       stdio: ["ignore", "pipe", "inherit"],
     });
@@ -130,7 +136,6 @@ test("a killed process leaves no half-written file under its final name, and the
     await prepareFolder(folder);
     expect(temporaries()).toBe(0);
   }
-  // Otherwise the kills proved nothing.
   expect(killedInTheMiddle).toBeGreaterThan(2);
 });
 
@@ -157,18 +162,21 @@ async function deadProcess(): Promise<number> {
   return child.pid ?? 0;
 }
 
-test("an output file is refused if it is an input, has the name of a scenario, or is a folder, device or pipe", async () => {
-  const [own, pipe] = [join(folder, "a.yaml"), "/dev/null"];
-  await expect(prepareFile(join(folder, "b.json"), [own])).resolves.toBe(undefined);
-  await expect(prepareFile(own, [own])).rejects.toThrow(
-    `cannot write ${own}: it is an input of this command`,
-  );
-  await expect(prepareFile(join(folder, "b.yml"))).rejects.toThrow("it is the name of a scenario");
-  await expect(prepareFile(folder)).rejects.toThrow("it is a folder, not a file");
-  await expect(prepareFile(pipe)).rejects.toThrow("it is a device or a pipe, not a file");
-  // Even if a shell has redirected it to a file.
-  await expect(prepareFile("/dev/stdout")).rejects.toThrow("it is a device or a pipe, not a file");
-});
+test.runIf(IS_UNIX)(
+  "an output file is refused if it is an input, has the name of a scenario, or is a folder, device or pipe",
+  async () => {
+    const [own, pipe] = [join(folder, "a.yaml"), "/dev/null"];
+    await expect(prepareFile(join(folder, "b.json"), [own])).resolves.toBe(undefined);
+    await expect(prepareFile(own, [own])).rejects.toThrow(
+      `cannot write ${own}: it is an input of this command`,
+    );
+    await expect(prepareFile(join(folder, "b.yml"))).rejects.toThrow("it is the name of a scenario");
+    await expect(prepareFile(folder)).rejects.toThrow("it is a folder, not a file");
+    await expect(prepareFile(pipe)).rejects.toThrow("it is a device or a pipe, not a file");
+    // Even if a shell has redirected it to a file.
+    await expect(prepareFile("/dev/stdout")).rejects.toThrow("it is a device or a pipe, not a file");
+  },
+);
 
 test("a file can be written twice at the same time", async () => {
   const write = () => writeFiles(folder, [{ name: "run.json", text: () => "{}" }]);

@@ -68,7 +68,7 @@ test("A load that capacity calls proven passes a check with twenty seeds.", asyn
     0,
   );
   expect(notes[0]).toMatch(/chance decides: a goal is missed by far in \d+ of \d+ runs$/);
-}, 300_000);
+});
 
 test("A comparison tells of a collapse in some runs, although its interval contains no change.", async () => {
   const { stdout } = await command(

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fileWord, repeatCommand } from "../../src/cli/repeat-command.ts";
+import { IS_UNIX } from "../platform.ts";
 
 const plain = { file: "./nights/my gala.yaml", seed: "7", k: 35, sets: [], from: undefined, to: undefined };
 
@@ -25,11 +26,14 @@ test("a seed that looks like an option is still written as the value of --seed",
   expect(repeatCommand({ ...plain, seed: "--json" })).toContain("--seed=--json");
 });
 
-test("A shell that runs the command passes on the seed unchanged, whatever characters it has.", () => {
-  const seeds = fc.sample(fc.string({ minLength: 1, unit: "grapheme-ascii" }), { numRuns: 40, seed: 1 });
-  const script = seeds.map((seed) => `show ${repeatCommand({ ...plain, seed })}`).join("\n");
-  const { stdout } = spawnSync("sh", ["-c", `show() { printf '%s\\n' "$6"; }\n${script}`], {
-    encoding: "utf8",
-  });
-  expect(stdout.split("\n").slice(0, -1)).toEqual(seeds.map((seed) => `--seed=${seed}`));
-});
+test.runIf(IS_UNIX)(
+  "A shell that runs the command passes on the seed unchanged, whatever characters it has.",
+  () => {
+    const seeds = fc.sample(fc.string({ minLength: 1, unit: "grapheme-ascii" }), { numRuns: 40, seed: 1 });
+    const script = seeds.map((seed) => `show ${repeatCommand({ ...plain, seed })}`).join("\n");
+    const { stdout } = spawnSync("sh", ["-c", `show() { printf '%s\\n' "$6"; }\n${script}`], {
+      encoding: "utf8",
+    });
+    expect(stdout.split("\n").slice(0, -1)).toEqual(seeds.map((seed) => `--seed=${seed}`));
+  },
+);

@@ -19,6 +19,7 @@ import {
   type FinishedOutcome,
 } from "../../src/result/sweep/finished-run.ts";
 import { sweepResultSchema } from "../../src/result/sweep/sweep-result.ts";
+import { IS_UNIX } from "../platform.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 import { BIN, deskFile, finished, hongbao, killedAndResumed, movedAfter } from "./sweep-process.ts";
 
@@ -171,35 +172,38 @@ test("a sweep stops with a clear message if its folder vanishes, and continues f
   expect(await here(...command)).toMatchObject({ code: 0, stderr: "5 of 12 runs were already done\n" });
 });
 
-test("a full disk stops a sweep with a clear message, and the runs that fit are kept", async () => {
-  // A limit on file sizes stands in for a full disk: a run of many requests has a document above it.
-  const line = `ulimit -f 10; exec "$0" "$@"`;
-  const words = [
-    "sweep",
-    file,
-    "--vary",
-    "run.requests=20,40,20k",
-    "--seeds",
-    "2",
-    "--workers",
-    "1",
-    "--quiet",
-  ];
-  let failure: { status?: number; stderr?: Buffer } = {};
-  try {
-    execFileSync("bash", ["-c", line, process.execPath, BIN, ...words, "--out", out("full")], {
-      stdio: "pipe",
-    });
-  } catch (error) {
-    failure = error as typeof failure;
-  }
-  expect(failure.status).toBe(2);
-  expect(String(failure.stderr)).toMatch(
-    /cannot write to the folder .*: files of this size are not allowed here\n4 of 6 runs are done and stored/,
-  );
-  expect(finished(out("full")).size).toBe(4);
-  expect(readdirSync(join(out("full"), "runs")).filter((name) => !name.endsWith(".json"))).toEqual([]);
-});
+test.runIf(IS_UNIX)(
+  "a full disk stops a sweep with a clear message, and the runs that fit are kept",
+  async () => {
+    // A limit on file sizes stands in for a full disk: a run of many requests has a document above it.
+    const line = `ulimit -f 10; exec "$0" "$@"`;
+    const words = [
+      "sweep",
+      file,
+      "--vary",
+      "run.requests=20,40,20k",
+      "--seeds",
+      "2",
+      "--workers",
+      "1",
+      "--quiet",
+    ];
+    let failure: { status?: number; stderr?: Buffer } = {};
+    try {
+      execFileSync("bash", ["-c", line, process.execPath, BIN, ...words, "--out", out("full")], {
+        stdio: "pipe",
+      });
+    } catch (error) {
+      failure = error as typeof failure;
+    }
+    expect(failure.status).toBe(2);
+    expect(String(failure.stderr)).toMatch(
+      /cannot write to the folder .*: files of this size are not allowed here\n4 of 6 runs are done and stored/,
+    );
+    expect(finished(out("full")).size).toBe(4);
+    expect(readdirSync(join(out("full"), "runs")).filter((name) => !name.endsWith(".json"))).toEqual([]);
+  },
+);
 
 test("a sweep repeats a run whose file is damaged", async () => {
   copyOfWhole("broken");

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { readsScenario, readsYaml, writeUserFiles } from "../../src/cli/user-files.ts";
 import { ScenarioFile } from "../../src/open/server/scenario-file.ts";
+import { IS_UNIX } from "../platform.ts";
 
 let folder = "";
 beforeEach(() => {
@@ -38,7 +39,7 @@ test("Files are written only if the scenario that they make up can be read.", as
   ]);
 });
 
-test("The file behind a symbolic link is replaced, and not the link.", async () => {
+test.runIf(IS_UNIX)("The file behind a symbolic link is replaced, and not the link.", async () => {
   symlinkSync(path("base.yaml"), path("link.yaml"));
   await writeUserFiles([{ path: path("link.yaml"), text: "a: 1\n" }], readsYaml);
   expect([lstatSync(path("link.yaml")).isSymbolicLink(), textOf("base.yaml")]).toEqual([true, "a: 1\n"]);

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { prepareTargets, writeTargets } from "../../src/cli/written-outputs.ts";
+import { IS_UNIX } from "../platform.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 let folder = "";
@@ -58,13 +59,13 @@ test("the summary of a GitHub step never grows beyond the 1 MiB that GitHub acce
   expect(readFileSync(file, "utf8")).toBe(full);
 });
 
-test("an output called /dev/stdout or /dev/stderr is printed there", async () => {
+test.runIf(IS_UNIX)("an output called /dev/stdout or /dev/stderr is printed there", async () => {
   for (const path of ["/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"])
     expect(await write(path, () => "text")).toEqual({ stdout: "text", stderr: "" });
   expect(await write("/dev/stderr", () => "text")).toEqual({ stdout: "", stderr: "text" });
 });
 
-test("a named pipe gets the text and stays a pipe", async () => {
+test.runIf(IS_UNIX)("a named pipe gets the text and stays a pipe", async () => {
   const pipe = join(folder, "pipe");
   expect(spawnSync("mkfifo", [pipe]).status).toBe(0);
   const reader = spawn("cat", [pipe]);
@@ -79,7 +80,7 @@ test("a named pipe gets the text and stays a pipe", async () => {
   expect(spawnSync("test", ["-p", pipe]).status).toBe(0);
 });
 
-test("an output that cannot be written is reported in advance", async () => {
+test.runIf(IS_UNIX)("an output that cannot be written is reported in advance", async () => {
   const prepared = prepareTargets(new Map([["/dev/fd/987", "markdown"]]), [], fakeTerminal());
   await expect(prepared).rejects.toThrow("cannot write /dev/fd/987: there is no such file or folder");
 });

@@ -4,6 +4,7 @@ import { createServer as createTlsServer } from "node:tls";
 import { afterEach, expect, test, vi } from "vitest";
 import { queueAddress } from "../../src/execute/queue/address.ts";
 import { checkConnection, connect } from "../../src/execute/queue/connect.ts";
+import { HANG_MS } from "../platform.ts";
 
 const servers: Server[] = [];
 afterEach(() => {
@@ -39,7 +40,7 @@ test("A server behind TLS gets its name (SNI), if it has one.", async () => {
   await expect(checkConnection(byName)).rejects.toThrow(`cannot reach rediss://localhost:${port}: `);
   expect(asked.mock.calls.map(([name]) => name)).toEqual(["localhost"]);
   const lasting = connect(byName);
-  await vi.waitFor(() => expect(asked.mock.calls.length).toBeGreaterThan(1), 60_000);
+  await vi.waitFor(() => expect(asked.mock.calls.length).toBeGreaterThan(1), HANG_MS);
   lasting.disconnect();
   const names = asked.mock.calls.length;
   await expect(checkConnection(queueAddress(`rediss://127.0.0.1:${port}`, undefined))).rejects.toThrow(

@@ -11,6 +11,7 @@ import { type QueueWorkerOptions, queueWorker } from "../../src/execute/queue/qu
 import type { Task } from "../../src/execute/task.ts";
 import { lab } from "../lab/run/lab-text.ts";
 import { smallNight } from "../laws/small-night.ts";
+import { HANG_MS } from "../platform.ts";
 import { RedisServer } from "./redis-server.ts";
 
 const WORKER = new URL("../../dist/execute/worker.js", import.meta.url);
@@ -67,7 +68,7 @@ describe("runs that go through a queue", () => {
 
   /** Until workers of a version are welcome: its runs are in the queue then. */
   async function isAsked(version: string): Promise<void> {
-    await vi.waitFor(async () => expect(await redis.exists(`hongbao:${version}:asked`)).toBe(1), 60_000);
+    await vi.waitFor(async () => expect(await redis.exists(`hongbao:${version}:asked`)).toBe(1), HANG_MS);
   }
 
   beforeAll(async () => {
@@ -116,7 +117,7 @@ describe("runs that go through a queue", () => {
     // The last run leaves a mark for workers that wait: the first of them deletes it.
     await vi.waitFor(async () => {
       expect(Object.entries(await kept(VERSION)).filter(([, ttl]) => ttl < 0)).toEqual([]);
-    }, 60_000);
+    }, HANG_MS);
     // Each outcome takes more than 3,000 bytes.
     expect(await redis.memory("USAGE", `hongbao:${VERSION}:events`)).toBeLessThan(20_000);
   });
@@ -147,7 +148,7 @@ describe("runs that go through a queue", () => {
       );
       expect(await Promise.all(wanted)).toEqual(tasks.map(() => 2));
       expect(await redis.exists(`hongbao:${version}:asked`)).toBe(1);
-    }, 60_000);
+    }, HANG_MS);
     const end = new AbortController();
     const worker = startWorker({ version, signal: end.signal, worker: AT_ONCE });
     const [first, second] = await both;
@@ -199,7 +200,7 @@ describe("runs that go through a queue", () => {
     const [refused] = desks(1, "refused") as [Task];
     const left = alone.execute([refused], { signal: end.signal });
     const wanted = `hongbao:${version}:${jobKey(refused, version)}:wanted-by`;
-    await vi.waitFor(async () => expect(await redis.scard(wanted)).toBe(1), 60_000);
+    await vi.waitFor(async () => expect(await redis.scard(wanted)).toBe(1), HANG_MS);
     await redis.call("ACL", "SETUSER", "hongbao", "-evalsha");
     await expect(startWorker({ address, version })).rejects.toThrow(/refuses: NOPERM .*evalsha/);
     end.abort();
@@ -249,7 +250,7 @@ describe("runs that go through a queue", () => {
     while (!`${await seen.client("LIST")}`.includes("cmd=bzpopmin")) await new Promise(setImmediate);
     seen.disconnect();
     await other.remove();
-    await vi.waitFor(() => expect(onAway).toHaveBeenCalledOnce(), 60_000);
+    await vi.waitFor(() => expect(onAway).toHaveBeenCalledOnce(), HANG_MS);
     end.abort();
     expect(await worker).toBe(0);
   });
@@ -267,7 +268,7 @@ describe("runs that go through a queue", () => {
     await redis.xadd(`${queue}:events`, "*", "event", "completed");
     const other = await open();
     const ttl = (part: string) => redis.ttl(`${queue}:${part}`);
-    await vi.waitFor(async () => expect(await ttl("done")).toBeGreaterThan(0), 60_000);
+    await vi.waitFor(async () => expect(await ttl("done")).toBeGreaterThan(0), HANG_MS);
     expect([await ttl("completed"), await ttl("events")]).toEqual([expect.any(Number), expect.any(Number)]);
     expect(await ttl("waiting")).toBe(-1);
     await other.close();
@@ -280,11 +281,11 @@ describe("runs that go through a queue", () => {
     const alone = await open({ address, onEviction });
     const [first, ...others] = desks(4, "full") as [Task, ...Task[]];
     const outcomes = alone.execute([first]);
-    await vi.waitFor(async () => expect(await full.exists("hongbao:needed-version")).toBe(1), 60_000);
+    await vi.waitFor(async () => expect(await full.exists("hongbao:needed-version")).toBe(1), HANG_MS);
     await full.config("SET", "maxmemory", "1");
     const end = new AbortController();
     const worker = startWorker({ address, signal: end.signal, onRefusal, worker: AT_ONCE });
-    await vi.waitFor(() => expect(onRefusal).toHaveBeenCalledOnce(), 60_000);
+    await vi.waitFor(() => expect(onRefusal).toHaveBeenCalledOnce(), HANG_MS);
     expect(onRefusal.mock.calls).toEqual([
       [expect.stringMatching(/^OOM .*: free memory on the server, or raise/)],
     ]);

@@ -25,7 +25,7 @@ test("A goal that the run misses narrowly is undecided at first, and missed once
   expect(first?.goals).toEqual([{ id: "fast", isKept: null, isByChance: false }]);
   expect(last?.goals).toEqual([{ id: "fast", isKept: false, isByChance: false }]);
   expect(last?.first.map(({ kind }) => kind)).toContain("remedy");
-}, 120_000);
+});
 
 test("A goal that only other seeds miss is marked.", async () => {
   const { last } = await findingsOf(`client: {retries: 0}
@@ -37,23 +37,23 @@ faults: [{kind: grayPartner, partner: tax, silent: 10%, at: 10s, for: 10s}]
 budgets: [{id: up, figure: availability, min: 90%}]`);
   expect(last?.goals).toEqual([{ id: "up", isKept: true, isByChance: true }]);
   expect(last?.first.at(-1)?.text).toMatch(/ “seed: \S+” under “run” in the text\.$/);
-}, 120_000);
+});
 
 test("The headline does not give good news alone beside an undecided goal.", async () => {
   const { first } = await findingsOf(busy("750ms"));
   expect(first?.headline).toMatch(/^All [\d,]+ requests were answered, but the goal “fast” is undecided/);
-}, 120_000);
+});
 
 test("The page promises no goal that a fix meets with some seeds only.", async () => {
   const { fixes = [], doubt } = await findingsOf(REPORTS_BESIDE_API);
   const admitting = fixes.find(({ text }) => /admitting/i.test(text));
   expect(admitting?.text).toMatch(/“api-up” in only \d of 8 runs\./);
   expect(doubt).toBe("");
-}, 240_000);
+});
 
 test("The page says so if a run is too long to confirm its fixes.", async () => {
   const { doubt } = await findingsOf(`traffic: {quote: {background: [{from: 0s, to: 4min, rate: 800/s}]}}
 requests: {quote: {does: [call: app]}}
 services: {app: {servers: 1, threads: 20, cores: 2, does: [logic: 4ms]}}`);
   expect(doubt).toMatch(/^No second run was made to confirm/);
-}, 240_000);
+});

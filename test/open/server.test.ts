@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { ScenarioFile } from "../../src/open/server/scenario-file.ts";
 import { type PageServer, servePage } from "../../src/open/server/serve-page.ts";
+import { IS_UNIX } from "../platform.ts";
 
 const TEXT = "version: 1 # ours\nname: Shop\n";
 let folder = "";
@@ -69,7 +70,7 @@ test("an edit replaces the file, and keeps its line ends, byte order mark and pe
   expect(body).toBe(TEXT);
   expect(await put("version: 1 # ours\nname: Big shop\nseed: 7\n", etag)).toMatchObject({ status: 204 });
   expect(readFileSync(file, "utf8")).toBe("\uFEFFversion: 1 # ours\r\nname: Big shop\r\nseed: 7\r\n");
-  expect(statSync(file).mode & 0o777).toBe(0o600);
+  if (IS_UNIX) expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
 test("an edit of a text that has changed since is refused", async () => {

@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
@@ -108,8 +109,8 @@ describe("the start of the command line", () => {
 
 test("The stack of an error in the bundle names the sources.", () => {
   const { exports } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
-  const script = `import { decodeResult, summary } from ${JSON.stringify(join(ROOT, exports["."].default))}; summary({});`;
+  const script = `import { decodeResult, summary } from ${JSON.stringify(pathToFileURL(join(ROOT, exports["."].default)))}; summary({});`;
   const words = ["--enable-source-maps", "--input-type=module", "-e", script];
   const { stderr } = spawnSync(process.execPath, words, { encoding: "utf8" });
-  expect(stderr).toMatch(/\/src\/result\/summary\.ts:\d+:\d+/);
+  expect(stderr).toMatch(/src[\\/]answer[\\/]summary\.ts:\d+:\d+/);
 });

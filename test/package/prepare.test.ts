@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { IS_UNIX } from "../platform.ts";
 
 const { scripts } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8")) as {
   scripts: { prepare: string };
@@ -19,12 +20,18 @@ function prepare(...folders: string[]): string {
   return stdout.trim();
 }
 
-test("npm builds hongbao when it installs it from a git address, and in a checkout without a build.", () => {
-  expect(prepare("src", "node_modules/typescript")).toBe("npm run build");
-});
+test.runIf(IS_UNIX)(
+  "npm builds hongbao when it installs it from a git address, and in a checkout without a build.",
+  () => {
+    expect(prepare("src", "node_modules/typescript")).toBe("npm run build");
+  },
+);
 
-test("`npm ci` builds nothing where there is a build, or where sources or the compiler are missing.", () => {
-  expect(prepare("src", "node_modules/typescript", "dist")).toBe("");
-  expect(prepare("src", "node_modules/yaml")).toBe("");
-  expect(prepare("node_modules/typescript")).toBe("");
-});
+test.runIf(IS_UNIX)(
+  "`npm ci` builds nothing where there is a build, or where sources or the compiler are missing.",
+  () => {
+    expect(prepare("src", "node_modules/typescript", "dist")).toBe("");
+    expect(prepare("src", "node_modules/yaml")).toBe("");
+    expect(prepare("node_modules/typescript")).toBe("");
+  },
+);

@@ -57,7 +57,7 @@ beforeAll(async () => {
     status: 0,
     stderr: "",
   });
-}, 300_000);
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test("the tarball holds the program, its gallery and its sources, but no tests", () => {

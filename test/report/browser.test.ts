@@ -9,6 +9,7 @@ import { renderCheck } from "../../src/report/check/check-page.ts";
 import { renderReport } from "../../src/report/report.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
+import { HANG_MS } from "../platform.ts";
 import { launch, openPage } from "./chromium.ts";
 import { drawnGala } from "./drawn.ts";
 import { fixtureResult } from "./fixture.ts";
@@ -259,7 +260,7 @@ describe("the report in a real Chromium", () => {
     expect(await page.locator("#now").getAttribute("aria-live")).toBe("off");
     await page.locator("#play").click();
     await expect
-      .poll(() => page.locator("#now").textContent(), { timeout: 20_000 })
+      .poll(() => page.locator("#now").textContent(), { timeout: HANG_MS })
       .toMatch(/^(?:23:[4-5]|0)/);
     await page.locator("#play").click();
     expect(await page.locator("#play").textContent()).toBe("Play");

@@ -1,5 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import { HANG_MS } from "../platform.ts";
 import { programPath } from "../programs.ts";
 
 export function launch(): Promise<Browser> {
@@ -12,7 +13,7 @@ export function launch(): Promise<Browser> {
     "--disable-component-update",
     "--disable-sync",
   ];
-  return chromium.launch({ executablePath: programPath("chromium"), args });
+  return chromium.launch({ executablePath: programPath("chromium"), args, timeout: HANG_MS });
 }
 
 /** A page, and whatever it said or asked for that it should not have. */
@@ -22,6 +23,7 @@ export async function openPage(
   options: BrowserContextOptions,
 ): Promise<{ page: Page; wrongs: string[] }> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, ...options });
+  page.setDefaultTimeout(HANG_MS);
   const wrongs: string[] = [];
   page.on("console", (message) => wrongs.push(`${message.type()}: ${message.text()}`));
   page.on("pageerror", (error) => wrongs.push(error.message));

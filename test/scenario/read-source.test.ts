@@ -13,6 +13,7 @@ import { afterAll, expect, test } from "vitest";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { openData } from "../../src/scenario/read-source.ts";
+import { IS_UNIX } from "../platform.ts";
 import { messages, SMALL } from "./small.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "scenario-"));
@@ -50,7 +51,7 @@ test("a path below a file is a single error", () => {
   expect(read("plain/below.yaml")).toEqual(["plain/below.yaml: does not exist, expected a scenario file"]);
 });
 
-test("a link to itself is a single error", () => {
+test.runIf(IS_UNIX)("a link to itself is a single error", () => {
   symlinkSync("loop.yaml", join(folder, "loop.yaml"));
   expect(read("loop.yaml")).toEqual(["loop.yaml: cannot be read (ELOOP), expected a scenario file"]);
 });
@@ -196,10 +197,8 @@ test.each([
   ["unknown keys", `version: 1\n${Array.from({ length: 1000 }, (_, i) => `key${i}: 1`).join("\n")}`],
   ["one long text", `version: 1\nname: ${"x".repeat(900_000)}`],
   ["faults that are none", `version: 1\nname: x\nfaults: [${"{kind: x}, ".repeat(1000)}]`],
-])(
-  "a large text of %s is refused within seconds",
-  (_, text) => {
-    expect(messages(text).length).toBeGreaterThan(0);
-  },
-  10_000,
-);
+])("a large text of %s is refused within seconds", (_, text) => {
+  const before = process.cpuUsage();
+  expect(messages(text).length).toBeGreaterThan(0);
+  expect(process.cpuUsage(before).user).toBeLessThan(10e6);
+});

@@ -35,4 +35,4 @@ test("The system is not said to recover from a second fault if some seeds stay d
   expect(await answerAbout(SIGN_UP, "edge")).toContain(
     "Chance decides whether the system recovers if the fault “restart” (app) lasts 5 min.",
   );
-}, 120_000);
+});

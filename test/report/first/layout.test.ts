@@ -129,6 +129,7 @@ describe("the first page in a real Chromium", () => {
     "has no words over each other, and none beyond its edge, at %i px, whatever breaks when",
     async (width) => {
       const page = await browser.newPage({ viewport: { width, height: 900 } });
+      page.setDefaultTimeout(0);
       await page.goto(pathToFileURL(join(folder, "nights.html")).href);
       expect(await page.evaluate(CLASHES)).toEqual([]);
       await page.close();
