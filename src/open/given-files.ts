@@ -2,7 +2,7 @@ import { basename, dirname, resolve } from "node:path";
 import type { Disk, FileBytes } from "../scenario/disk.ts";
 import { tooLargeText } from "../scenario/unreadable.ts";
 import { bytesOf } from "./file-content.ts";
-import type { GivenFiles } from "./messages.ts";
+import { GIVEN_GALLERY, type GivenFiles } from "./messages.ts";
 
 /** Files that a page passes to the engine, instead of a disk. */
 export function givenFiles(files: GivenFiles): Disk {
@@ -12,6 +12,7 @@ export function givenFiles(files: GivenFiles): Disk {
     return typeof file === "object" && "why" in file ? file : { bytes: Buffer.from(bytesOf(file)) };
   };
   return {
+    gallery: GIVEN_GALLERY,
     read(path, sizeMax) {
       const file = read(path);
       if ("why" in file || file.bytes.length <= sizeMax) return file;

@@ -8,6 +8,9 @@ import type { FileContent } from "./file-content.ts";
 /** The files that a system extends or measures, by their paths from the folder of its own file: their contents, or why they cannot be read. */
 export type GivenFiles = Readonly<Record<string, FileContent | { readonly why: string }>>;
 
+/** The folder of given files that come from the gallery. */
+export const GIVEN_GALLERY = "(gallery)";
+
 /** A system to simulate. Work on an older one stops at once. */
 export interface SystemToSimulate {
   /** Number of this request. Each answer repeats it. */

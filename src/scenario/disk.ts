@@ -1,4 +1,6 @@
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { inPackage } from "../result/engine-version.ts";
 import { tooLargeText, whyUnreadable } from "./unreadable.ts";
 
 /** The content of a file, or why it cannot be read. */
@@ -6,6 +8,8 @@ export type FileBytes = { bytes: Buffer } | { why: string; isTooLarge?: boolean 
 
 /** Files that a scenario may read. */
 export interface Disk {
+  /** The folder of the scenarios that come with hongbao. */
+  readonly gallery: string;
   /** Reads a file of at most `sizeMax` bytes. */
   read(path: string, sizeMax: number): FileBytes;
   /** Opens a file that is too large for the memory. Each call of the result reads it from its beginning. @throws an error with a code */
@@ -15,7 +19,7 @@ export interface Disk {
 }
 
 /** The file system. In browsers, `disk.browser.ts` replaces this file. */
-export const DISK: Disk = { read, chunksOf, namesIn };
+export const DISK: Disk = { gallery: fileURLToPath(inPackage("scenarios")), read, chunksOf, namesIn };
 
 function read(path: string, sizeMax: number): FileBytes {
   try {

@@ -1,4 +1,4 @@
-import { basename, dirname, isAbsolute, resolve } from "node:path";
+import { basename, dirname, isAbsolute, relative, resolve } from "node:path";
 import type { z } from "zod";
 import { nearest } from "../result/nearest.ts";
 import type { FilesRead } from "./files-read.ts";
@@ -7,6 +7,7 @@ import { mergeNodes } from "./merge.ts";
 import { parseYaml } from "./parse-yaml.ts";
 import type { Problem } from "./problem.ts";
 import { checkSize, readSource } from "./read-source.ts";
+import { replaceProblem, withoutReplaced } from "./replace.ts";
 import { SCENARIO_VERSION } from "./scenario.ts";
 
 /** A scenario file, merged with all files that it extends. */
@@ -15,6 +16,8 @@ interface ExtendedScenario {
   problems: Problem[];
   /** All files that were read, beginning with the scenario's file. */
   files: string[];
+  /** The files that were found in the gallery. */
+  galleryFiles?: string[] | undefined;
 }
 
 /** Returns the schema of one or more trees, with the names that they define. */
@@ -61,18 +64,25 @@ function readExtendedFile(text: string, name: string, chain: string[], reading: 
   const node = withPlainVersion(written);
   const unsupported = versionProblem(node, name);
   if (unsupported !== undefined) return { problems: [unsupported], files };
-  if (node.kind !== "map" || !node.members.has("extends")) return { node, problems, files };
+  if (node.kind !== "map") return { node, problems, files };
+  const replace = node.members.get("replace")?.value;
+  if (!node.members.has("extends"))
+    return replace === undefined
+      ? { node, problems, files }
+      : { problems: [...problems, replaceProblem(replace, "this file extends no other")], files };
   const base = readBase(node, name, chain, reading);
   const all = { problems: [...problems, ...base.problems], files: [...files, ...base.files] };
   const { members, at } = node;
   const extension: LocatedMap = {
     kind: "map",
-    members: new Map([...members].filter(([key]) => key !== "extends")),
+    members: new Map([...members].filter(([key]) => key !== "extends" && key !== "replace")),
     at,
   };
-  return base.node === undefined
-    ? all
-    : { ...all, node: mergeNodes(noStudy(base.node), extension, schemaOf(base.node, extension)) };
+  if (base.node === undefined) return all;
+  const schema = schemaOf(base.node, extension);
+  const kept = withoutReplaced(noStudy(base.node), replace, schema);
+  if (kept.problems.length > 0) return { ...all, problems: [...all.problems, ...kept.problems] };
+  return { ...all, galleryFiles: base.galleryFiles, node: mergeNodes(kept.node, extension, schema) };
 }
 
 /** Removes `study` from an extended file, because its variants are usually short. */
@@ -83,6 +93,9 @@ function noStudy(node: SourceNode): SourceNode {
   return { ...node, members: new Map(node.members).set("run", { ...run, value: { ...run.value, members } }) };
 }
 
+/** A name that is looked up in the gallery, too: "night.yaml", "start/chat.yaml", but not "./night.yaml". */
+const GALLERY_NAME = /^(?:[\w-]+\/)*[\w-][\w.-]*$/;
+
 function readBase(node: LocatedMap, name: string, chain: string[], reading: Reading): ExtendedScenario {
   const value = node.members.get("extends")?.value;
   const fail = (why?: string, suggestion?: string): ExtendedScenario => {
@@ -91,7 +104,7 @@ function readBase(node: LocatedMap, name: string, chain: string[], reading: Read
       ...placeOf(node, ["extends"]),
       path: "extends",
       found: foundText(value),
-      expected: "a scenario file, relative to this one",
+      expected: "a scenario file, relative to this one or to the gallery",
       why,
       suggestion,
     };
@@ -99,20 +112,34 @@ function readBase(node: LocatedMap, name: string, chain: string[], reading: Read
   };
   if (value?.kind !== "scalar" || typeof value.value !== "string") return fail();
   const folder = dirname(name);
-  const file = resolve(folder, value.value);
+  const { filesRead } = reading;
+  const beside = resolve(folder, value.value);
+  const inGallery = GALLERY_NAME.test(value.value) ? resolve(filesRead.disk.gallery, value.value) : beside;
+  const exists = (path: string) => filesRead.disk.namesIn(dirname(path)).includes(basename(path));
+  // A variant may have the name of the gallery's file that it extends.
+  const isBeside = beside !== chain.at(-1) && exists(beside);
+  const file = !isBeside && exists(inGallery) ? inGallery : beside;
   if (chain.includes(file)) return fail("it extends this file in turn");
   if (chain.length >= CHAIN_MAX) return fail(`more than ${CHAIN_MAX} files extend one another`);
-  const source = readSource(file, reading.filesRead);
+  const source = readSource(file, filesRead);
   if ("problem" in source && source.problem.line === undefined)
-    return fail(`it ${source.problem.why}`, nearestFile(file, value.value, reading.filesRead));
+    return fail(
+      `it ${source.problem.why}`,
+      nearestFile(beside, value.value, filesRead) ?? nearestFile(inGallery, value.value, filesRead),
+    );
   if ("problem" in source) return { problems: [source.problem], files: [] };
+  if (file !== beside) {
+    const base = readExtendedFile(source.text, relative(resolve(), file), [...chain, file], reading);
+    return { ...base, galleryFiles: base.files };
+  }
   const shown = folder === "." || isAbsolute(value.value) ? value.value : `${folder}/${value.value}`;
   return readExtendedFile(source.text, shown, [...chain, file], reading);
 }
 
 /** The file in the same folder with the most similar name. */
 export function nearestFile(file: string, name: string, { disk }: FilesRead): string | undefined {
-  const match = nearest(basename(file), disk.namesIn(dirname(file)).sort());
+  const names = disk.namesIn(dirname(file)).sort();
+  const match = names.find((other) => other === `${basename(file)}.yaml`) ?? nearest(basename(file), names);
   return match === undefined || match === basename(file)
     ? undefined
     : name.slice(0, name.length - basename(name).length) + match;

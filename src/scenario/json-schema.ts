@@ -45,16 +45,23 @@ function membersOfKind(schema: z.ZodType): Schema {
   const { properties, ...others } = extensible(generated as Schema);
   const { patternProperties, additionalProperties } = others;
   return {
-    properties: { extends: EXTENDS, ...(properties as Schema) },
+    properties: { extends: EXTENDS, replace: REPLACE, ...(properties as Schema) },
     patternProperties,
     additionalProperties,
   };
 }
 
-const EXTENDS = {
+export const EXTENDS = {
   type: "string",
   description:
-    "A scenario file whose values apply unless this file overrides them. Its path is relative to this file. Maps are merged, and so are lists whose elements have an id. Other lists are replaced. null removes a key.",
+    "A scenario file whose values apply unless this file overrides them. Its path is relative to this file; a name that is not found there is looked up in hongbao's gallery. Maps are merged, and so are lists whose elements have an id. Other lists are replaced. null removes a key.",
+};
+
+export const REPLACE = {
+  type: "array",
+  items: { type: "string" },
+  description:
+    "Keys whose values are not inherited from the extended file, so that they are not merged with this file's values.",
 };
 
 /** The author's own members, and merge keys, which some editors do not resolve. */

@@ -7,6 +7,7 @@ import { FilesRead } from "./files-read.ts";
 import type { SourceNode } from "./located.ts";
 import { withOverrides } from "./overrides.ts";
 import { firstOfEach, type Problem, sortProblems } from "./problem.ts";
+import { withReplaceHints } from "./replace.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
 
 /** The source of a scenario: a file, or a text with a name for messages, whose folder is where `extends` looks. */
@@ -24,6 +25,8 @@ export interface LoadOptions {
 export interface ScenarioSource {
   /** The scenario's file, then the files that it extends, then files of measured values. */
   files: readonly string[];
+  /** The extended files that were found in the gallery. They belong to hongbao, so no command may change them. */
+  galleryFiles?: readonly string[];
   /** The tree after `extends` and `--set`, before the schema's defaults. Every value has its place. */
   tree: SourceNode;
   /** Notes on skipped and changed parts of measured files. */
@@ -53,7 +56,7 @@ export function loadScenario(input: ScenarioInput, options: LoadOptions = {}): L
  */
 export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded<AnyScenario> {
   const { filesRead = new FilesRead() } = input;
-  const { node, problems, files } = readExtended(input, schemaOf, filesRead);
+  const { node, problems, files, galleryFiles = [] } = readExtended(input, schemaOf, filesRead);
   const fail = (all: Problem[]): Loaded<AnyScenario> => ({
     ok: false,
     problems: firstOfEach(sortProblems(all, files)),
@@ -73,12 +76,12 @@ export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded
     ...problems,
     ...overrideProblems,
     ...data.problems,
-    ...("problems" in checked ? checked.problems : []),
+    ...("problems" in checked ? withReplaceHints(checked.problems, tree) : []),
   ];
   if (all.length > 0 || "problems" in checked) return fail(all);
   return {
     ok: true,
     scenario: checked.scenario,
-    source: { files: [...files, ...data.files], tree, notes: data.notes, zones: data.zones },
+    source: { files: [...files, ...data.files], galleryFiles, tree, notes: data.notes, zones: data.zones },
   };
 }

@@ -1,7 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { givenFiles } from "../../src/open/given-files.ts";
+import { inheritedValue } from "../../src/open/page/changes/inherited.ts";
+import { otherFiles } from "../../src/open/server/other-files.ts";
+import { EditedText } from "../../src/scenario/edit/edited-text.ts";
+import { FilesRead } from "../../src/scenario/files-read.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -129,17 +134,17 @@ test("references between the files are checked", () => {
 
 test("files that extend each other in a cycle are refused", () => {
   expect(failures("version: 1\nextends: own.yaml\n", "version: 1\nextends: base.yaml\n")).toEqual([
-    'base.yaml:2:10: extends: found "own.yaml", expected a scenario file, relative to this one: it extends this file in turn',
+    'base.yaml:2:10: extends: found "own.yaml", expected a scenario file, relative to this one or to the gallery: it extends this file in turn',
   ]);
   expect(failures("", "version: 1\nextends: own.yaml\n")).toHaveLength(1);
 });
 
 test("a missing base file is reported at its line, with the most similar name", () => {
   expect(failures(SMALL, "version: 1\nextends: bsae.yaml\n")).toEqual([
-    'own.yaml:2:10: extends: found "bsae.yaml", expected a scenario file, relative to this one: it does not exist (did you mean "base.yaml"?)',
+    'own.yaml:2:10: extends: found "bsae.yaml", expected a scenario file, relative to this one or to the gallery: it does not exist (did you mean "base.yaml"?)',
   ]);
   expect(failures(SMALL, "version: 1\nextends: [base.yaml]\n")).toEqual([
-    "own.yaml:2:10: extends: found a list, expected a scenario file, relative to this one",
+    "own.yaml:2:10: extends: found a list, expected a scenario file, relative to this one or to the gallery",
   ]);
 });
 
@@ -156,5 +161,76 @@ test("a file may set the base's default kind without replacing the base", () => 
   expect(extending(base, "access: {overload: {kind: queueWait, window: 2s}}").access.overload).toMatchObject({
     threshold: 30,
     window: 2000,
+  });
+});
+
+function loadedIn(name: string, text: string): Scenario {
+  const loaded = loadScenario({ file: write(name, `version: 1\n${text}\n`) });
+  if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
+  return loaded.scenario;
+}
+
+test.each(["night.yaml", "ticket-sale.yaml", "rehearsals/gala-round.yaml"])(
+  "%s is found in the gallery from any folder, with the files that it reads",
+  (name) => {
+    const scenario = loadedIn("own.yaml", `extends: ${name}`);
+    const { study: _, ...run } = scenario.run;
+    expect(loadScenario({ file: `scenarios/${name}` })).toMatchObject({ scenario: { ...scenario, run } });
+  },
+);
+
+test("a file beside the scenario comes before the gallery's, and may itself extend the gallery's file of its name", () => {
+  write("line-cut.yaml", "version: 1\nextends: line-cut.yaml\nname: mine\n");
+  expect(loadedIn("own.yaml", "extends: line-cut.yaml")).toMatchObject({
+    name: "mine",
+    faults: [{ kind: "cutLine" }],
+  });
+});
+
+test.each([
+  ["extends: ./night.yaml", "it does not exist"],
+  ["extends: night", 'did you mean "night.yaml"'],
+  ["extends: night.yaml\nreplace: [regoins]", 'did you mean "regions"'],
+  ["extends: night.yaml\nreplace: regions", "expected a list"],
+  ["extends: night.yaml\nreplace: [regions.sz]", "as a whole"],
+  ["replace: [regions]", "extends no other"],
+])("%j is refused with one message", (text, message) => {
+  expect(failures(SMALL, `version: 1\n${text}\n`)).toEqual([expect.stringContaining(message)]);
+});
+
+const CITIES = `extends: spring-festival-2015.yaml
+regions: [{id: bj, users: 60%, campuses: [bj-1]}, {id: gz, users: 40%, campuses: [gz-1]}]`;
+
+test("a replaced list has only the file's own elements, or its default if the file has none", () => {
+  const { regions, lines, budgets } = loadedIn("own.yaml", `${CITIES}\nreplace: [regions, lines, routes]`);
+  expect([...regions, ...lines].map(({ id }) => id)).toEqual(["bj", "gz", "bj-gz-main", "bj-gz-backup"]);
+  expect(budgets).not.toEqual([]);
+});
+
+test("replacing a key within a map keeps the map's other keys", () => {
+  const { access } = extending("access: {servers: 700, workers: 2}", "replace: [access.workers]");
+  expect([access.servers, access.workers]).toEqual([700, 4]);
+});
+
+test("regions that clash with inherited regions get one message, which names replace", () => {
+  expect(failures(SMALL, `version: 1\n${CITIES}\n`)).toEqual([
+    expect.stringContaining("replace: [regions, lines, routes]"),
+  ]);
+});
+
+test("the page of `open` gets the gallery's files, and reads the same scenario from them", () => {
+  const own = `${CITIES}\nreplace: [regions, lines, routes]`;
+  const scenario = loadedIn("own.yaml", own);
+  const others = otherFiles(join(folder, "own.yaml"));
+  const files = Object.fromEntries(
+    others.map(({ name, path, why }) => [name, why ?? readFileSync(path, "utf8")]),
+  );
+  const text = `version: 1\n${own}\n`;
+  expect(loadScenario({ text, name: "own.yaml", filesRead: new FilesRead(givenFiles(files)) })).toMatchObject(
+    { scenario },
+  );
+  expect(new EditedText(text, inheritedValue(text, files)).value()).toMatchObject({
+    regions: [{ id: "bj" }, { id: "gz" }],
+    access: { servers: 638 },
   });
 });

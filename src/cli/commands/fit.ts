@@ -107,6 +107,11 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       const changed = fitted
         .map((file) => ({ ...file, changes: changedLines(file.text, file.after) }))
         .filter(({ changes }) => changes.length > 0);
+      const ofGallery = changed.find((other) => read.galleryFiles?.includes(other.file));
+      if (ofGallery !== undefined && !flag(args, "dry-run"))
+        throw new InputError(
+          `${ofGallery.file} belongs to the gallery, so nothing was written: copy it into your folder, and extend the copy`,
+        );
       if (changed.length > 0) await write(file, changed, args, terminal);
       const changes = changed.flatMap((file) => file.changes);
       if (!flag(args, "dry-run")) {

@@ -1,28 +1,34 @@
 import { realpathSync } from "node:fs";
-import { dirname, relative, sep } from "node:path";
+import { dirname, join, relative, sep } from "node:path";
 import { DISK, type Disk, type FileBytes } from "../../scenario/disk.ts";
 import { FilesRead } from "../../scenario/files-read.ts";
 import { loadAny } from "../../scenario/load.ts";
+import { GIVEN_GALLERY } from "../messages.ts";
 import type { OtherFile } from "./protocol.ts";
 
 export interface LocalFile extends OtherFile {
   readonly path: string;
 }
 
-/** The files that a scenario extends or measures. Only those in its own folder may be read. */
+/** The files that a scenario extends or measures. Only those in its own folder and in the gallery may be read. */
 export function otherFiles(scenario: string): LocalFile[] {
   const folder = dirname(scenario);
   const found = new Map<string, LocalFile>();
-  const read = (path: string, sizeMax: number): FileBytes => {
-    if (path === scenario) return DISK.read(path, sizeMax);
-    const name = relative(folder, path).split(sep).join("/");
-    const file = isWithin(folder, path)
+  // The page knows files by their paths from this folder, so the gallery appears as a folder in it.
+  const gallery = join(folder, GIVEN_GALLERY);
+  const realPath = (path: string) =>
+    `${path}${sep}`.startsWith(gallery + sep) ? join(DISK.gallery, relative(gallery, path)) : path;
+  const read = (wanted: string, sizeMax: number): FileBytes => {
+    const path = realPath(wanted);
+    if (wanted === scenario) return DISK.read(path, sizeMax);
+    const name = relative(folder, wanted).split(sep).join("/");
+    const file = isWithin(path === wanted ? folder : DISK.gallery, path)
       ? DISK.read(path, sizeMax)
       : { why: "is outside the folder of the file that was opened" };
-    found.set(path, { name, path, ...("why" in file ? { why: file.why } : {}) });
+    found.set(name, { name, path, ...("why" in file ? { why: file.why } : {}) });
     return file;
   };
-  const disk: Disk = { ...DISK, read };
+  const disk: Disk = { ...DISK, gallery, read, namesIn: (path) => DISK.namesIn(realPath(path)) };
   loadAny({ file: scenario, filesRead: new FilesRead(disk) });
   return [...found.values()];
 }

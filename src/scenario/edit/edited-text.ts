@@ -15,7 +15,7 @@ import {
 } from "yaml";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { flowText, itemText, scalarText } from "./flow-text.ts";
-import { haveIds, mergedValue } from "./merged-value.ts";
+import { haveIds, keptValue, mergedValue } from "./merged-value.ts";
 import { endOf, keepingComment, lineEndAt, lineStartAt, newLineOf, type Splice, startOf } from "./spans.ts";
 
 /** Keys, and places in lists, from the top of the file to a value: `["services", "shop", "does", 0]`. */
@@ -23,6 +23,13 @@ export type Path = readonly (string | number)[];
 
 /** The order of a scenario's sections. A new section stands behind those before it. */
 const SECTIONS = ["traffic", "requests", "services", "queues", "partners", "faults", "budgets"];
+
+interface ParsedText {
+  readonly document: Document;
+  /** The inherited value, without the keys that the text replaces. */
+  readonly kept: unknown;
+  readonly value: unknown;
+}
 
 /**
  * A scenario's text, and edits of its values. An edit replaces only the characters of its value, so all other lines keep their comments and
@@ -32,7 +39,7 @@ export class EditedText {
   private written: string;
   /** The value of the file that this one extends. */
   private readonly inherited: unknown;
-  private parsed: { readonly document: Document; readonly value: unknown } | undefined;
+  private parsed: ParsedText | undefined;
 
   constructor(text: string, inherited?: unknown) {
     this.written = text;
@@ -62,7 +69,7 @@ export class EditedText {
 
   /** Whether the extended file has a value at a path, too. */
   isInherited(path: Path): boolean {
-    return path.reduce(memberOf, this.inherited) !== undefined;
+    return path.reduce(memberOf, this.current.kept) !== undefined;
   }
 
   /** Sets a value, and adds the maps above it that are missing. */
@@ -125,11 +132,12 @@ export class EditedText {
     return own === undefined ? undefined : startOf(own);
   }
 
-  private get current(): { readonly document: Document; readonly value: unknown } {
+  private get current(): ParsedText {
     if (this.parsed !== undefined) return this.parsed;
     const document = parseDocument(this.written, { merge: true, logLevel: "error" });
     const own = document.errors.length > 0 ? undefined : (document.toJS() ?? undefined);
-    this.parsed = { document, value: mergedValue(this.inherited, own) };
+    const kept = keptValue(this.inherited, own);
+    this.parsed = { document, kept, value: mergedValue(kept, own) };
     return this.parsed;
   }
 

@@ -16,6 +16,18 @@ export function mergedValue(base: unknown, over: unknown): unknown {
 
 const idOf = (item: unknown): unknown => (isJsonRecord(item) ? item.id : undefined);
 
+/** The value of an extended file, without the keys in `replace` of the file that extends it. */
+export function keptValue(base: unknown, over: unknown): unknown {
+  const paths: unknown[] = isJsonRecord(over) && Array.isArray(over.replace) ? over.replace : [];
+  return paths.reduce((value, path) => without(value, String(path).split(".")), base);
+}
+
+function without(value: unknown, [key = "", ...rest]: readonly string[]): unknown {
+  if (!isJsonRecord(value) || !Object.hasOwn(value, key)) return value;
+  const { [key]: member, ...others } = value;
+  return rest.length === 0 ? others : { ...value, [key]: without(member, rest) };
+}
+
 function mergedById(base: readonly unknown[], over: readonly unknown[]): unknown[] {
   const items = new Map(base.map((item) => [idOf(item), item]));
   for (const item of over) items.set(idOf(item), mergedValue(items.get(idOf(item)), item));

@@ -1,7 +1,7 @@
 import { EditedText } from "../../../scenario/edit/edited-text.ts";
 import { bytesOf } from "../../file-content.ts";
 import { fileText } from "../../file-text.ts";
-import type { GivenFiles } from "../../messages.ts";
+import { GIVEN_GALLERY, type GivenFiles } from "../../messages.ts";
 
 /** Longest chain of files that extend one another. */
 const CHAIN_MAX = 16;
@@ -10,15 +10,18 @@ const CHAIN_MAX = 16;
  * The value of the files that a text extends; undefined if it extends none.
  *
  * @param files the other files, by their paths from the folder of the text
+ * @param own the path of the text, if it is one of these files
  */
-export function inheritedValue(text: string, files: GivenFiles, folder = "", depth = 0): unknown {
+export function inheritedValue(text: string, files: GivenFiles, own = "", depth = 0): unknown {
   const name = new EditedText(text).value(["extends"]);
-  const path = typeof name === "string" ? joined(folder, name) : "";
+  if (typeof name !== "string") return undefined;
+  const beside = joined(own.split("/").slice(0, -1).join("/"), name);
+  const path = beside !== own && beside in files ? beside : joined(GIVEN_GALLERY, name);
   const content = files[path];
   if (content === undefined || depth >= CHAIN_MAX) return undefined;
   if (typeof content === "object" && "why" in content) return undefined;
   const other = fileText(bytesOf(content)).text;
-  const base = inheritedValue(other, files, path.split("/").slice(0, -1).join("/"), depth + 1);
+  const base = inheritedValue(other, files, path, depth + 1);
   return new EditedText(other, base).value();
 }
 
