@@ -30,7 +30,7 @@ import { processTerminal } from "./process-terminal.ts";
 import { readScenarioInput, STDIN } from "./standard-input.ts";
 import { safeTerminal, type Terminal } from "./terminal.ts";
 
-const COMMANDS: readonly Command[] = [
+export const COMMANDS: readonly Command[] = [
   runCommand,
   openCommand,
   askCommand,

@@ -69,12 +69,6 @@ export function parametersOf(scenario: Scenario): Assumption[] {
   return leaves(scenario).filter(({ path }) => hasEffect(path));
 }
 
-/** The default of a key under `defaults: neutral`, if it differs from the usual default. */
-export function neutralValue(path: string): string | undefined {
-  const value = neutral().get(path);
-  return value === gala().get(path) ? ofNamedPart(path) : value;
-}
-
 /** The neutral default of a key such as "partners.bank.timeout". */
 function ofNamedPart(path: string): string | undefined {
   const [family = "", , key = "", ...deeper] = path.split(".");

@@ -71,7 +71,7 @@ function withoutLists(base: SourceNode, over: SourceNode): SourceNode {
 export const NEUTRAL_PARTS = { partners: { timeout: "none" }, queues: { consumers: "none" } };
 
 /** The defaults of `defaults: neutral` for a file. They depend on the parts that the file describes. */
-function neutralFor(tree: SourceNode): object {
+export function neutralFor(tree: SourceNode): object {
   const partners = keysOf(childOf(tree, "partners"));
   const each = (names: readonly string[], value: object) =>
     Object.fromEntries(names.map((name) => [name, value]));

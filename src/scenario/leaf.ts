@@ -2,7 +2,7 @@ import { z } from "zod";
 import { addProblem } from "./problem.ts";
 import { isQuantity, NO_LIMIT, type NotAQuantity, type Unit } from "./units/unit.ts";
 
-/** How well a default value is known: see the README. */
+/** How well a default value is known: see "Sources of defaults" in docs/reference/scenario-files.md. */
 type Mark = "published" | "derived" | "weak" | "assumed";
 
 /**

@@ -1,24 +1,26 @@
 import { expect, test } from "vitest";
 import { keysText } from "../../src/scenario/keys.ts";
+import { loadScenario } from "../../src/scenario/load.ts";
+import { allKeys, isKindKey } from "../../src/scenario/reference/key-list.ts";
 
 const text = (place: string): string => keysText(place).lines.join("\n");
 
 test("a place lists its keys with their defaults and meanings, and only the names of deeper keys", () => {
   const calls = text("services.calls");
   expect(calls).toMatch(/^# services\.NAME\.calls\.NAME\n/);
-  expect(calls).toMatch(/^retries: 0\n {4}Retries after an attempt/m);
-  expect(calls).toMatch(/^timeout: \S+ {4}# optional$/m);
+  expect(calls).toMatch(/^retries \(count.*\)\n {4}Retries after an attempt/m);
+  expect(calls).toContain("Default: without a limit. Example: 1s");
   expect(calls).toMatch(/^cache: \{hit, entries, location, lostByErrors\}$/m);
 });
 
 test("a path may contain names from a file, or leave them out", () => {
   expect(text("services.front.calls.store")).toBe(text("services.calls"));
-  expect(text("access.overload.codel")).toMatch(/^target: 5ms$/m);
+  expect(text("access.overload.codel")).toContain("Default: 5ms.");
 });
 
 test("a single key is shown with its expected value and the source of its default", () => {
   const queue = text("services.queue");
-  expect(queue).toMatch(/^services\.NAME\.queue: 100\n/);
+  expect(queue).toMatch(/^services\.NAME\.queue .*Default: 100\./s);
   expect(queue).toContain("Expected: a whole number");
   expect(queue).toContain("Apache Tomcat");
 });
@@ -30,7 +32,7 @@ test("keys that all kinds share are explained once", () => {
 });
 
 test("a default is shown with its value under `defaults: neutral`, if that differs", () => {
-  expect(text("access")).toMatch(/^workers: 4 {4}# with defaults: neutral 200$/m);
+  expect(text("access")).toContain("Default under gala: 4. Under neutral: 200.");
 });
 
 test.each(["grayService", "cutline", "loseMessages"])(
@@ -41,8 +43,8 @@ test.each(["grayService", "cutline", "loseMessages"])(
 );
 
 test("a word that is no place is searched for in all keys", () => {
-  expect(text("retries")).toMatch(/^client\.retries: 1$/m);
-  expect(text("retries")).toMatch(/^services\.NAME\.calls\.NAME\.retries: 0$/m);
+  expect(text("retries")).toMatch(/^client\.retries /m);
+  expect(text("retries")).toMatch(/^services\.NAME\.calls\.NAME\.retries /m);
   expect(keysText("quue")).toMatchObject({ lines: [], meant: "queue" });
 });
 
@@ -54,9 +56,45 @@ test("every description fits a terminal", () => {
 });
 
 test("a key that takes a pair of names is listed", () => {
-  expect(text("faults.partitionRegions")).toMatch(/^between: \[a, b\] {4}# required\n {4}First: A region/m);
+  expect(text("faults.partitionRegions")).toMatch(/^between \(pair of region ids\)\n {4}First: A region/m);
 });
 
 test("the name of a group of keys finds its keys", () => {
-  expect(text("breaker")).toMatch(/^services\.NAME\.calls\.NAME\.breaker\.minCalls: 20$/m);
+  expect(text("breaker")).toMatch(/^services\.NAME\.calls\.NAME\.breaker\.minCalls /m);
 });
+
+test.each([
+  ["zone", "regions[].campuses"],
+  ["zone", "run.zone"],
+  ["cell", "# sets"],
+  ["SLO", "# budgets"],
+  ["lab.stations", "patience"],
+  ["replace", "not inherited"],
+])("%s finds %s", (word, found) => expect(text(word)).toContain(found));
+
+test("every key has a meaning", () => {
+  expect(allKeys().filter(({ meaning }) => meaning === "")).toEqual([]);
+});
+
+test.each(["gala", "neutral"] as const)(
+  "writing down the stated defaults of %s changes no value",
+  (defaults) => {
+    const load = (set: string[]) => {
+      const text = `{version: 1, name: a, defaults: ${defaults}, traffic: {shake: {}, send: {}}}`;
+      const loaded = loadScenario({ text, name: "a.yaml" }, { set });
+      if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+      return loaded.scenario;
+    };
+    const usual = load([]);
+    const set = allKeys().flatMap((key) => {
+      const path = isKindKey(key) ? key.path.filter((part) => !part.includes("=")) : key.path;
+      const [, value] = /^`"?([^`"][^`]*?)"?`/.exec(key[defaults] ?? key.gala ?? "") ?? [];
+      const exists = path.reduce<unknown>((above, part) => Object(above)[part], usual) !== undefined;
+      return exists && value !== undefined && path[0] !== "defaults" ? [`${path.join(".")}=${value}`] : [];
+    });
+    expect(set.length).toBeGreaterThan(150);
+    // A file that sets `workers` has a core for each, without this key.
+    const cores = usual.access.cores === undefined ? [] : [`access.cores=${usual.access.cores}`];
+    expect(load([...new Set(set), ...cores])).toEqual(usual);
+  },
+);

@@ -12,7 +12,9 @@ export const keysCommand: Command = {
         describe: "A section, a key, or a word to search for [default: all sections]",
       })
       .example("$0 keys services.calls", "how a service can call another")
-      .example("$0 keys retries", "where retries can be set"),
+      .example("$0 keys retries", "where retries can be set")
+      .example("$0 keys faults", "what each kind of fault does")
+      .example("$0 keys lab.stations", "keys of labs"),
   execute,
 };
 

@@ -1,0 +1,227 @@
+import { group } from "d3-array";
+import type { z } from "zod";
+import { labSchema } from "../../lab/scenario/lab-scenario.ts";
+import { isJsonRecord } from "../../result/resolved.ts";
+import { EXTENDS, REPLACE } from "../json-schema.ts";
+import { type LeafRecord, NAME } from "../leaf.ts";
+import { architectureSchema, SCENARIO_VERSION } from "../scenario.ts";
+import { defaultOf, discriminatorOf, exampleOf, fallbackOf, leafOf, unwrapped } from "../schema-walk.ts";
+import { FAULT_EFFECTS } from "./fault-effects.ts";
+import { type Defaults, defaultsOf, ELEMENT, NAMED, valueText } from "./key-defaults.ts";
+
+type Schema = z.core.$ZodType;
+
+/** A key of scenario files, as `hongbao keys` and the manual describe it. Texts have values in backticks. */
+export interface Key extends Defaults {
+  /** The keys that lead to the value. Besides keys it has NAMED, ELEMENT, and "kind=cutLine" for objects of that kind. */
+  readonly path: readonly string[];
+  /** The type or unit, with its range. */
+  readonly type: string;
+  readonly example: string;
+  readonly leaf: LeafRecord;
+}
+
+/** The keys of labs stand below this word. */
+export const LAB = "lab";
+
+/** All keys, in the order of the file language. */
+export function allKeys(): Key[] {
+  const ofFile = (name: string, unit: string, description: string, example: unknown, preset?: unknown) =>
+    keyOf([name], plainLeaf(unit, description, example), preset, name === "version");
+  return [
+    ofFile("version", "number", "Version of the file language", SCENARIO_VERSION),
+    ofFile(
+      "kind",
+      "architecture or lab",
+      "Whether the file describes an online system, or a small queueing system with the keys under `lab`",
+      LAB,
+      "architecture",
+    ),
+    ofFile("extends", "file name", EXTENDS.description, "spring-festival-2015.yaml"),
+    ofFile("replace", "list of keys", REPLACE.description, ["regions", "lines", "routes"]),
+    ...keysOf(architectureSchema(), []),
+    ...keysOf(labSchema, [LAB]),
+  ];
+}
+
+/** Whether a key is the word that chooses its object's kind, so that its meaning is that of the kind. */
+export const isKindKey = ({ path }: Key): boolean => path.at(-2)?.startsWith(`${path.at(-1)}=`) === true;
+
+/** Everything that is said about a key, for comparing keys at different places. */
+export const factsOf = ({ type, meaning, gala, neutral }: Key): string =>
+  [type, meaning, gala, neutral].join("\n");
+
+/** Of keys whose paths name a kind at `depth`, those that all kinds have alike. */
+export function sharedKeys<K extends Key>(keys: readonly K[], depth: number): K[] {
+  const kinds = new Set(keys.map(({ path }) => path[depth]));
+  const alike = group(keys, (key) => `${key.path.slice(depth + 1).join(".")} ${factsOf(key)}`);
+  return [...alike.values()].flatMap((same) => (same.length === kinds.size ? same : []));
+}
+
+/** @param above the key's part in the default of the map above it */
+function keysOf(schema: Schema, path: readonly string[], above?: unknown): Key[] {
+  const preset = above ?? defaultOf(schema);
+  const keyWith = (leaf: LeafRecord) =>
+    keyOf(path, leaf, preset, schema._zod.optin === undefined && path.at(-1) !== NAMED);
+  const leaf = leafOf(schema);
+  if (leaf !== undefined) return [keyWith(leaf)];
+  const { def } = unwrapped(schema)._zod;
+  switch (def.type) {
+    case "array": {
+      const { element } = def as z.core.$ZodArrayDef;
+      const item = leafOf(element);
+      if (item !== undefined)
+        return [keyWith({ ...item, unit: `list of ${typeOf(item)}`, limits: "", example: [item.example] })];
+      const members = keysOf(element, [...path, ELEMENT]);
+      if (!Array.isArray(preset) || preset.length === 0) return members;
+      return [
+        keyWith(plainLeaf("list", "A list in the file replaces the whole default list", preset.slice(0, 1))),
+        ...members,
+      ];
+    }
+    case "tuple": {
+      // All tuples are pairs of names.
+      const [first, second] = (def as z.core.$ZodTupleDef).items.map(leafOf);
+      if (first === undefined || second === undefined) return [];
+      const description = `First: ${first.description}. Second: ${second.description}`;
+      const example = first.to === "campus" ? ["sz-1", "sz-2"] : ["sz", "sh"];
+      return [keyWith({ ...first, unit: `pair of ${first.to} ids`, description, example })];
+    }
+    case "union": {
+      const { options } = def as z.core.$ZodUnionDef;
+      const discriminator = discriminatorOf(schema);
+      if (discriminator === undefined) return options.flatMap((option) => keysOf(option, path));
+      const usual =
+        (isJsonRecord(preset) ? preset[discriminator] : undefined) ??
+        (preset === undefined && path.at(-1) !== ELEMENT ? undefined : fallbackOf(schema));
+      return options.flatMap((option) =>
+        keysOfKind(option, path, discriminator, usual, path.at(-1) === ELEMENT),
+      );
+    }
+    case "object": {
+      const { shape, catchall } = def as z.core.$ZodObjectDef;
+      const members = Object.entries(shape).flatMap(([key, member]) =>
+        keysOf(member, [...path, key], isJsonRecord(preset) ? preset[key] : undefined),
+      );
+      return catchall === undefined ? members : [...members, ...keysOf(catchall, [...path, NAMED])];
+    }
+    default:
+      return [];
+  }
+}
+
+/** The keys of one shape of a choice, beginning with the word that chooses the shape. */
+function keysOfKind(
+  option: Schema,
+  path: readonly string[],
+  discriminator: string,
+  usual: unknown,
+  isNeeded: boolean,
+): Key[] {
+  const word = (unwrapped(option)._zod.def as z.core.$ZodObjectDef).shape[discriminator] as Schema;
+  const kind = String(exampleOf(word)).replaceAll(/\.a(?=\.|$)/g, `.${NAMED}`);
+  const at = [...path, `${discriminator}=${kind}`];
+  const effects: Readonly<Record<string, string>> = FAULT_EFFECTS;
+  const leaf = { ...(leafOf(word) ?? plainLeaf(kind, effects[kind] ?? "", kind)), example: kind };
+  return [
+    keyOf([...at, discriminator], leaf, usual, isNeeded),
+    ...keysOf(option, at).filter((key) => !isKindKey(key) || key.path.length > at.length + 1),
+  ];
+}
+
+function keyOf(path: readonly string[], leaf: LeafRecord, preset: unknown, isNeeded: boolean): Key {
+  const type = [typeOf(leaf), leaf.limits ?? ""].filter((text) => text !== "").join(", ");
+  const example =
+    leaf.unit === "flag"
+      ? preset !== true
+      : withSample(
+          leaf.example,
+          SAMPLES[leaf.to ?? ""] ??
+            SAMPLES[path.at(-1) ?? ""] ??
+            (leaf.expected === "a text" ? "some text" : "main"),
+        );
+  return {
+    path,
+    leaf,
+    type,
+    example: valueText(example),
+    ...defaultsOf(path, leaf.description, preset, isNeeded),
+  };
+}
+
+function plainLeaf(unit: string, description: string, example: unknown): LeafRecord {
+  return {
+    unit,
+    expected: unit,
+    description: description.replace(/\.$/, ""),
+    example,
+    mark: "assumed",
+    source: NAME,
+  };
+}
+
+/** Units whose names tell a reader less than the description of a valid value. */
+const NOTATIONS = new Set([
+  "word",
+  "text",
+  "flag",
+  "names",
+  "frames",
+  "measured",
+  "pages",
+  "servers",
+  "shares",
+  "copies",
+  "words",
+  "figure",
+  "known value",
+]);
+
+const typeOf = ({ unit, expected }: LeafRecord): string =>
+  NOTATIONS.has(unit) ? expected.replace(/^(?:an?|the) /, "") : unit;
+
+/** Examples of names, by the kind of object that a key refers to, or by the key. The schema's example of any name is "a". */
+const SAMPLES: Readonly<Record<string, string>> = {
+  region: "sz",
+  regions: "sz",
+  campus: "sz-1",
+  campuses: "sz-1",
+  line: "sz-sh-main",
+  carrier: "mobile",
+  carriers: "mobile",
+  set: "set-07",
+  sets: "set-07",
+  parts: "set-07",
+  queue: "wallet",
+  book: "wallet",
+  partner: "bank",
+  service: "web",
+  "service or partner": "db",
+  "service or access": "web",
+  call: "db",
+  item: "seats",
+  record: "seats",
+  step: "grab",
+  rung: "avatars",
+  fault: "cutLine",
+  round: "sale",
+  budget: "core",
+  file: "traffic.csv",
+  encoding: "windows-1251",
+  part: "reviews",
+  work: "order",
+  take: "seats",
+  keep: "seats",
+  publish: "tickets",
+  needs: "db",
+  calls: "db",
+  request: "pay",
+  rows: "/api/pay",
+  time: "Time",
+  date: "2026-03-02",
+};
+
+function withSample(example: unknown, sample: string): unknown {
+  if (Array.isArray(example)) return example.map((item) => withSample(item, sample));
+  return example === "a" ? sample : example;
+}
