@@ -2,6 +2,7 @@ import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import type { Held, Tested } from "../answer/findings/limit-text.ts";
 import type { AskResult, Tried } from "../result/ask/asked.ts";
 import type { CountByName } from "../result/people.ts";
+import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { AlertInputs } from "./alerts/alerts.ts";
 import type { GoalState } from "./goals.ts";
@@ -18,7 +19,7 @@ export interface Experiment {
   readonly alerts?: AlertInputs | undefined;
 }
 
-interface Try {
+interface Try extends Pick<Tried, "leftOut" | "enlarged"> {
   readonly what: string;
   readonly outcome: TrialOutcome;
   /** Indexes in the result's `incidents` of the faults that were left out. */
@@ -33,15 +34,27 @@ export interface AnswerDetails {
   /** Causes or fixes of harm that misses no goal. They follow the warning about that harm. */
   readonly beyondGoals?: readonly AnswerFinding[];
   readonly tries: readonly Try[];
+  /** For `why` and `cure`: the unchanged run, with the causes or fixes that were found. */
+  readonly explained?: Result;
   readonly more?: Pick<
     AskResult,
-    "causes" | "cures" | "untried" | "room" | "duration" | "edge" | "plan" | "settings" | "guesses" | "alerts"
+    | "search"
+    | "causes"
+    | "cures"
+    | "untried"
+    | "room"
+    | "duration"
+    | "edge"
+    | "plan"
+    | "settings"
+    | "guesses"
+    | "alerts"
   >;
 }
 
 /** A trial as the answer's document records it. */
 export function trialRecord(
-  { what, outcome, without = [] }: Try,
+  { what, outcome, without = [], leftOut, enlarged }: Try,
   commandOf: (set: readonly string[]) => string,
 ): Tried {
   const { trial, replications, readings } = outcome;
@@ -53,6 +66,7 @@ export function trialRecord(
     what,
     set,
     ...(without.length === 0 ? {} : { without: [...without] }),
+    ...(leftOut && enlarged && { leftOut, enlarged }),
     k: trial.k,
     seeds: replications.map(({ seed }) => seed),
     goals: Object.fromEntries([...readings.keys()].map((id) => [id, outcome.stateOf(id)])),

@@ -79,7 +79,7 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
     told,
     findings: records,
     ...more,
-    tries: tries.map((attempt) => trialRecord(attempt, commandOf)),
+    tries: tries.map((attempt) => trials.withEvidence(trialRecord(attempt, commandOf))),
     runs: trials.runs,
     events: trials.events,
   };

@@ -74,7 +74,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     (fault.for ?? 0) < (missedMs ?? Number.POSITIVE_INFINITY) &&
     anyway.length + limit.close.length + blocked.length === 0 &&
     limit.shorter === undefined &&
-    limit.kept?.outcome.caveat === undefined;
+    !limit.kept?.outcome.hasCaveat;
   return {
     tone: longestMs === null ? "bad" : isAllMet ? "good" : "warn",
     findings: [

@@ -1,9 +1,15 @@
 import type { Result } from "../result/result.ts";
-import { causesOfRun, curesOfRun } from "./by-itself.ts";
+import type { Search } from "../result/trials.ts";
+import { causesOfRun } from "./causes-of-run.ts";
+import { refutedCures } from "./cures/tried-changes.ts";
+import { curesOfRun } from "./cures-of-run.ts";
 import { memoryStore } from "./memory-store.ts";
 import { withOtherSeeds } from "./other-seeds.ts";
-import type { SearchSetup } from "./search-setup.ts";
+import { RunLog } from "./run-log.ts";
+import { type SearchSetup, trialsOf } from "./search-setup.ts";
+import { Stopped } from "./trials.ts";
 import { withVerdictOfSeeds } from "./verdict-of-seeds.ts";
+import { wentWrong } from "./went-wrong.ts";
 
 /** The steps of an explanation, in their order. Until the last one, causes and fixes rest on one seed. */
 type Step = "verdict" | "causes" | "fixes" | "seeds";
@@ -20,30 +26,55 @@ export interface Wanted {
 
 /**
  * Adds causes and fixes to a run. The terminal, the reports and the page of `hongbao open` all call this function, so that none of them promises
- * more than another. After an abort, it returns what is known by then.
+ * more than another. After an abort, it returns what is known by then, marked as interrupted.
  */
 export async function explain(simulated: Result, setup: SearchSetup, wanted: Wanted): Promise<Result> {
   const { hasCauses, fixes, onStep } = wanted;
-  const search = { store: memoryStore(), ...setup };
+  const shared = { store: memoryStore(), log: new RunLog(), ...setup };
+  // The run of another scenario, which `--beside` has added, is no trial of this one.
+  const { reruns: beside = [] } = simulated;
   let known = simulated;
-  await step("verdict", hasCauses, () => withVerdictOfSeeds(simulated, search));
+  await step("verdict", hasCauses, () => withVerdictOfSeeds(simulated, shared));
   const judged = known;
   await step("causes", hasCauses, async () => {
-    const reruns = await causesOfRun(judged, search);
-    return reruns.length === 0 ? known : { ...known, reruns: [...reruns, ...(known.reruns ?? [])] };
+    const { reruns, end } = await causesOfRun(judged, shared);
+    const found = reruns.length === 0 ? known : { ...known, reruns: [...reruns, ...beside] };
+    return withSearch(found, end && { causes: end });
   });
   await step("fixes", fixes !== "none", async () => {
     const isThorough = fixes === "all";
-    const { members, tries } = await curesOfRun(judged, { ...search, isThorough });
-    return { ...known, ...members, ...(isThorough && { advice: { tries } }) };
+    const { members, tries, search } = await curesOfRun(judged, { ...shared, isThorough });
+    return withSearch({ ...known, ...members, ...(isThorough && { advice: { tries } }) }, search);
   });
-  await step("seeds", hasCauses, () => withOtherSeeds(known, search));
-  return known;
+  await step("seeds", hasCauses, () => withOtherSeeds(known, shared));
+  const refuted = refutedCures(known, known.cures ?? []);
+  return refuted.length === 0
+    ? known
+    : withSearch(known, { tried: [...refuted, ...(known.search?.tried ?? [])] });
 
   async function step(name: Step, isWanted: boolean, find: () => Promise<Result>): Promise<void> {
-    if (!isWanted || setup.signal?.aborted) return;
-    await onStep?.(name, known);
-    const found = await find();
-    if (!setup.signal?.aborted) known = found;
+    if (!isWanted) return;
+    if (!setup.signal?.aborted) await onStep?.(name, known);
+    const found = setup.signal?.aborted ? undefined : await find().catch(unlessStopped);
+    const isSearch = (name === "causes" || name === "fixes") && wentWrong(known);
+    known =
+      found === undefined || setup.signal?.aborted
+        ? withSearch(known, { isInterrupted: true, ...(isSearch && { [name]: "interrupted" }) })
+        : withEvidence(found);
   }
+
+  function withEvidence(result: Result): Result {
+    if (shared.log.isEmpty) return result;
+    const trials = trialsOf(result, shared, {});
+    const reruns = result.reruns?.map((one) => (beside.includes(one) ? one : trials.withEvidence(one)));
+    const cures = result.cures?.map((one) => (one.standby ? one : trials.withEvidence(one)));
+    return withSearch({ ...result, ...(reruns && { reruns }), ...(cures && { cures }) }, trials.unchanged);
+  }
+}
+
+const withSearch = (result: Result, more: Search = {}): Result =>
+  Object.keys(more).length === 0 ? result : { ...result, search: { ...result.search, ...more } };
+
+function unlessStopped(error: unknown): undefined {
+  if (!(error instanceof Stopped)) throw error;
 }

@@ -12,16 +12,16 @@ import { actionsUnderSuspicion } from "./action-suspects.ts";
 import { SEEDS } from "./base-run.ts";
 import { type Causes, causesOf, groupsOf, oneByOne, sameGroup } from "./causes.ts";
 import { coarseScale, provingScale } from "./coarse-scale.ts";
+import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-harm.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
-import { mergeOverrides } from "./overrides.ts";
+import { keyOf, mergeOverrides } from "./overrides.ts";
 import {
   balancersUnderSuspicion,
   coldCachesUnderSuspicion,
   retriesUnderSuspicion,
   safeguardsUnderSuspicion,
 } from "./safeguard-suspects.ts";
-import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./spared.ts";
 import {
   connectionsUnderSuspicion,
   cpuLimitsUnderSuspicion,
@@ -177,11 +177,10 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       const left = open.filter((goal) => found.get(goal)?.ways.length === 0);
       const isExplained = left.length < open.length || isExplainedTogether;
       if (isQuick && isExplained ? !(await isHarmLeft(left)) : left.length === 0) break;
-      const fresh = stage.filter(
-        ({ name, sets }) => suspects.every((known) => known.name !== name) && trials.isValid(sets),
-      );
+      const fresh = stage.filter(isNew);
       const more =
         fresh.length <= trials.runsLeftAt(k) ? fresh : stage === faults ? await likeliestSuspects(fresh) : [];
+      if (more.length < fresh.length) trials.noteLimit();
       if (more.length === 0 && stage !== faults) continue;
       // Causes refer to suspects by index, so new ones are appended.
       suspects = [...suspects, ...more];
@@ -225,8 +224,6 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     const harm = lossOf(own);
     if (!own.isShort || !harm || own.people(harm) < REPORTED_MIN * scale) return [];
     const besideFault = harm === "late" ? [isAmplifier] : [isBurst, isAction, isAmplifier];
-    const isNew = (one: Suspect) =>
-      suspects.every(({ name }) => name !== one.name) && trials.isValid(one.sets);
     const untried = (suspects.some(isFault) ? besideFault : [isBurst]).flatMap((isOfKind) =>
       stages.flat().filter((one) => isOfKind(one) && (isAmplifier(one) || !suspects.some(isOfKind))),
     );
@@ -282,6 +279,10 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
       if (outcome !== undefined) found.push({ suspects: group, outcome });
     }
     return found;
+  }
+
+  function isNew({ sets }: Suspect): boolean {
+    return suspects.every((known) => keyOf(known.sets) !== keyOf(sets)) && trials.isValid(sets);
   }
 
   function affordableWithout(group: readonly number[], scale: number): Promise<TrialOutcome | undefined> {

@@ -3,7 +3,6 @@ import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
-import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
@@ -56,9 +55,9 @@ export interface Room {
   /** A load below the limit that misses goals nevertheless, as with a scaling rule that stops too many servers. */
   readonly gap?: { readonly load: number; readonly missed: readonly string[] };
   /** Harm without a goal at a load that meets the goals, as clauses ("most answers are degraded"), and the lowest tested load with it. */
-  readonly uncovered?: { readonly load: number; readonly harms: readonly string[] };
+  readonly uncovered?: { readonly load: number; readonly harms: readonly UncoveredHarm[] };
   /** Harm without a goal at the current load, if that load meets the goals. */
-  readonly uncoveredNow: readonly string[];
+  readonly uncoveredNow: readonly UncoveredHarm[];
   /** The loads that the answer names, as they were run. */
   readonly shown?: readonly { readonly load: number; readonly outcome: TrialOutcome }[];
   /** The outcome at the lowest load, if it was run. */
@@ -148,7 +147,7 @@ export async function roomOf(
     (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
   const uncoveredBelow = async (load: number): Promise<NonNullable<Room["uncovered"]>> => {
     const harms = uncoveredHarm(scenario, await outcomeAt(load, 1)).filter(
-      (harm) => !uncoveredNow.some((now) => now.endsWith(harm.replace(/^(most|over a tenth)/, ""))),
+      (harm) => !uncoveredNow.some((now) => now.kind === harm.kind && now.of.join() === harm.of.join()),
     );
     const next = Math.max(1, twoDigits(load / UNCOVERED_STEP));
     const lower = harms.length > 0 && load > 1 ? await uncoveredBelow(next) : undefined;
@@ -233,7 +232,7 @@ export async function roomOf(
   };
 }
 
-function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutcome): string[] {
+function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutcome): UncoveredHarm[] {
   const { late = {}, messages = 0 } = outcome.peopleBySeed[0] ?? {};
   const least = Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.some * messages);
   const hasGoal = (queue: string) => budgets.some((budget) => Object.values(budget).includes(queue));
@@ -254,15 +253,19 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
   const areMost = failing.every(
     (step) => outcome.people("unanswered", step) > LOSS_SHARES.most * outcome.people("asked", step),
   );
-  return [
-    ...(failing.length > 0
-      ? [`${areMost ? "most" : "over a tenth"} of the ${listText(failing)} requests go unanswered`]
-      : []),
-    ...(queues.length > 0
-      ? [`messages in the queue${queues.length > 1 ? "s" : ""} ${listText(queues)} are late or lost`]
-      : []),
-    ...(isDegraded ? ["most answers are degraded"] : []),
-  ];
+  const harms: UncoveredHarm[] = [];
+  if (failing.length > 0) harms.push({ kind: "unanswered", of: failing, areMost });
+  if (queues.length > 0) harms.push({ kind: "late", of: queues });
+  if (isDegraded) harms.push({ kind: "degraded", of: [] });
+  return harms;
+}
+
+/** Harm that misses no goal. */
+export interface UncoveredHarm {
+  readonly kind: "unanswered" | "late" | "degraded";
+  /** The kinds of requests, or the queues. */
+  readonly of: readonly string[];
+  readonly areMost?: boolean;
 }
 
 const figureOf = (goal: string, { budgets }: Scenario) =>

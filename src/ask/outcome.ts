@@ -1,5 +1,4 @@
 import { sum } from "d3-array";
-import { warningText } from "../answer/findings/caveat.ts";
 import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { goalsText } from "../answer/findings/verdict-text.ts";
 import { budgetIdOf } from "../answer/first/goal-words.ts";
@@ -140,9 +139,13 @@ export class TrialOutcome {
     return this.replications.some(({ caveats = [] }) => caveats.some(({ kind }) => kind === "saturated"));
   }
 
-  /** The caveats in words. */
-  get caveat(): string | undefined {
-    return warningText(this.caveats);
+  get hasCaveat(): boolean {
+    return this.caveats.length > 0;
+  }
+
+  /** Whether another trial has all the kinds of caveats that this one has. */
+  hasOnlyCaveatsOf(other: TrialOutcome): boolean {
+    return this.caveats.every(({ kind }) => other.caveats.some((one) => one.kind === kind));
   }
 
   /** Whether a goal on a quantile has too few requests ever to be met. Fewer are enough to miss it. */
@@ -180,9 +183,7 @@ export class TrialOutcome {
   get mayBeLucky(): boolean {
     const isNear = (goal: string) => this.readings.get(goal)?.some(({ log }) => log > -FAR);
     const isTight = this.replications.some(({ isBusy }) => isBusy) && this.goalsThatAre("kept").some(isNear);
-    return (
-      seedsToConfirm(this, [this]) === SEEDS_MAX || ((this.caveat !== undefined || isTight) && this.isQuick)
-    );
+    return seedsToConfirm(this, [this]) === SEEDS_MAX || ((this.hasCaveat || isTight) && this.isQuick);
   }
 
   /** Distance of a goal from its limit with the first seed, as a logarithm; below 0 it is met. */

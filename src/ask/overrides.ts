@@ -22,3 +22,6 @@ export const shareKey = (first: Overrides, second: Overrides): boolean =>
 /** Whether two lists of overrides set the same keys, in the same order. */
 export const haveSameKeys = (some: Overrides, others: Overrides): boolean =>
   some.map(pathOf).join() === others.map(pathOf).join();
+
+/** Identifies a change, whatever the order of its overrides. */
+export const keyOf = (sets: Overrides): string => JSON.stringify(sets.toSorted());

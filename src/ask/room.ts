@@ -2,12 +2,13 @@ import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import { warningText } from "../answer/findings/caveat.ts";
 import { findingsOf as findingsOfRun } from "../answer/findings/findings.ts";
 import type { Tested } from "../answer/findings/limit-text.ts";
+import { listText } from "../result/listed.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
 import { plainText } from "../result/message.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { OWN_RUN } from "./doubts.ts";
-import { MOST, type Room, roomOf } from "./find-room.ts";
+import { MOST, type Room, roomOf, type UncoveredHarm } from "./find-room.ts";
 import type { Bracket } from "./limit/bracket.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { faultsUnderSuspicion } from "./suspects.ts";
@@ -97,6 +98,17 @@ function outageOf({ shown: [highest] = [], own }: Room): string | undefined {
     : undefined;
 }
 
+function uncoveredText({ kind, of, areMost }: UncoveredHarm): string {
+  switch (kind) {
+    case "unanswered":
+      return `${areMost ? "most" : "over a tenth"} of the ${listText(of)} requests go unanswered`;
+    case "late":
+      return `messages in the queue${of.length > 1 ? "s" : ""} ${listText(of)} are late or lost`;
+    case "degraded":
+      return "most answers are degraded";
+  }
+}
+
 const hasUncoveredHarm = ({ uncovered, uncoveredNow }: Room): boolean =>
   uncoveredNow.length + (uncovered?.harms.length ?? 0) > 0;
 
@@ -141,10 +153,10 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
     ...(caveat === undefined
       ? []
       : [{ kind: "caveat", run: `the run ${loadText(room.shown?.[0]?.load ?? MOST)}`, caveat } as const]),
-    { kind: "uncovered", all: room.uncoveredNow, tried: "even at the current load" },
+    { kind: "uncovered", all: room.uncoveredNow.map(uncoveredText), tried: "even at the current load" },
     {
       kind: "uncovered",
-      all: room.uncovered?.harms ?? [],
+      all: room.uncovered?.harms.map(uncoveredText) ?? [],
       tried: `${(room.uncovered?.load ?? 1) > 1 ? "already" : "even"} ${loadText(room.uncovered?.load ?? 1)}`,
     },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),

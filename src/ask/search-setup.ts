@@ -5,6 +5,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { windowOf } from "./base-run.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { Overrides } from "./overrides.ts";
+import type { RunLog } from "./run-log.ts";
 import { type Store, Trials } from "./trials.ts";
 
 /** What the experiments after a run need. */
@@ -16,12 +17,13 @@ export interface SearchSetup {
   readonly signal?: AbortSignal;
   /** Holds finished runs, so that several searches do not repeat them. */
   readonly store?: Store;
+  readonly log?: RunLog;
 }
 
 /** Trials that start from a finished run, by default with its seed. */
 export function trialsOf(
   own: Result,
-  { read, window, executor, signal, store = memoryStore() }: SearchSetup,
+  { read, window, executor, signal, log, store = memoryStore() }: SearchSetup,
   limit: { readonly eventsMax?: number; readonly eventsForOwn?: number },
   seeds: readonly string[] = [own.seed],
 ): Trials {
@@ -29,5 +31,5 @@ export function trialsOf(
     ...{ sets: [], read, seeds },
     window: windowOf(read([]), { ...window, k: own.scale.k }),
   };
-  return new Trials(setup, { version: "", store, executor, signal, own, ...limit });
+  return new Trials(setup, { version: "", store, executor, signal, log, own, ...limit });
 }

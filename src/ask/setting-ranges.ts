@@ -282,8 +282,7 @@ export async function settings(
           Number.isFinite(lostMax) && harmsQuietDay({ trials, scenario }, value.sets, screen.k);
         // With blocked threads, a saturated part or retries, a few runs may collapse.
         const isSure = async () =>
-          (value.outcome.caveat === undefined &&
-            !value.outcome.replications.some(({ isRetrying }) => isRetrying)) ||
+          (!value.outcome.hasCaveat && !value.outcome.replications.some(({ isRetrying }) => isRetrying)) ||
           isGood(await withManySeeds(trials, own, value.outcome));
         if (isGood(value.outcome) && !(await isHarmful()) && (await isSure())) return value;
       }

@@ -1,5 +1,5 @@
-import type { Cure } from "../result/cures.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { Description } from "./change.ts";
 import type { Range } from "./setting-ranges.ts";
 import { conditionOf } from "./sizing.ts";
 
@@ -13,13 +13,11 @@ export function betterValueText({ dial: { path, text }, better }: Range): string
     const found = key.exec(path);
     return found === null ? [] : [words(tried, found[1] ?? "", found[2] ?? "")];
   });
-  return spaced(
-    `${what.replace(/^0 retries/, "no retries").replace(/^1 retries/, "1 retry")} instead of ${text}`,
-  );
+  return spaced(`${what} instead of ${text}`);
 }
 
 /** The better value of a setting as a cure describes it. */
-export function tunedChange(scenario: Scenario, range: Range): Pick<Cure, "what" | "condition"> {
+export function tunedChange(scenario: Scenario, range: Range): Description {
   const { path } = range.dial;
   const condition =
     (range.better?.factor ?? 1) > 1
@@ -37,6 +35,9 @@ function tunedText(range: Range): string {
   return `${betterValueText(range)}${isRange ? ` (${spaced(amountText(range))} also worked)` : ""}`;
 }
 
+const retriesText = (amount: string): string =>
+  amount === "0" ? "no retries" : amount === "1" ? "1 retry" : `${amount} retries`;
+
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [
   [
     /^services\.([^.]+)\.queue$/,
@@ -49,7 +50,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.retries$/,
-    (amount, name, to) => `${amount} retries of calls from ${name} to ${to}`,
+    (amount, name, to) => `${retriesText(amount)} of calls from ${name} to ${to}`,
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.pool$/,
@@ -76,13 +77,16 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
     /^services\.([^.]+)\.calls\.([^.]+)\.retryPause$/,
     (amount, name, to) => `a pause of ${amount} before retries from ${name} to ${to}`,
   ],
-  [/^queues\.([^.]+)\.retries$/, (amount, name) => `${amount} retries of each message in the queue ${name}`],
+  [
+    /^queues\.([^.]+)\.retries$/,
+    (amount, name) => `${retriesText(amount)} of each message in the queue ${name}`,
+  ],
   [
     /^queues\.([^.]+)\.retryPause$/,
     (amount, name) => `a pause of ${amount} before retries in the queue ${name}`,
   ],
   [/^requests\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for ${name} requests`],
-  [/^requests\.([^.]+)\.retries$/, (amount, name) => `${amount} retries of ${name} requests`],
+  [/^requests\.([^.]+)\.retries$/, (amount, name) => `${retriesText(amount)} of ${name} requests`],
   [/^partners\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for calls to ${name}`],
   [/^partners\.([^.]+)\.connections$/, (amount, name) => `${amount} connections to ${name}`],
   [/^services\.([^.]+)\.maxConnections$/, (amount, name) => `a limit of ${amount} connections at ${name}`],
@@ -92,7 +96,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   ],
   [/^network\.callTimeout$/, (amount) => `a time-out of ${amount} for calls to databases`],
   [/^client\.retryPause$/, (amount) => `a pause of ${amount} before clients retry`],
-  [/^client\.retries$/, (amount) => `${amount} retries by clients`],
+  [/^client\.retries$/, (amount) => `${retriesText(amount)} by clients`],
   [/^client\.timeout\.(\w+)$/, (amount, name) => `a time-out of ${amount} of clients on ${name}`],
 ];
 

@@ -1,12 +1,14 @@
 import type { AnswerFinding } from "../answer/findings/answer-text.ts";
+import { triedText } from "../answer/trial-text.ts";
 import { pathOf } from "../result/override-path.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, heldAt } from "./answer-details.ts";
-import { cure, remedyOf, tryOf } from "./cure.ts";
+import { remedyOf, tryOf } from "./cure.ts";
 import { cureRecord, type Found } from "./cures/cure-list.ts";
-import { HARMFUL_OTHERWISE, harmsQuietDay } from "./cures/quiet-day.ts";
+import { quickCures } from "./cures/find-cures.ts";
+import { harmsQuietDay } from "./cures/quiet-day.ts";
 import { inOtherTroubles, withManyRuns } from "./cures/stress-tests.ts";
-import { rejectionOf } from "./setting-changes/regression.ts";
+import { drawbackOf, effectOf } from "./drawbacks.ts";
 import { isRetry, riskyFindings, settings } from "./setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "./setting-words.ts";
 import type { Trials } from "./trials.ts";
@@ -23,13 +25,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     if (range.better === undefined) continue;
     const { outcome, sets } = range.better;
     const isHarmful = await harmsQuietDay(search, sets, screen.k);
-    const rejection = isHarmful ? HARMFUL_OTHERWISE : rejectionOf(own, outcome);
+    const drawback = isHarmful ? ({ kind: "harmsQuietDay" } as const) : drawbackOf(own, outcome);
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
-    if (rejection === undefined) {
-      const cure = cureRecord(result, own, outcome, { ...tunedChange(scenario, range), goals });
-      const found = { cure, outcome, place: Number(range.isSwitchedOff === true) };
+    if (drawback === undefined) {
+      const change = { ...tunedChange(scenario, range), sets };
+      const cure = cureRecord(result, own, outcome, { ...change, goals });
+      const found = { change, cure, outcome, place: Number(range.isSwitchedOff === true) };
       better.push(await inOtherTroubles(search, own, await withManyRuns(search, own, found)));
-    } else rejected.push(`${betterValueText(range)} (${rejection})`);
+    } else rejected.push(triedText({ what: betterValueText(range), ...effectOf(own, outcome, drawback) }));
   }
   const unmetBy = (cures: readonly Found[], goals: readonly string[] = missed) =>
     goals.filter((goal) => !cures.some(({ cure }) => cure.goals.includes(goal)));
@@ -97,7 +100,7 @@ async function settingCures(
   goals: readonly string[],
 ): Promise<readonly Found[]> {
   if (goals.length === 0) return [];
-  const { cures } = await cure(trials, scenario, true);
+  const { cures } = await quickCures(trials, scenario);
   const isSetting = ({ cure }: Found) =>
     cure.more.length === 0 && cure.condition === undefined && cure.standby === undefined;
   return cures.filter((found) => isSetting(found) && found.cure.goals.some((goal) => goals.includes(goal)));

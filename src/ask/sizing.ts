@@ -1,6 +1,4 @@
-import { sizesText } from "../answer/sizes-text.ts";
 import type { Cure } from "../result/cures.ts";
-import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { isClearlyMore } from "../result/significance.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
@@ -10,6 +8,9 @@ import { callsOfService, serverCount } from "../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../scenario/steps.ts";
 import { SEEDS, type Trial } from "./base-run.ts";
 import { fewest } from "./causes.ts";
+import { type Change, editsOf, type SizeEdit } from "./change.ts";
+import { allOf, type Condition, onlyIf } from "./condition.ts";
+import { type IsKept, MOST_ANSWERED_GOAL } from "./halved-harm.ts";
 import { onlyBuffers, poolsToMatch, resizeOverrides } from "./lacking.ts";
 import { halve } from "./limit/edge.ts";
 import { lossesOf } from "./losses.ts";
@@ -19,7 +20,6 @@ import { safeFactor } from "./safe-size.ts";
 import { missingTimeouts } from "./setting-changes/blocking-calls.ts";
 import { isDatabase } from "./setting-changes/essential-work.ts";
 import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "./setting-changes/trouble.ts";
-import { type IsKept, MOST_ANSWERED_GOAL } from "./spared.ts";
 import { RunLimitError, type Trials, unlessRunLimit } from "./trials.ts";
 
 /** Factors by which sizes are enlarged: the second if the first does not help. */
@@ -58,7 +58,7 @@ export function lastResorts(scenario: Scenario, result: Result): (size: SizePara
         (key === `services.${name}.cores` && (scenario.services?.[name]?.servers ?? 1) === 1);
 }
 
-/** What must be true for a larger size to help, if the scenario does not model it. Text that fits after "if". */
+/** What must be true for a larger size to help, if the scenario does not model it. */
 export function conditionOf(scenario: Scenario, { key, name = "" }: Pick<SizeParameter, "key" | "name">) {
   const service = scenario.services?.[name];
   if (
@@ -67,18 +67,18 @@ export function conditionOf(scenario: Scenario, { key, name = "" }: Pick<SizePar
     serverCount(service, scenario) === 1 &&
     isDatabase(name, scenario)
   )
-    return `the work of ${name} can be spread over replicas or shards`;
-  if (/^(partners\..+\.c|services\..+\.maxC)onnections$/.test(key)) return `${name} can take as many`;
-  if (key === `partners.${name}.limit`) return `${name} agrees`;
+    return onlyIf("canBeSpread", name);
+  if (/^(partners\..+\.c|services\..+\.maxC)onnections$/.test(key)) return onlyIf("takesConnections", name);
+  if (key === `partners.${name}.limit`) return onlyIf("agrees", name);
   // A pool whose calls fail when it is full is a bulkhead.
   const [, from = "", to = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.pool$/.exec(key) ?? [];
   const caller = scenario.services?.[from];
   if (caller?.calls[to]?.whenFull === "fail" && caller.threads !== "none" && !Array.isArray(caller.does))
-    return `you accept that a slow ${to} blocks more threads of ${from}`;
+    return onlyIf("mayBlockMore", from, to);
   if (!key.endsWith(".threads")) return undefined;
   if (service?.cores === undefined && callsOfService(service).length === 0)
-    return `${name} has CPU time to spare`;
-  return isDatabase(name, scenario) ? `${name} has the memory for as many connections` : undefined;
+    return onlyIf("hasSpareCpu", name);
+  return isDatabase(name, scenario) ? onlyIf("hasMemory", name) : undefined;
 }
 
 /** A size that may grow less than others: it needs less, or a limit allows no more. */
@@ -90,11 +90,11 @@ export interface ResizeFix {
   readonly goals: readonly string[];
   readonly factor: number;
   /** For an equivalent of another size: what must be true for it. */
-  readonly condition?: string | undefined;
+  readonly condition?: Condition | undefined;
 }
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
-interface Closeness {
+export interface Closeness {
   /** Factors to try, relative to the estimate from a coarse scale. */
   readonly around: readonly number[];
   /** Final precision, as a factor. */
@@ -108,7 +108,7 @@ const [GUESSED, CONFIRMED] = [1.1, 2];
 /** Factor on a size that meets the goals, but is saturated at the end of a run. */
 const WITH_HEADROOM = 1.25;
 
-interface Least {
+export interface Least {
   readonly levers: readonly Lever[];
   readonly factor: number;
   /** The largest factor that was tried and not enough. */
@@ -134,33 +134,18 @@ export class Sizing {
   }
 
   /**
-   * Enlarged sizes as a cure records them, with their condition and price.
+   * Enlarged sizes as a change, with their condition and price.
    *
    * @param tooFew the largest factor that was not enough
    */
-  recordOf(
-    { levers, factor }: Pick<ResizeFix, "levers" | "factor">,
-    tooFew?: number,
-  ): Pick<Cure, "more" | "what" | "condition" | "cost"> {
-    const [condition] = levers.flatMap((lever) => conditionOf(this.scenario, lever) ?? []);
-    const cost = this.costOf({ levers, factor });
+  changeOf({ levers, factor }: Pick<ResizeFix, "levers" | "factor">, tooFew?: number): Change {
+    const sizes = levers.map((lever) => sizeEdit(this.scenario, lever, sizeOf(lever, factor, tooFew)));
     return {
-      ...this.inWords(levers.map((lever) => sizeOf(lever, factor, tooFew))),
-      ...(condition && { condition }),
-      ...(cost !== undefined && { cost }),
+      what: [...this.timeouts.flatMap(editsOf), ...sizes],
+      sets: this.setsOf(levers, factor),
+      condition: allOf(...levers.map((lever) => conditionOf(this.scenario, lever))),
+      cost: this.costOf({ levers, factor }),
     };
-  }
-
-  private inWords(more: Cure["more"]): Pick<Cure, "more" | "what"> {
-    const isMinimum = (size: Cure["more"][number]) =>
-      Object.entries(this.scenario.services ?? {}).some(
-        ([name, { scaling }]) => size.what === `servers of ${name}` && scaling?.min === size.from,
-      );
-    if (this.timeouts.length === 0 && !more.some(isMinimum)) return { more };
-    const sizes = more.map(
-      (size) => `${isMinimum(size) ? "a minimum of " : ""}${plainText(sizesText([size]))}`,
-    );
-    return { more, what: [...this.timeouts.map(({ what }) => what), ...sizes].join(", and ") };
   }
 
   keeps(outcome: TrialOutcome, goals: readonly string[]): boolean {
@@ -423,4 +408,15 @@ export const sizeOf = (lever: Lever, factor: number, tooFew = 1): Cure["more"][n
     to: advisedAmount(lever, factor),
     tooFew: tooFew === 1 || tooFew >= (lever.factorMax ?? MOST) ? lever.count : advisedAmount(lever, tooFew),
   },
+});
+
+export const sizeEdit = (
+  { services }: Scenario,
+  { key, name = "" }: SizeParameter,
+  size: SizeEdit["size"],
+): SizeEdit => ({
+  kind: "size",
+  key,
+  size,
+  isMinimum: key === `services.${name}.servers` && services?.[name]?.scaling?.min === size.from,
 });

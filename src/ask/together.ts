@@ -2,8 +2,8 @@ import { sum } from "d3-array";
 import { MINOR } from "../answer/findings/comparison.ts";
 import { EXPLAINED } from "../result/losses.ts";
 import { isClearlyMore } from "../result/significance.ts";
+import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-harm.ts";
 import type { TrialOutcome } from "./outcome.ts";
-import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./spared.ts";
 
 /** A run without several suspects. */
 export interface Together {

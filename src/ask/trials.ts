@@ -1,17 +1,22 @@
+import { caveatsOf } from "../answer/findings/caveat.ts";
 import type { Executor } from "../execute/executor.ts";
 import { finish, type Job, type RunStore } from "../execute/finish.ts";
 import { jobOf } from "../execute/job-key.ts";
 import type { Task, Window } from "../execute/task.ts";
 import { decodeResult } from "../result/decode.ts";
+import { judgedRun } from "../result/evidence.ts";
 import type { Replication } from "../result/figures/figure.ts";
+import type { Rerun } from "../result/reruns.ts";
 import type { Result } from "../result/result.ts";
 import type { FinishedOutcome } from "../result/sweep/finished-run.ts";
+import type { Search, SearchEnd } from "../result/trials.ts";
 import { Interrupted } from "../run/interrupted.ts";
 import { InputError } from "../scenario/input-error.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Changed, ExperimentSetup, Trial } from "./base-run.ts";
 import { outcomeOfRun, TrialOutcome } from "./outcome.ts";
 import { mergeOverrides, type Overrides } from "./overrides.ts";
+import { RunLog } from "./run-log.ts";
 
 /** Stores runs at least until the question is answered. */
 export interface Store extends RunStore {
@@ -25,6 +30,8 @@ interface TrialsOptions {
   readonly version: string;
   readonly store: Store;
   readonly executor: Executor;
+  /** Collects the runs of several searches; by default only those of these trials. */
+  readonly log?: RunLog | undefined;
   /** When aborted, no new run starts. */
   readonly signal?: AbortSignal | undefined;
   /** Takes what a long search knows so far. */
@@ -73,11 +80,14 @@ export class Trials<Of extends Window = Required<Window>> {
   readonly options: TrialsOptions;
   private readonly scenarios = new Map<string, AnyScenario>();
   private eventsOf = new Map<string, number>();
+  private limit = { isReached: false };
+  private readonly log: RunLog;
   private isOwnScale = false;
 
   constructor(setup: ExperimentSetup<Of>, options: TrialsOptions) {
     this.setup = setup;
-    this.options = options;
+    this.log = options.log ?? new RunLog();
+    this.options = { ...options, log: this.log };
   }
 
   /** Trials of the scenario with these overrides, and perhaps other seeds. Their runs count with these. */
@@ -87,7 +97,40 @@ export class Trials<Of extends Window = Required<Window>> {
       this.options,
     );
     others.eventsOf = this.eventsOf;
+    others.limit = this.limit;
     return others;
+  }
+
+  /** Records that a search has left out a trial for lack of runs or events. */
+  noteLimit(): void {
+    this.limit.isReached = true;
+  }
+
+  /** How a search with these trials has ended. */
+  get end(): SearchEnd {
+    return this.options.signal?.aborted ? "interrupted" : this.limit.isReached ? "limited" : "complete";
+  }
+
+  /** Adds to the record of a change what all of its runs at scale 1/k have shown so far. */
+  withEvidence<One extends { readonly set: Overrides; readonly k?: number }>(
+    record: One,
+    k = record.k ?? this.setup.window.k ?? 1,
+  ): One & Pick<Rerun, "evidence"> {
+    const { own } = this;
+    const isOwn = own !== undefined && record.set.length === 0 && k === own.scale.k;
+    const first = isOwn ? judgedRun(own, caveatsOf(own)) : (this.setup.seeds[0] ?? "");
+    const evidence = this.log.evidence(this.variantOf(record.set, k), this.scenarioAt(record.set), first);
+    return evidence === undefined ? record : { ...record, evidence };
+  }
+
+  /** The evidence on the scenario without a change, as a search records it. */
+  get unchanged(): Pick<Search, "unchanged"> {
+    const { evidence } = this.withEvidence({ set: [] });
+    return evidence === undefined ? {} : { unchanged: evidence };
+  }
+
+  private variantOf(sets: Overrides, k: number) {
+    return { ...this.setup.window, k, sets: mergeOverrides(this.setup.sets, sets) };
   }
 
   /** The finished run without overrides. Trials on top of a change have to make their own. */
@@ -154,6 +197,7 @@ export class Trials<Of extends Window = Required<Window>> {
       seeds[0] === own.seed;
     const others = trials.filter((trial) => !isOwn(trial));
     const all = await this.replications(others);
+    for (const [i, { sets, k }] of others.entries()) this.log.add(this.variantOf(sets, k), all[i] ?? []);
     return trials.map((trial) => {
       const scenario = this.scenarioAt(trial.sets);
       return own !== undefined && isOwn(trial)
@@ -211,7 +255,7 @@ export class Trials<Of extends Window = Required<Window>> {
   private async perform(jobs: readonly Job[]): Promise<void> {
     const keys = new Set([...this.eventsOf.keys(), ...jobs.map(({ key }) => key)]);
     const { store, executor, signal, runsMax = Number.POSITIVE_INFINITY } = this.options;
-    if (keys.size > runsMax && !(await this.areStored(jobs))) throw new RunLimitError();
+    if (keys.size > runsMax && !(await this.areStored(jobs))) this.refuse();
     if (this.options.own !== undefined) await this.take(jobs);
     await finish(jobs, store, executor, signal);
     if (signal?.aborted) throw new Stopped();
@@ -222,8 +266,13 @@ export class Trials<Of extends Window = Required<Window>> {
     const missing = new Set<string>();
     for (const job of jobs) if (!(await this.areStored([job]))) missing.add(job.key);
     const k = jobs[0]?.task.k ?? 1;
-    if (missing.size > this.runsLeftAt(k)) throw new RunLimitError();
+    if (missing.size > this.runsLeftAt(k)) this.refuse();
     this.isOwnScale ||= missing.size > 0 && k === this.options.own?.scale.k;
+  }
+
+  private refuse(): never {
+    this.noteLimit();
+    throw new RunLimitError();
   }
 
   private async areStored(jobs: readonly Job[]): Promise<boolean> {

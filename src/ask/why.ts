@@ -35,18 +35,32 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ]);
   const edge = undecidedIn(own);
   const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
-  const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result);
+  const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result).map(
+    (rerun) => trials.withEvidence(rerun),
+  );
+  const search = {
+    ...((causes.length > 0 || tries.length > 1) && { causes: trials.end }),
+    ...trials.unchanged,
+  };
   if (causes.length === 0) {
     const causesOfHarm = findingsOn("why", { ...result, reruns }).filter(isProven);
-    return { tone: "good", findings: [...edge, unseen], beyondGoals: causesOfHarm, tries };
+    return {
+      tone: "good",
+      findings: [...edge, unseen],
+      beyondGoals: causesOfHarm,
+      tries,
+      explained: { ...result, reruns, search },
+      more: { search },
+    };
   }
   const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
   // A single run has no verdict on a figure that keeps growing, or that few requests decide. Several runs have.
   const goals = result.goals?.map((goal) =>
     goal.isKept === null && own.stateOf(goal.id) === "missed" ? { ...goal, isKept: false } : goal,
   );
+  const explained = { ...result, reruns, search, ...(goals && { goals }) };
   // The goals without a cause have a sentence of their own.
-  const ofRun = findingsOn("why", { ...result, reruns, ...(goals && { goals }) }).filter(
+  const ofRun = findingsOn("why", explained).filter(
     (one) => open.length === 0 || one.kind !== "ofRun" || one.finding.kind !== "notFound",
   );
   const isOnlyOpen = ofRun.some(isProven) && open.length === causes.length;
@@ -107,7 +121,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       unseen,
     ],
     tries,
+    explained,
     more: {
+      search,
       causes: {
         suspects: suspects.map((suspect, i) => ({ text: wordsOf(suspects, [i]), set: [...suspect.sets] })),
         goals: causes.map(({ goal, ways }) => ({ goal, ways: ways.map((way) => [...way]) })),
@@ -151,6 +167,7 @@ export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetail
   { what: "as it was", outcome: own },
   ...[...without, ...(innocent === undefined ? [] : [innocent])].map((run) => ({
     what: wordsOf(suspects, run.suspects),
+    ...namesOf(suspects, run.suspects),
     without: run.suspects.flatMap((i) => suspects[i]?.incidents ?? []),
     outcome: run.outcome,
   })),
@@ -215,11 +232,18 @@ const SHORT_NAME = 6;
 /** Maximum number of changes that the words of a run name. */
 const NAMED_MAX = 8;
 
+function namesOf(suspects: readonly Suspect[], group: readonly number[]) {
+  const all = group.flatMap((i) => suspects[i] ?? []);
+  return {
+    leftOut: all.flatMap(({ name, isMore }) => (isMore ? [] : name)),
+    enlarged: all.flatMap(({ name, isMore }) => (isMore ? name : [])),
+  };
+}
+
 /** "without A and B and with ten times the C" */
 function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string {
-  const named = (words: string, isMore: boolean) => {
-    const all = group.flatMap((i) => suspects[i] ?? []).filter((one) => (one.isMore ?? false) === isMore);
-    const names = all.map(({ name }) => name);
+  const { leftOut, enlarged } = namesOf(suspects, group);
+  const named = (words: string, names: readonly string[]) => {
     const isLong =
       names.length > 1 &&
       names.length <= NAMED_MAX &&
@@ -230,5 +254,5 @@ function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string
           `${words} ${isLong ? `${names.slice(0, -1).join(", ")}, and ${names.at(-1)}` : listText(names, NAMED_MAX)}`,
         ];
   };
-  return [...named("without", false), ...named("with ten times the", true)].join(" and ");
+  return [...named("without", leftOut), ...named("with ten times the", enlarged)].join(" and ");
 }

@@ -27,7 +27,7 @@ import { fittingRange } from "./fitting-range.ts";
 import { checkAt } from "./proof.ts";
 import { breaksBetween, type Found, RUNS_MIN, search, searchInside } from "./search.ts";
 import { RUNS_BESIDE, systemOf } from "./system.ts";
-import { measure, overloads, type SearchContext, tableOf, tellKnown } from "./trying.ts";
+import { measure, type Note, overloads, type SearchContext, tableOf, tellKnown } from "./trying.ts";
 
 /**
  * Searches a range of one key, and returns the answer as a document.
@@ -135,11 +135,8 @@ export async function findLimit(
 }
 
 /** The search knows its values only as numbers: "at 140 requests a second," for "at 2". */
-const withUnit = (note: string, axis: string, system: System | undefined): string =>
-  note.replace(
-    /^at (\S+) /,
-    (_, text: string) => `${atText({ axis, system }, { text, number: Number(text) })}, `,
-  );
+const withUnit = ({ at, text }: Note, axis: string, system: System | undefined): string =>
+  at === undefined ? text : `${atText({ axis, system }, { text: at, number: Number(at) })}, ${text}`;
 
 /** Up to this many sizes, each is run, so that the answer can say what it would mean. */
 const SIZES_MAX = 6;

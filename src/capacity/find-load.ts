@@ -1,7 +1,8 @@
 import { brokenThroughout } from "../answer/capacity/budget-used.ts";
+import { effectOfTriedText } from "../answer/trial-text.ts";
 import { SEEDS, windowOf } from "../ask/base-run.ts";
+import { drawbackOf, effectOf } from "../ask/drawbacks.ts";
 import { mergeOverrides, type Overrides } from "../ask/overrides.ts";
-import { rejectionOf } from "../ask/setting-changes/regression.ts";
 import { Trials } from "../ask/trials.ts";
 import type { Window } from "../execute/task.ts";
 import { LOAD } from "../result/capacity/axis.ts";
@@ -92,7 +93,9 @@ async function harmWithFaults(
   const [before, after] = await trials.run(
     [[], sets].map((sets) => ({ sets, k, seeds: spareRuns ? SEEDS : 1 })),
   );
-  return before && after && rejectionOf(before, after);
+  if (before === undefined || after === undefined) return undefined;
+  const drawback = drawbackOf(before, after);
+  return drawback && effectOfTriedText(effectOf(before, after, drawback));
 }
 
 async function searchLoads(

@@ -4,6 +4,7 @@ import { type Bracket, bracketOf } from "../ask/limit/bracket.ts";
 import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../ask/limit/search.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
 import { PROOF_SEEDS, prove } from "./proof.ts";
+import type { Note } from "./trying.ts";
 
 export interface Found {
   status: "found" | NoLimit;
@@ -11,7 +12,7 @@ export interface Found {
   proven?: { x: number; seeds: number };
   /** The first value that misses a budget, if values between it and the limit meet all. */
   gap?: number;
-  notes: string[];
+  notes: Note[];
 }
 
 /** Minimum number of runs: both ends of the range with all seeds. */
@@ -56,13 +57,16 @@ export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS): Promis
     notes: [
       ...(collapse
         ? [
-            `at ${tested.span.text(collapse.x)} chance decides: a goal is missed by far in ${collapse.runs} of ${collapse.of} runs`,
+            {
+              at: tested.span.text(collapse.x),
+              text: `chance decides: a goal is missed by far in ${collapse.runs} of ${collapse.of} runs`,
+            },
           ]
         : []),
-      ...(isTight ? [] : ["a larger --runs would come closer to the limit"]),
+      ...(isTight ? [] : [{ text: "a larger --runs would come closer to the limit" }]),
       ...again
         .slice(0, collapse ? 0 : 1)
-        .map((x) => `at ${tested.span.text(x)} all goals are met again, beyond the limit`),
+        .map((x) => ({ at: tested.span.text(x), text: "all goals are met again, beyond the limit" })),
     ],
   };
 }
@@ -132,7 +136,10 @@ function noLimit(tested: SearchRuns, status: NoLimit): Found {
     const ids = [...new Set(blank.map(({ limit }) => limit.id))].join(", ");
     if (ids === "") return [];
     return [
-      `at ${span.text(x)} too little was seen of ${ids}, or a run was cut short: try longer runs, or another range (--vary)`,
+      {
+        at: span.text(x),
+        text: `too little was seen of ${ids}, or a run was cut short: try longer runs, or another range (--vary)`,
+      },
     ];
   });
   return { status, notes: status === "no data" ? notes : [] };

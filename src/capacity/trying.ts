@@ -78,15 +78,21 @@ export function tableOf<Searched extends SearchSpace>(
   return tabulate(plan, (key) => store.read(key));
 }
 
+/** A remark on a search, perhaps about the value at which it holds. */
+export interface Note {
+  readonly at?: string;
+  readonly text: string;
+}
+
 /** A note on the first value at which a part is permanently overloaded, because its budgets have no meaningful figures. */
 export function overloads<Searched extends SearchSpace>(
   tested: SearchRuns<Searched>,
   values: readonly number[],
-): string[] {
+): Note[] {
   const all = values.flatMap((x) =>
     tested.judged.flatMap(({ id }) => {
       const unsettled = unsettledIn(budgetFigures(tested.replications(x), id));
-      return unsettled === undefined ? [] : [`at ${tested.span.texts(x).join(" and ")} ${unsettled.why}`];
+      return unsettled === undefined ? [] : [{ at: tested.span.texts(x).join(" and "), text: unsettled.why }];
     }),
   );
   return all.slice(0, 1);

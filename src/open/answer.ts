@@ -3,7 +3,7 @@ import { findingText } from "../answer/findings/finding-text.ts";
 import { findingsOf, firstFindings, momentsOf } from "../answer/findings/findings.ts";
 import { headline } from "../answer/findings/headline.ts";
 import { judgementOf } from "../answer/judgement.ts";
-import { searchedEvents } from "../ask/by-itself.ts";
+import { searchedEvents } from "../ask/event-budget.ts";
 import { explain, type Wanted } from "../ask/explain.ts";
 import { withGoals } from "../ask/goals.ts";
 import { runWithWorkRange } from "../ask/work-range.ts";

@@ -1,3 +1,4 @@
+import { evidenceOf, judgedRun } from "./evidence.ts";
 import type { Rerun } from "./reruns.ts";
 import type { Result } from "./result.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "./steps.ts";
@@ -11,6 +12,7 @@ export function rerunOf(result: Result): Rerun {
     set: [],
     without: [],
     k: scale.k,
+    evidence: evidenceOf(scale.k, judgedRun(result)),
     missed: goals.filter(({ isKept }) => isKept === false).map(({ id }) => id),
     unanswered: Object.fromEntries(
       stepsOf(result).map((step) => [step, unansweredRequests(result, step).value]),

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { longList } from "./long-list.ts";
 import { otherSeedSchema, peopleSchema } from "./people.ts";
-import { evidenceSchema } from "./trials.ts";
+import { evidenceSchema, suspectNames } from "./trials.ts";
 
 const count = z.number().nonnegative();
 export const counts = longList(count, (item) => Number.isFinite(item) && Number(item) >= 0);
@@ -16,6 +16,7 @@ export const rerunSchema = z.strictObject({
   description: z.string().optional(),
   /** Indexes in `incidents` of the faults that were left out. */
   without: z.array(count),
+  ...suspectNames,
   /** The scale, 1/k. If it is coarser than the run's own, the counts are rough. */
   k: z.number(),
   /** Ids of missed budgets, and of budgets that another seed may decide differently. */

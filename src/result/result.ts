@@ -562,6 +562,8 @@ const event = z.strictObject({
   state: z.enum(["up", "back"]).optional(),
   /** For a route switch: the new path; null if there is none. */
   to: z.string().nullable().optional(),
+  /** Number of servers that an autoscaler starts; negative if it stops some. Absent in older results. */
+  servers: z.number().optional(),
 });
 
 /** Simulated amounts, multiplied by k, in fen (1/100 yuan). */

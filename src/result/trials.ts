@@ -37,6 +37,12 @@ export const evidenceSchema = z.strictObject({
   caveats: z.array(caveatSchema),
 });
 
+/** The suspects of a run that looks for a cause, by name: those left out, and sizes that are ten times as large. Absent in older results. */
+export const suspectNames = {
+  leftOut: z.array(z.string()).optional(),
+  enlarged: z.array(z.string()).optional(),
+};
+
 /** The harm for which a change is not advised. */
 const drawbackSchema = z.strictObject({
   kind: z.enum([

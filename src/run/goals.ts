@@ -30,11 +30,7 @@ export function goalsOf(
   const { severity, max = null, min = null } = budget;
   if (severity === "off" || (max === null && min === null)) return [];
   return figures.map((figure) => {
-    const { better, value, isWithin, inTime } = decisiveSide(figure, max, min);
-    const few = isWithin === true ? fewTrials(figure) : undefined;
-    const between = otherSeeds(figure);
-    const isClose = isNearLimit(between, { max, min });
-    const unsettled = unsettledIn([figure])?.why;
+    const { better, value, inTime, few, between, isClose, unsettled, isKept } = verdictOn(figure, budget);
     return {
       id: figure.id,
       figure: budget.figure,
@@ -47,20 +43,33 @@ export function goalsOf(
         ...(isClose ? [TOO_CLOSE] : []),
       ].join(", "),
       unit: figure.unit,
-      // Figures are written with six digits, and a share below 1 must not become 1.
-      value: value !== null && figure.unit === "share" && value < 1 ? Math.min(value, NEARLY_ALL) : value,
+      value,
       max,
       min,
       severity,
       ...(inTime === undefined ? {} : { inTime }),
-      // A figure that would keep growing in a longer run gets no verdict.
       ...(isClose || (between !== undefined && isWide(between)) ? { between } : {}),
-      isKept: isClose || (isWithin && (unsettled !== undefined || few !== undefined)) ? null : isWithin,
+      isKept,
       ...(figure.alone === undefined ? {} : { alone: figure.alone }),
       ...(unsettled === undefined ? {} : { unsettled }),
       worst: worstOf({ ...byMinute(budget, figure, world, result), better }),
     };
   });
+}
+
+/** The verdict of a single run on a figure, with its reasons. */
+export function verdictOn(figure: Figure, { max = null, min = null }: Limits) {
+  const { better, value, isWithin, inTime } = decisiveSide(figure, max, min);
+  const few = isWithin === true ? fewTrials(figure) : undefined;
+  const between = otherSeeds(figure);
+  const isClose = isNearLimit(between, { max, min });
+  const unsettled = unsettledIn([figure])?.why;
+  // A figure that would keep growing in a longer run gets no verdict.
+  const isKept = isClose || (isWithin && (unsettled !== undefined || few !== undefined)) ? null : isWithin;
+  // Figures are written with six digits, and a share below 1 must not become 1.
+  const written =
+    value !== null && figure.unit === "share" && value < 1 ? Math.min(value, NEARLY_ALL) : value;
+  return { better, value: written, inTime, few, between, isClose, unsettled, isKept };
 }
 
 /**

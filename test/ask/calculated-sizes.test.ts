@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { curesOfRun } from "../../src/ask/by-itself.ts";
+import { curesOfRun } from "../../src/ask/cures-of-run.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";

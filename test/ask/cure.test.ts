@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Cures, cure } from "../../src/ask/cure.ts";
+import { type Cures, cure } from "../../src/ask/cures/find-cures.ts";
 import { clusterServers } from "../../src/scenario/campus-weights.ts";
 import { numberParametersOf } from "../../src/scenario/dials.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -67,10 +67,8 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   };
   const plain = await cured(options);
   expect(keysOf(plain.found)).toEqual([["sets.count"]]);
-  expect(plain.text.told.slice(-2)).toEqual([
-    "No fix was found for the goal “packets”.",
-    expect.stringMatching(/^Tried: 84 logic servers in each set \(helps only with the goal “core”\); /),
-  ]);
+  expect(plain.found.left).toEqual(["packets"]);
+  expect(plain.text.search?.tried?.[0]).toMatchObject({ set: ["sets.logic.servers=84"], meets: ["core"] });
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
   expect(priced.text.headline).toMatch(
@@ -99,14 +97,12 @@ test("If the runs are used up, the answer has the best cure so far, and the kind
     result: fullOf(["clusters", "utilisation"]),
     answered: (scenario) => ({ core: answeredBy(serversIn(scenario) >= 800), packets: 0.5 }),
   });
-  const untried = ["larger sizes", "other time-outs, retries, pools and breakers"];
-  expect([text.headline, ...text.told]).toEqual([
-    "In a first run with 1,800 access servers instead of 600, the goal “core” is met.",
-    "No fix was found for the goal “packets”.",
-    "Tried: 1,800 access servers.",
-    `Not tried, to save time: ${untried.join(" and ")}. The same command with a larger --runs goes on from there.`,
-  ]);
-  expect(text.untried).toEqual(untried);
+  expect(text.search).toMatchObject({
+    fixes: "limited",
+    tried: [{ set: ["access.servers=1800"], meets: ["core"] }],
+    untried: ["sizes", "values"],
+  });
+  expect(text.untried).toHaveLength(2);
 });
 
 test("If all settings of a kind together do not improve a goal, they are not tried one by one.", async () => {

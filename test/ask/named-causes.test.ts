@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { momentsOf } from "../../src/answer/findings/findings.ts";
-import { causesOfRun, curesOfRun } from "../../src/ask/by-itself.ts";
+import { causesOfRun } from "../../src/ask/causes-of-run.ts";
+import { curesOfRun } from "../../src/ask/cures-of-run.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
 import { plainText } from "../../src/result/message.ts";
@@ -28,7 +29,7 @@ budgets: [{id: answered, figure: availability, steps: [page], min: 99%}${goals}]
   const read = (sets: readonly string[]) => withGoals(scenarioOf(text, sets));
   const own = await run(read([]));
   const search = { read, window: {}, executor: inProcess() };
-  const reruns = await causesOfRun(own, search);
+  const { reruns } = await causesOfRun(own, search);
   const result = { ...own, reruns };
   const chain = momentsOf(result).map(({ text: of }) => plainText(of));
   const changes = async () => (await curesOfRun(own, search)).cures.map(({ set }) => set.join(" "));

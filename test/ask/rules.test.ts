@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { momentsOf } from "../../src/answer/findings/findings.ts";
-import { causesOfRun } from "../../src/ask/by-itself.ts";
+import { causesOfRun } from "../../src/ask/causes-of-run.ts";
 import { why } from "../../src/ask/find-causes.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
@@ -57,7 +57,7 @@ test("If autoscaling stopped servers, a run is repeated without this, and lists 
   expect(momentsOf(own).map(({ text }) => plainText(text))).toContainEqual(
     expect.stringMatching(/^Scaling rule: web stops 8 of 10 servers: \d+ % of its cores in use$/),
   );
-  const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
+  const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   expect(reruns.map(({ what, missed }) => [what, missed])).toEqual([
     [undefined, ["answered"]],
     [undefined, []],

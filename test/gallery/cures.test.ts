@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { curesOfRun } from "../../src/ask/by-itself.ts";
+import { curesOfRun } from "../../src/ask/cures-of-run.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
 import type { Result, Step } from "../../src/result/result.ts";

@@ -2,24 +2,28 @@ import { sum } from "d3-array";
 import { warningText } from "../../answer/findings/caveat.ts";
 import { compareCure } from "../../answer/findings/comparison.ts";
 import { TENTH } from "../../answer/findings/count-text.ts";
-import { isDegrading } from "../../answer/findings/remedies.ts";
 import type { Cure } from "../../result/cures.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
+import type { KindOfChange } from "../../result/trials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { type Change, changeRecord, type Description } from "../change.ts";
+import { drawbackOf, effectOf, isRegression } from "../drawbacks.ts";
+import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
+import { keyOf, type Overrides } from "../overrides.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import type { PartialFix, SettingFix } from "../setting-changes/fixes.ts";
-import { isRegression } from "../setting-changes/regression.ts";
+import type { Settings } from "../setting-ranges.ts";
 import type { Lever, ResizeFix } from "../sizing.ts";
-import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
 import type { Trials } from "../trials.ts";
+import { TriedChanges } from "./tried-changes.ts";
 
 /** A change that meets goals, or answers most of the unanswered requests. */
 export interface Found {
+  readonly change: Change;
   /** Its record in a result. */
   readonly cure: Cure;
   readonly outcome: TrialOutcome;
@@ -31,7 +35,7 @@ export interface Found {
   /** Its overrides in a trouble that lasts longer, if they differ. */
   readonly setsIfLonger?: Overrides;
   /** For a setting that was fitted with few seeds: its larger values, the smallest first. */
-  readonly larger?: readonly { readonly sets: Overrides; readonly how: Partial<Cure> }[];
+  readonly larger?: readonly Change[];
   /** For sizes: the factor, and other sizes with the same effect, most expensive last. */
   readonly way?: ResizeFix;
   readonly others?: readonly ResizeFix[];
@@ -44,9 +48,18 @@ export interface CureSearch {
   readonly list: CureList;
   /** The scale 1/k at which changes are tried before they are confirmed at the scenario's own scale. */
   readonly coarse: number;
-  /** Whether to find a single fix for each goal, among saturated parts only. */
-  readonly isQuick: boolean;
+  readonly addPair: AddPair;
 }
+
+/** Adds two changes as one, if the goals that they meet together are worth it. */
+export type AddPair = (
+  search: CureSearch,
+  first: Change,
+  second: Change,
+  isWorthIt: (outcome: TrialOutcome) => boolean,
+) => Promise<boolean>;
+
+type Details = Partial<Omit<Found, "change" | "cure" | "outcome">>;
 
 /** The cures that searches have found, and the goals that still need one. A search that runs out of runs keeps what it has found. */
 export class CureList {
@@ -54,9 +67,9 @@ export class CureList {
   readonly own: TrialOutcome;
   readonly missed: readonly string[];
   /** Goals that no change meets without a condition, and without missing another goal. */
-  open: readonly string[];
+  open: readonly string[] = [];
   /** Goals that no change meets at all. */
-  unmet: readonly string[];
+  unmet: readonly string[] = [];
   /** Changes without a condition that meet no goal, but spare some requests, best first. */
   readonly sparing: SettingFix[] = [];
   /** The harmless changes that were tried alone. */
@@ -67,26 +80,35 @@ export class CureList {
   lacking: readonly Lever[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */
   maybe: readonly ResizeFix[] = [];
-  /** The changes that were tried, in words. */
-  readonly tried = new Set<string>();
-  /** The overrides of the larger sizes in `tried`, which may have been run only together. */
-  readonly sizesTried = new Map<string, Overrides>();
-  /** The entries of `tried` that have a note, by their words without it. */
-  readonly rejected = new Map<string, string>();
+  /** Better values of timeouts, retries, pools and breakers, and values that are never advised; undefined if none were tried. */
+  values: Pick<Settings, "ranges" | "risky"> | undefined;
+  readonly tried = new TriedChanges();
+  readonly untried: KindOfChange[] = [];
+  /** Number of changes that were left out, so that runs remain for other kinds. */
+  skipped = 0;
+  isOutOfRuns = false;
   readonly isKept: IsKept = keptOrSpared((k) => this.unchanged.get(k));
-  private readonly result: Result;
+  readonly result: Result;
   /** The run without changes, by scale. */
   private readonly unchanged = new Map<number, TrialOutcome>();
 
-  /** @param isQuick whether many unanswered requests are reason enough for a cure, even if no goal is missed */
-  constructor(own: TrialOutcome, result: Result, isQuick: boolean) {
+  constructor(own: TrialOutcome, result: Result) {
     this.own = own;
     this.result = result;
     this.missed = own.goalsThatAre("missed");
-    const isHarmed = this.missed.length > 0 || (isQuick && lossOf(own) !== undefined);
-    this.open = isHarmed ? [...this.missed, MOST_ANSWERED_GOAL] : [];
-    this.unmet = this.open;
+    if (this.missed.length > 0) this.aimAtLosses();
     this.compareWith(own);
+  }
+
+  /** Begins with the missed goals, and with the aim to halve the harm. */
+  aimAtLosses(): void {
+    this.open = [...this.missed, MOST_ANSWERED_GOAL];
+    this.unmet = this.open;
+  }
+
+  /** Whether no change meets some goal on availability. */
+  get isOutageLeft(): boolean {
+    return this.left.some((goal) => this.own.isOf("availability", goal));
   }
 
   /** Missed goals of the scenario that no change meets so far. */
@@ -114,33 +136,38 @@ export class CureList {
   }
 
   /**
-   * Adds a note to a change that was tried, which says why the change is not advised.
+   * Records why a change is not advised, if it has a drawback.
    *
-   * @param rejected the change in words, if it was tuned to another value before it was rejected
+   * @param candidates the changes from which it was tuned or combined
    */
-  noteOnTried(what: string, note: string, rejected = what): void {
-    if (!this.tried.delete(what)) return;
-    const text = `${rejected} (${note})`;
-    this.tried.add(text);
-    this.rejected.set(rejected, text);
+  reject(
+    outcome: TrialOutcome,
+    how: Description,
+    candidates: readonly Change[] = [],
+    drawback = drawbackOf(this.own, outcome, how.refuses),
+  ): void {
+    if (drawback === undefined) return;
+    const { sets, k } = outcome.trial;
+    const attempt = { change: { ...how, sets }, k, effect: effectOf(this.own, outcome, drawback) };
+    for (const candidate of candidates.length > 0 ? candidates : [attempt.change])
+      this.tried.add(attempt, candidate);
   }
 
-  /**
-   * Adds a change unless it answers fewer requests or breaks another goal.
-   *
-   * @param how the change in words or sizes, and its condition
-   */
+  /** Adds the cure of another search with a new outcome. It keeps the warning that it fits only this trouble. */
+  addAgain(outcome: TrialOutcome, { change, cure }: Found, details?: Details): boolean {
+    return this.add(outcome, { ...change, fitsOnlyThis: cure.fitsOnlyThis }, details);
+  }
+
+  /** Adds a change unless it answers fewer requests or breaks another goal. */
   add(
     outcome: TrialOutcome,
-    how: Partial<Cure>,
-    { place = Number.MAX_SAFE_INTEGER, ...more }: Partial<Omit<Found, "cure" | "outcome">> = {},
-    refuses?: readonly string[],
+    how: Description & Pick<Cure, "fitsOnlyThis">,
+    { place = Number.MAX_SAFE_INTEGER, ...more }: Details = {},
   ): boolean {
     const { own, missed, found } = this;
-    const isTold = found.some(
-      ({ cure }) => cure.set.toSorted().join() === outcome.trial.sets.toSorted().join(),
-    );
-    if (isTold || isRegression(own, outcome, refuses)) return false;
+    const change = { ...how, sets: outcome.trial.sets };
+    const isKnown = found.some((one) => keyOf(one.change.sets) === keyOf(change.sets));
+    if (isKnown || isRegression(own, outcome, how.refuses)) return false;
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (this.gainsByAnsweringLess(outcome, goals)) return false;
     // A backlog that still grows has only put its late messages off until after the run.
@@ -151,6 +178,7 @@ export class CureList {
     const { worse = [] } = compareCure({ ...this.result, cures: [cure] }, 0) ?? {};
     found.push({
       ...more,
+      change,
       cure,
       outcome,
       place,
@@ -199,19 +227,12 @@ export class CureList {
   }
 }
 
-/** The members of a record that describe the change. All others come from a run, and hold only for that run. */
-const descriptionOf = ({ more = [], ...how }: Partial<Cure>): Pick<Cure, "more"> => ({
-  more,
-  ...Object.fromEntries(Object.entries(how).filter(([name]) => DESCRIBING.includes(name))),
-});
-const DESCRIBING = ["what", "condition", "isUntuned", "refuses", "fitsOnlyThis", "standby", "cost"];
-
 /** A change as a result records it, with the counts of the run that the printed command reproduces. */
 export function cureRecord(
   result: Result,
   own: TrialOutcome,
   outcome: TrialOutcome,
-  how: Partial<Cure> & Pick<Cure, "goals">,
+  how: Description & Pick<Cure, "goals" | "fitsOnlyThis">,
 ): Cure {
   const {
     asked = {},
@@ -247,13 +268,12 @@ export function cureRecord(
     ...(probablyMissed.length > 0 && { probablyMissed }),
     ...(others.length > 0 && { others }),
     ...(unconfirmedGoals.length > 0 && { unconfirmedGoals }),
-    ...{
-      ...descriptionOf(how),
-      goals: how.goals,
-      set: [...outcome.trial.sets],
-      closeGoals,
-      missed: outcome.missedInRun,
-    },
+    ...changeRecord(how),
+    ...(how.fitsOnlyThis && { fitsOnlyThis: true }),
+    goals: how.goals,
+    set: [...outcome.trial.sets],
+    closeGoals,
+    missed: outcome.missedInRun,
     ...(unsettled !== undefined && { unsettled }),
     unanswered: sum(Object.values(unansweredBy)),
     ...{ askedBy: byStep(asked), unansweredBy, waitedBy: byStep(waited) },
@@ -267,18 +287,13 @@ export function cureRecord(
       missing,
     }),
   };
-  // The sentences of a fix count its unanswered requests and degraded answers. A missed goal says more than a goal that may be missed.
-  const isBad = unsettled !== undefined || outcome.missedInRun.length > 0;
-  const { stillLost, moreLost } = (missing > 0 && compareCure({ ...result, cures: [cure] }, 0)) || {};
-  const isTold = {
-    unanswered: true,
-    degraded: isDegrading(result, cure),
-    saturated: isBad,
-    untested: isBad,
-    missing: (stillLost ?? moreLost) !== undefined,
-    harm: false,
-    unrecovered: false,
-  };
-  const caveat = warningText(outcome.caveats.filter(({ kind }) => !isTold[kind]));
+  const caveat = warningText(outcome.caveats);
   return caveat === undefined || how.goals.length + unsure.length === 0 ? cure : { ...cure, caveat };
+}
+
+/** Runs the scenario without changes at scale 1/k, so that changes can be judged at that scale. */
+export async function unchangedAt({ trials, list }: CureSearch, k: number): Promise<TrialOutcome> {
+  const [unchanged] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
+  list.compareWith(unchanged);
+  return unchanged;
 }

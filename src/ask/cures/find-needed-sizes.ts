@@ -4,7 +4,7 @@ import { SEEDS } from "../base-run.ts";
 import { resizeOverrides } from "../lacking.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { isDatabase } from "../setting-changes/essential-work.ts";
-import { amountOf, BOUGHT_MAX } from "../sizing.ts";
+import { amountOf, BOUGHT_MAX, sizeEdit, sizeOf } from "../sizing.ts";
 import type { CureSearch } from "./cure-list.ts";
 
 /** Utilisation at the peak of a service with some headroom. */
@@ -15,6 +15,7 @@ const BUSY = 0.7;
  * services more servers.
  */
 export async function findNeededSizes({ trials, scenario, list }: CureSearch): Promise<void> {
+  if (list.unmet.length === 0) return;
   const sizes = sizeParametersOf(scenario);
   const needed = [...estimateLoad(scenario).services].flatMap(([name, load]) => {
     const factor = utilisationOf(load) / BUSY;
@@ -29,12 +30,10 @@ export async function findNeededSizes({ trials, scenario, list }: CureSearch): P
   );
   const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: SEEDS });
   if (outcome === undefined || !list.unmet.some((goal) => list.isKept(outcome, goal))) return;
-  const more = needed.map(({ size: { what, isCounted, count }, to }) => ({
-    ...{ what, isCounted, from: count, to, tooFew: count },
-  }));
+  const what = needed.map(({ size, to }) => sizeEdit(scenario, size, { ...sizeOf(size, 1), to }));
   const cost = needed.reduce<number | undefined>((sum, { size, to }) => {
     const extra = extraCost(scenario, size, to);
     return sum === undefined || extra === undefined ? undefined : sum + extra;
   }, 0);
-  list.add(outcome, { more, ...(cost ? { cost } : {}) });
+  list.add(outcome, { what, cost: cost || undefined });
 }

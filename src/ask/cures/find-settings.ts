@@ -4,15 +4,15 @@ import { billOf } from "../../scenario/bill.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
+import { type Change, combined, isUnconditional } from "../change.ts";
 import { finestFor } from "../coarse-scale.ts";
+import { MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import {
   ALIKE,
-  changesText,
-  conditionsOf,
   leastFirst,
   type SettingFix,
   setsIfLonger,
@@ -20,96 +20,110 @@ import {
   wayOf,
 } from "../setting-changes/fixes.ts";
 import { withGenerousTimeouts } from "../setting-changes/generous-timeouts.ts";
-import { rejectionOf } from "../setting-changes/regression.ts";
-import { MOST_ANSWERED_GOAL } from "../spared.ts";
-import type { CureSearch } from "./cure-list.ts";
-import { degradesForGood, HARMFUL_OTHERWISE, harmsQuietDay } from "./quiet-day.ts";
+import { type CureSearch, unchangedAt } from "./cure-list.ts";
+import { addIfHarmless, degradesForGood, harmsQuietDay } from "./quiet-day.ts";
 
 /** A quick search tries changes without a price at a scale that allows this many runs, and uses this share of all runs for them. */
 const [FIRST_RUNS, FIRST_SHARE] = [6, 0.7];
 
-/** Adds changes without a price to the list of cures. */
-export async function findSettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
-  const { trials, scenario, list, coarse, isQuick } = search;
+/** Returns the values of a fix that are worth confirming, the smallest first. */
+type Fit = (way: SettingFix) => Promise<SettingFix[]>;
+
+/** Adds changes without a price as they are, as many as the remaining events allow. */
+export async function trySettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
+  const { trials, list, coarse } = search;
   if (list.open.length === 0 || all.length === 0) return;
-  const { k: asked } = list.own.trial;
-  // These searches take few runs, so a finer scale is affordable. A scale too coarse for a verdict would change queues and pools.
-  const finer = isQuick
-    ? finestFor(trials, Math.min(all.length + 1, FIRST_RUNS))
-    : Math.max(asked, coarsestScale(scenario));
-  const k = Math.min(coarse, finer);
-  const [as] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
-  list.compareWith(as);
+  const k = Math.min(coarse, finestFor(trials, Math.min(all.length + 1, FIRST_RUNS)));
+  const as = await unchangedAt(search, k);
+  const untuned = all.map((one) => ({
+    ...one,
+    isUntuned: one.less !== undefined && one.less.to > one.less.from + 1,
+  }));
   const affordable = Math.ceil(FIRST_SHARE * trials.runsLeftAt(k));
   const some =
-    affordable >= all.length ? all : worstFaultFirst(all, await trials.result()).slice(0, affordable);
-  for (const way of await settingFixes(trials, some, list.open, as, list)) {
-    const [condition] = conditionsOf(way);
-    // A change that halves the losses with one seed may not quite do so with the others.
-    if (condition === undefined && way.goals.every((goal) => goal === MOST_ANSWERED_GOAL))
-      list.sparing.push(way);
-    const wanted = condition === undefined ? list.open : list.unmet;
-    if (!way.goals.some((goal) => wanted.includes(goal))) continue;
-    const isEnough = async (sets: Overrides) => {
-      const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
-      return way.goals.every((goal) => list.isKept(outcome, goal));
-    };
-    const fitted = isQuick ? [way] : await leastFirst(way, isEnough);
-    const variants = [
-      ...(await withTimeouts(search, fitted, k)),
-      ...(await generousFirst(search, way, k)),
-      ...fitted,
-    ];
-    for (const variant of variants) {
-      const { changes, sets } = variant;
-      const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
-      const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
-      // The last variant may leave a goal undecided, as long as it meets another goal.
-      const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
-      if (kept.length < way.goals.length && !isLast) continue;
-      if (degradesForGood(outcome, await trials.result()) || (await harmsQuietDay(search, sets, k))) {
-        for (const { what } of changes) list.noteOnTried(what, HARMFUL_OTHERWISE);
-        continue;
-      }
-      const refuses = changes[0]?.refuses;
-      const how = recordOf(search, variant, condition);
-      const larger = (fitted.includes(variant) ? fitted.slice(fitted.indexOf(variant) + 1) : []).map(
-        (one) => ({
-          sets: one.sets,
-          how: recordOf(search, one, condition),
-        }),
-      );
-      const place = way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]);
-      const isFeltByUsers = changes.some((change) => change.isFeltByUsers === true);
-      const found = { place, isFeltByUsers, larger, setsIfLonger: setsIfLonger(variant) };
-      if (list.add(outcome, how, found, refuses)) break;
-      // Without a note, a change that helps with the first seed would be listed as useless.
-      const harm = rejectionOf(list.own, outcome, refuses);
-      if (harm !== undefined && way.changes.length === 1)
-        list.noteOnTried(changesText(way.changes), harm, how.what);
-    }
-  }
-  // The search has ended at a change that met the goals with the first seed. Other seeds may have rejected that change.
-  const rest = all.filter(({ what }) => ![...list.tried].some((tried) => tried.startsWith(what)));
-  if (list.left.length > 0 && !isQuick && rest.length < all.length) await findSettings(search, rest);
+    affordable >= all.length ? untuned : worstFaultFirst(untuned, list.result).slice(0, affordable);
+  for (const way of await settingFixes(trials, some, list.open, as, list))
+    await confirm(search, way, untuned, k, async () => [way]);
+  if (list.open.length > 0) list.skipped += all.length - some.length;
 }
 
-/** A fix as a cure records it, with its price. */
-function recordOf(
-  { trials, scenario, isQuick }: CureSearch,
-  { changes, sets }: SettingFix,
-  condition: string | undefined,
-) {
-  const refuses = changes[0]?.refuses;
+/** Adds changes without a price, each with the smallest number that is enough. */
+export async function tuneSettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
+  const { trials, scenario, list, coarse } = search;
+  if (list.open.length === 0 || all.length === 0) return;
+  // These searches take few runs, so a finer scale is affordable. A scale too coarse for a verdict would change queues and pools.
+  const k = Math.min(coarse, Math.max(list.own.trial.k, coarsestScale(scenario)));
+  const smallestFirst: Fit = (way) =>
+    leastFirst(way, async (sets) => {
+      const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
+      return way.goals.every((goal) => list.isKept(outcome, goal));
+    });
+  for (const way of await settingFixes(trials, all, list.open, await unchangedAt(search, k), list))
+    await confirm(search, way, all, k, smallestFirst);
+  // The search has ended at a change that met the goals with the first seed. Other seeds may have rejected that change.
+  const rest = all.filter((change) => !list.tried.has(change));
+  if (list.left.length > 0 && rest.length < all.length) await tuneSettings(search, rest);
+}
+
+/** Adds the first variant of a fix from scale 1/k that holds at the scenario's own scale, and has no drawback. */
+async function confirm(
+  search: CureSearch,
+  way: SettingFix,
+  all: readonly SettingChange[],
+  k: number,
+  valuesOf: Fit,
+): Promise<void> {
+  const { trials, list } = search;
+  const isPlain = way.changes.every(isUnconditional);
+  // A change that halves the losses with one seed may not quite do so with the others.
+  if (isPlain && way.goals.every((goal) => goal === MOST_ANSWERED_GOAL)) list.sparing.push(way);
+  const wanted = isPlain ? list.open : list.unmet;
+  if (!way.goals.some((goal) => wanted.includes(goal))) return;
+  const fitted = await valuesOf(way);
+  const variants = [
+    ...(await withTimeouts(search, fitted, k)),
+    ...(await generousFirst(search, way, k)),
+    ...fitted,
+  ];
+  for (const variant of variants) {
+    const { changes, sets } = variant;
+    const [outcome] = (await trials.run([{ sets, k: list.own.trial.k, seeds: SEEDS }])) as [TrialOutcome];
+    const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
+    // The last variant may leave a goal undecided, as long as it meets another goal.
+    const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
+    if (kept.length < way.goals.length && !isLast) continue;
+    const change = pricedChange(search, variant);
+    if (degradesForGood(outcome, list.result) || (await harmsQuietDay(search, sets, k))) {
+      list.reject(outcome, change, way.changes, { kind: "harmsQuietDay" });
+      continue;
+    }
+    const larger = fitted.includes(variant) ? fitted.slice(fitted.indexOf(variant) + 1) : [];
+    const details = {
+      place: way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]),
+      isFeltByUsers: changes.some((one) => one.isFeltByUsers === true),
+      larger: larger.map((one) => pricedChange(search, one)),
+      setsIfLonger: setsIfLonger(variant),
+    };
+    if (list.add(outcome, change, details)) return;
+    list.reject(outcome, change, way.changes);
+  }
+}
+
+function pricedChange({ trials, scenario }: CureSearch, { changes, sets }: SettingFix): Change {
   const cost = (billOf(trials.scenarioAt(sets))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
-  return {
-    what: changesText(changes),
-    ...(cost > 0 && { cost }),
-    ...(condition && { condition }),
-    ...(isQuick &&
-      changes.some(({ less }) => less !== undefined && less.to > less.from + 1) && { isUntuned: true }),
-    ...(refuses && { refuses: [...refuses] }),
-  };
+  return { ...combined(changes), ...(cost > 0 && { cost }), refuses: changes[0]?.refuses };
+}
+
+/** If there is no cure without a condition, adds the change without one that spares most requests. */
+export async function addUnconditional(search: CureSearch): Promise<void> {
+  const { trials, list } = search;
+  const { found, sparing, own } = list;
+  for (const { changes, sets } of list.isAboutLosses ? sparing : []) {
+    if (found.some(({ cure }) => cure.condition === undefined)) return;
+    const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
+    if (outcome === undefined || degradesForGood(outcome, list.result)) continue;
+    await addIfHarmless(search, outcome, combined(changes), { place: 0 });
+  }
 }
 
 /** Fixes that leave threads blocked for good, with the time-outs that they lack. */
@@ -121,9 +135,7 @@ async function withTimeouts(
   const { sets = [] } = fixes.at(-1) ?? {};
   const timeouts = missingTimeouts(trials.scenarioAt(sets) as Scenario);
   const outcome = timeouts.length === 0 ? undefined : await trials.runIfAffordable({ sets, k, seeds: 1 });
-  return outcome?.caveat === undefined
-    ? []
-    : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
+  return !outcome?.hasCaveat ? [] : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
 }
 
 /** The variant of a fix with the longest time-out that meets its goals, and loses hardly more requests; none if only the tight one does. */

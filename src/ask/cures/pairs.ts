@@ -1,84 +1,57 @@
 import { least, sort, sum } from "d3-array";
 import { isWithin } from "../../answer/findings/causes/tried.ts";
-import { sizesText } from "../../answer/sizes-text.ts";
-import type { Cure } from "../../result/cures.ts";
-import { plainText } from "../../result/message.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
+import { type Change, combined, sizesOf } from "../change.ts";
+import { isRegression } from "../drawbacks.ts";
+import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import { resizeOverrides } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { haveSameKeys, mergeOverrides, type Overrides, shareKey } from "../overrides.ts";
-import type { SettingChange } from "../setting-changes/change.ts";
-import { changesText } from "../setting-changes/fixes.ts";
-import { isRegression } from "../setting-changes/regression.ts";
-import { advisedAmount, type Lever, MORE, MOST, Sizing } from "../sizing.ts";
-import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../spared.ts";
-import type { CureList, CureSearch, Found } from "./cure-list.ts";
-import { harmsQuietDay } from "./quiet-day.ts";
+import { haveSameKeys, mergeOverrides, shareKey } from "../overrides.ts";
+import { advisedAmount, type Lever, MORE, MOST, Sizing, sizeEdit, sizeOf } from "../sizing.ts";
+import type { AddPair, CureList, CureSearch, Found } from "./cure-list.ts";
+import { addIfHarmless } from "./quiet-day.ts";
 
-export type Change = Pick<Cure, "what" | "more" | "set" | "cost" | "condition" | "isUntuned">;
-
-export const wordsOf = ({ what, more }: Pick<Cure, "what" | "more">): string =>
-  what ?? plainText(sizesText(more));
-
-/** Adds two changes as one, if the goals that they meet together are worth it. */
+/** Adds two changes as they are. */
 export async function addTogether(
   search: CureSearch,
   first: Change,
   second: Change,
   isWorthIt: (outcome: TrialOutcome) => boolean,
+  seeds = SEEDS,
 ): Promise<boolean> {
-  const { trials, list, coarse, isQuick } = search;
-  // A second change of the same key would need other words.
-  if (shareKey(first.set, second.set)) return false;
-  const meetsAll = (outcome: TrialOutcome) => list.areAll(outcome.goalsThatAre("kept")) && isWorthIt(outcome);
-  for (const less of isQuick ? [] : lessThan(list, first))
-    if (await addTogether(search, less, second, meetsAll)) return true;
-  const sets = mergeOverrides(first.set, second.set);
-  if (!trials.isValid(sets)) return false;
-  const seeds = isQuick ? SEEDS : list.own.seedsAtLimit;
+  const { trials, list } = search;
+  const sets = mergeOverrides(first.sets, second.sets);
+  // A second change of the same key would undo the first one.
+  if (shareKey(first.sets, second.sets) || !trials.isValid(sets)) return false;
   const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds });
   if (outcome === undefined || !isWorthIt(outcome)) return false;
-  if (await harmsQuietDay(search, sets, coarse)) return false;
   // A condition stands behind both changes, so the change that it is about comes second.
-  const both = sort([first, second], (change) => conditionsIn(change));
-  const condition = [...new Set(both.flatMap((one) => one.condition ?? []))].join(", and that ");
-  const cost = sum(both, (one) => one.cost);
-  return list.add(
-    outcome,
-    {
-      what: changesText(both.map((one) => ({ what: wordsOf(one) }))),
-      more: both.flatMap(({ more }) => more),
-      ...(condition && { condition }),
-      ...(cost > 0 && { cost }),
-      ...(both.some(({ isUntuned }) => isUntuned) && { isUntuned: true }),
-    },
-    { place: -1 },
-  );
+  const both = combined(sort([first, second], (change) => conditionsIn(change)));
+  return addIfHarmless(search, outcome, both, { place: -1 });
 }
 
-/** The parts of a change, and a smaller size. Beside a second change, one of them may be enough. */
-const lessThan = ({ found, partial, mixed }: CureList, change: Change): Change[] => [
-  ...[...partial, ...mixed].map(asChange).filter((part) => isWithin(part, change)),
-  ...found.flatMap(({ cure }) => (isSmaller(cure, change) ? cure : [])).slice(0, 1),
-];
+/** Adds two changes, with less of the first one if that meets all goals. */
+export const addLeastTogether: AddPair = async (search, first, second, isWorthIt) => {
+  const { list } = search;
+  if (shareKey(first.sets, second.sets)) return false;
+  const meetsAll = (outcome: TrialOutcome) => list.areAll(outcome.goalsThatAre("kept")) && isWorthIt(outcome);
+  for (const less of lessThan(list, first))
+    if (await addLeastTogether(search, less, second, meetsAll)) return true;
+  return addTogether(search, first, second, isWorthIt, list.own.seedsAtLimit);
+};
 
-export const asChange = ({
-  what,
-  sets,
-  condition,
-}: Pick<SettingChange, "what" | "sets" | "condition">): Change => ({
-  what,
-  condition,
-  more: [],
-  set: [...sets],
-});
+/** The parts of a change, and a smaller size. Beside a second change, one of them may be enough. */
+const lessThan = ({ found, partial, mixed }: CureList, whole: Change): Change[] => [
+  ...[...partial, ...mixed].filter((part) => isWithin({ set: part.sets }, { set: whole.sets })),
+  ...found.flatMap(({ change }) => (isSmaller(change, whole) ? change : [])).slice(0, 1),
+];
 
 /** Whether a change has the keys of another one, and less of each size. */
 const isSmaller = (change: Change, than: Change): boolean =>
-  change.more.length > 0 &&
-  haveSameKeys(change.set, than.set) &&
-  change.more.every(({ to }, i) => to < Number(than.more[i]?.to));
+  sizesOf(change).length > 0 &&
+  haveSameKeys(change.sets, than.sets) &&
+  sizesOf(change).every(({ size }, i) => size.to < Number(sizesOf(than)[i]?.size.to));
 
 /** Maximum number of pairs that are tried if runs are quick, and otherwise. */
 const [PAIRS_MAX, SLOW_PAIRS_MAX] = [40, 20];
@@ -103,7 +76,7 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   const goals = [...new Set([...missed, ...wanted])];
   const isImprovement = (met: readonly string[]) => areAll(met) || met.some((goal) => wanted.includes(goal));
   const run = async (...changes: Change[]) => {
-    const sets = changes.map(({ set }) => set).reduce<Overrides>(mergeOverrides, []);
+    const { sets } = combined(changes);
     return trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
   };
   const metIn = (outcome: TrialOutcome | undefined) =>
@@ -120,7 +93,7 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   }
   const pairs = singles
     .flatMap((a, i) => singles.slice(i + 1).map((b) => ({ a, b })))
-    .filter(({ a, b }) => !shareKey(a.change.set, b.change.set));
+    .filter(({ a, b }) => !shareKey(a.change.sets, b.change.sets));
   // The best change is tried with all others, then the second best. Alone, a change may do nothing because of the other trouble.
   const promising = sort(
     pairs,
@@ -131,7 +104,7 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   for (const { a, b } of promising.slice(0, own.isQuick ? PAIRS_MAX : SLOW_PAIRS_MAX)) {
     const outcome = await run(a.change, b.change);
     const met = metIn(outcome);
-    const drawbacks = conditionsIn(a.change, b.change) + (outcome?.caveat === undefined ? 0 : WARNING_WEIGHT);
+    const drawbacks = conditionsIn(a.change, b.change) + (outcome?.hasCaveat ? WARNING_WEIGHT : 0);
     const areBothNeeded = [a, b].every((single) => met.some((goal) => !single.met.includes(goal)));
     if (!areBothNeeded || !isImprovement(met)) continue;
     helping.push({ a, b, met, drawbacks });
@@ -148,12 +121,12 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   };
   const first = await smallest(best.a, best.b.change);
   const second = await smallest(best.b, first);
-  if (await addTogether(search, first, second, isEnough)) return;
+  if (await addLeastTogether(search, first, second, isEnough)) return;
   // Other seeds may confirm only that the pair halves the harm, or may leave a goal undecided.
   const isWorthTelling = (outcome: TrialOutcome) =>
     isImprovement(metIn(outcome)) ||
     (areAll(best.met) && missed.every((goal) => outcome.stateOf(goal) !== "missed"));
-  await addTogether(search, best.a.change, best.b.change, isWorthTelling);
+  await addLeastTogether(search, best.a.change, best.b.change, isWorthTelling);
 }
 
 const conditionsIn = (...changes: Change[]): number =>
@@ -168,15 +141,13 @@ interface Candidate {
 /** The settings that do no harm or spare requests, and the sizes of saturated parts. */
 function candidates({ trials, scenario, list }: CureSearch): Candidate[] {
   const size = new Sizing(trials, scenario, list.own, list.isKept);
-  const enlarged = (lever: Lever, factor: number): Change => ({
-    ...size.recordOf(
+  const enlarged = (lever: Lever, factor: number): Change =>
+    size.changeOf(
       { levers: [lever], factor },
       SMALLER_FACTORS.findLast((less) => less < factor),
-    ),
-    set: [...size.setsOf([lever], factor)],
-  });
+    );
   return [
-    ...[...list.partial, ...list.mixed].map((setting) => ({ change: asChange(setting), smaller: [] })),
+    ...[...list.partial, ...list.mixed].map((setting) => ({ change: setting, smaller: [] })),
     // Far more of a size may be needed, or may overload the next part.
     ...list.lacking.flatMap((lever) =>
       (advisedAmount(lever, MOST) > advisedAmount(lever, MORE) ? [MORE, MOST] : [MORE]).map((factor) => ({
@@ -203,25 +174,21 @@ export async function addCheaper(search: CureSearch): Promise<void> {
   for (const share of [1 / 4, 1 / 2].filter((one) => one * bought >= 1))
     for (const setting of settings.slice(0, SETTINGS_MAX)) {
       const to = lever.count + Math.floor(share * bought);
-      const set = [...resizeOverrides(scenario, lever, to)];
-      const more = [{ what: lever.what, isCounted: true, from: lever.count, to, tooFew: lever.count }];
-      const what = scenario.services?.[lever.name ?? ""]?.scaling && `a minimum of ${wordsOf({ more })}`;
-      const size = { more, ...(what && { what }) };
+      const sets = resizeOverrides(scenario, lever, to);
+      const what = sizeEdit(scenario, lever, { ...sizeOf(lever, 1), to });
+      const fewer = { what, sets, cost: extraCost(scenario, lever, to) || undefined };
       if (list.found.length > before || !trials.hasRunsToSpare) return;
-      const cost = extraCost(scenario, lever, to);
       const alone = await trials.runIfAffordable({
-        sets: set,
+        sets,
         k: list.own.trial.k,
         seeds: list.own.seedsAtLimit,
       });
       // A reader would take it that the fewer servers need the setting.
       if (alone && areAll(alone.goalsThatAre("kept"))) {
-        if (list.add(alone, { ...size, ...(cost && { cost }) }, { place: only?.place ?? 0 }))
+        if (list.add(alone, fewer, { place: only?.place ?? 0 }))
           list.found.splice(list.found.indexOf(only as Found), 1);
         return;
       }
-      await addTogether(search, asChange(setting), { ...size, set, cost }, (outcome) =>
-        areAll(outcome.goalsThatAre("kept")),
-      );
+      await addLeastTogether(search, setting, fewer, (outcome) => areAll(outcome.goalsThatAre("kept")));
     }
 }

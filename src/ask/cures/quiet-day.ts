@@ -7,10 +7,7 @@ import type { TrialOutcome } from "../outcome.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { withoutFaults } from "../suspects.ts";
 import { trafficUnderSuspicion } from "../traffic-suspects.ts";
-import type { CureSearch } from "./cure-list.ts";
-
-/** The note on a tried change that is not advised for this reason. */
-export const HARMFUL_OTHERWISE = "harmful outside the fault";
+import type { CureList, CureSearch } from "./cure-list.ts";
 
 /** Changes that apply only while the trouble lasts, or to the fault itself. */
 const OF_TROUBLE = /^(actions|switches|faults|traffic)\b/;
@@ -87,4 +84,16 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
     isMore((outcome) => outcome.people("unanswered"), LOSS_SHARES.few) ||
     isMore((outcome) => outcome.totalOf("degraded"), LOSS_SHARES.some)
   );
+}
+
+/** Adds a change to the cures, or else to the rejected changes. Returns whether it is a cure. */
+export async function addIfHarmless(
+  search: CureSearch,
+  ...[outcome, change, details]: Parameters<CureList["add"]>
+): Promise<boolean> {
+  const { list, coarse } = search;
+  const isHarmful = await harmsQuietDay(search, outcome.trial.sets, coarse);
+  if (!isHarmful && list.add(outcome, change, details)) return true;
+  list.reject(outcome, change, [], isHarmful ? { kind: "harmsQuietDay" } : undefined);
+  return false;
 }

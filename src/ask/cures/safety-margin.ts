@@ -1,5 +1,5 @@
 import { SEEDS_MAX } from "../base-run.ts";
-import { isRegression } from "../setting-changes/regression.ts";
+import { isRegression } from "../drawbacks.ts";
 import { advisedAmount, Sizing } from "../sizing.ts";
 import { type CureSearch, cureRecord, type Found } from "./cure-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
@@ -18,7 +18,8 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
   const { unconfirmedGoals = [] } = cure;
   const isRefuted = cure.missedByChance !== undefined || cure.mostlyMissed !== undefined;
   if (!isRefuted || unconfirmedGoals.length === 0) return found;
-  for (const { sets, how, way, mayHarm = true } of largerThan(search, found)) {
+  for (const { change, way, mayHarm } of largerThan(search, found)) {
+    const { sets } = change;
     const outcome = trials.isValid(sets)
       ? await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS_MAX })
       : undefined;
@@ -26,25 +27,24 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
     if (mayHarm && (await harmsQuietDay(search, sets, coarse))) break;
-    const safer = cureRecord(await trials.result(), own, outcome, { ...how, goals });
-    return { ...found, cure: safer, outcome, setsIfLonger: sets, others: [], ...(way && { way }) };
+    const safer = cureRecord(await trials.result(), own, outcome, { ...change, goals });
+    return { ...found, change, cure: safer, outcome, setsIfLonger: sets, others: [], ...(way && { way }) };
   }
   return found;
 }
 
-type Larger = NonNullable<Found["larger"]>[number] & Pick<Found, "way"> & { readonly mayHarm?: boolean };
+type Larger = Pick<Found, "change" | "way"> & { readonly mayHarm: boolean };
 
 /** Larger values of the size or setting of a cure, the smallest first. */
 function largerThan({ trials, scenario, list }: CureSearch, { way, larger = [] }: Found): readonly Larger[] {
   const [lever] = way?.levers ?? [];
-  if (way === undefined || lever === undefined) return larger;
+  if (way === undefined || lever === undefined) return larger.map((change) => ({ change, mayHarm: true }));
   const size = new Sizing(trials, scenario, list.own, list.isKept);
   const fitted = advisedAmount(lever, way.factor) / lever.count;
   return MARGINS.map((margin) => {
     const more = { ...way, factor: margin * fitted };
     return {
-      sets: size.setsOf(way.levers, more.factor),
-      how: size.recordOf(more, way.factor),
+      change: size.changeOf(more, way.factor),
       way: more,
       mayHarm: way.levers.some((one) => size.mayHarm(one)),
     };

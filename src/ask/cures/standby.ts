@@ -1,5 +1,4 @@
 import { listText } from "../../result/listed.ts";
-import type { Result } from "../../result/result.ts";
 import type { Fault } from "../../scenario/scenario.ts";
 import { reducedHarms, type TrialOutcome } from "../outcome.ts";
 import { standbysOf } from "../setting-changes/partners.ts";
@@ -9,16 +8,17 @@ import type { CureSearch, Found } from "./cure-list.ts";
 
 /**
  * Prepares the advice for parts that fail as a whole. It runs the scenario without faults at once, while there are runs left. The returned
- * function names the parts whose faults alone miss goals that are met without faults.
+ * function names the parts whose faults alone miss goals that are met without faults. It also takes the goals that other fixes leave missed.
  */
 export async function standbyAdvice(
   search: CureSearch,
-  result: Result,
-): Promise<(goals: readonly string[]) => Promise<Found[]>> {
+): Promise<(goals: readonly string[], missed?: string[]) => Promise<Found[]>> {
   const { scenario, list } = search;
-  const hit = [...whollyHit(scenario, result)].filter(([part]) => standbysOf(scenario, part).length === 0);
+  const hit = [...whollyHit(scenario, list.result)].filter(
+    ([part]) => standbysOf(scenario, part).length === 0,
+  );
   const faultless = hit.length === 0 ? undefined : await withOnly(search, []);
-  return async (goals) => {
+  return async (goals, missed = []) => {
     const ofFaults = goals.filter((goal) => faultless?.stateOf(goal) === "kept");
     const parts: string[] = [];
     for (const [part, faults] of ofFaults.length === 0 ? [] : hit) {
@@ -45,8 +45,9 @@ export async function standbyAdvice(
       unanswered: own.people("unanswered"),
       more: [],
       standby: listText(parts),
+      ...(missed.length > 0 && { missed }),
     };
-    return [{ cure, outcome: own, place: 0 }];
+    return [{ change: { what: [], sets: [] }, cure, outcome: own, place: 0 }];
   };
 }
 

@@ -9,6 +9,7 @@ import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
 import { SEEDS } from "../base-run.ts";
+import { conditionText } from "../condition.ts";
 import { lastingFindings } from "../limit/lasting.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
@@ -92,7 +93,7 @@ function toneOf(found: EdgeFound): AnswerDetails["tone"] {
     limit?.above === null && limit.isBelowSure && !blocked && !found.lostMessages && !isAlone(found);
   return isSafe &&
     goal?.kept !== undefined &&
-    !goal.kept.outcome.caveat &&
+    !goal.kept.outcome.hasCaveat &&
     !goal.missed &&
     !goal.shorter &&
     goal.close.length === 0
@@ -184,7 +185,7 @@ function findingsOf(
     ...remedies.map(({ what, condition, cost, recoversMs, afterMs, sets }) => ({
       ...recovery(recoversMs, `${what}${cost ? `, for ${countText(cost)} ${unit} more` : ""}`),
       set: sets,
-      condition,
+      condition: condition && conditionText(condition),
       ...ifSlow(afterMs),
     })),
     ...(remedies.length > 0 || changes.length === 0

@@ -14,12 +14,12 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "../base-run.ts";
 import { harmsQuietDay } from "../cures/quiet-day.ts";
+import { regressedGoals } from "../drawbacks.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
-import { regressedGoals } from "../setting-changes/regression.ts";
 import type { Trials } from "../trials.ts";
 import {
   type CheckedLimit,

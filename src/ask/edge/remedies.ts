@@ -3,6 +3,8 @@ import { isWithin } from "../../answer/findings/causes/tried.ts";
 import type { Result } from "../../result/result.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { changeText } from "../change.ts";
+import type { Condition } from "../condition.ts";
 import { resizeOverrides, undersizedParameters } from "../lacking.ts";
 import type { Overrides } from "../overrides.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
@@ -14,7 +16,7 @@ export interface Remedy {
   /** Text that fits after "with". */
   readonly what: string;
   /** What must be true for it, and the scenario does not say. */
-  readonly condition?: string | undefined;
+  readonly condition?: Condition | undefined;
   readonly sets: Overrides;
   readonly isFree: boolean;
   /** Additional cost by the scenario's prices, if it has any. */
@@ -34,7 +36,7 @@ export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
   const hasPart = ({ sets: set }: SettingChange) =>
     changes.some((other) => isWithin({ set: other.sets }, { set }));
   const free = sort(changes, hasPart).map(({ what, condition, sets }) => ({
-    what,
+    what: changeText({ what }),
     condition,
     sets,
     isFree: true,

@@ -2,7 +2,6 @@ import { faultWords, serverWords } from "../../answer/first/fault-words.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { listText } from "../../result/listed.ts";
 import { percentText } from "../../result/number-text.ts";
-import { GRAY } from "../../result/older-fault-words.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
@@ -13,6 +12,8 @@ interface FaultPhrases {
   readonly one: string;
   /** Text that fits after "how long": "db is slow". */
   readonly happens: string;
+  /** Text that fits before a duration, if `happens` does not: "db stays slow". */
+  readonly stays?: string;
 }
 
 /** Words for a disturbance. */
@@ -20,8 +21,6 @@ export interface TroubleWords extends FaultPhrases {
   /** Text that fits between "if" and a duration: "db stays slow for", "the rush lasts". */
   readonly lasts: string;
 }
-
-const HOW: Readonly<Record<string, string>> = { slow: "is slow", silent: "does not answer" };
 
 /** Faults get their time if the scenario has others that these words would fit. */
 export function troubleWords(
@@ -34,7 +33,7 @@ export function troubleWords(
     return { one, happens: `${one} lasts`, lasts: `${one} lasts` };
   }
   const isOne = faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
-  const words = isOne
+  const words: FaultPhrases = isOne
     ? namedFault(first, faults)
     : { one: `the ${faults.length} faults`, happens: "the faults last" };
   const isRepeated = activeFaults(scenario).some(
@@ -49,11 +48,9 @@ export function troubleWords(
     first.name === undefined &&
     !["restartServers", "crashReplica", "degradeCalls"].includes(first.kind);
   return {
-    ...words,
     one,
-    lasts: isState
-      ? `${words.happens.replace(/ is slow$/, " stays slow")}${at} for`
-      : `${one} ${isOne ? "lasts" : "last"}`,
+    happens: words.happens,
+    lasts: isState ? `${words.stays ?? words.happens}${at} for` : `${one} ${isOne ? "lasts" : "last"}`,
   };
 }
 
@@ -70,20 +67,27 @@ export function namedFault(first: Fault, all: readonly Fault[] = [first]): Fault
 export function faultNoun(fault: Fault): FaultPhrases {
   const { part } = faultTarget(fault);
   const words = faultWords({ kind: fault.kind, text: faultText(fault), words: wordsOf(fault) });
-  const [how = ""] = words.one.split(" ");
+  if (fault.kind !== "grayService" && fault.kind !== "grayPartner")
+    return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
   // Services and partners have names of their own, which need no article.
-  if (words.happens === GRAY) {
-    const { failures = 1 } = "failures" in fault ? fault : {};
-    const does =
-      HOW[how] ?? (failures > 0 && failures < 1 ? `fails ${percentText(failures)} of its calls` : "fails");
-    const hit = fault.kind === "grayService" ? (fault.servers ?? fault.shards) : undefined;
-    if (fault.kind !== "grayService" || hit === undefined)
-      return { one: `the ${words.one} ${part}`, happens: `${part} ${does}` };
-    const unit = fault.servers === undefined ? "shard" : "server";
-    const { one, many } = serverWords(words, unit);
-    return hit === 1
-      ? { one: `the ${one} of ${part}`, happens: `a ${unit} of ${part} ${does}` }
-      : { one: `the ${many} of ${part}`, happens: `a part of ${part} ${does}` };
-  }
-  return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
+  const hit = fault.kind === "grayService" ? (fault.servers ?? fault.shards) : undefined;
+  if (fault.kind !== "grayService" || hit === undefined)
+    return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
+  const unit = fault.servers === undefined ? "shard" : "server";
+  const { one, many } = serverWords(words, unit);
+  return hit === 1
+    ? { one: `the ${one} of ${part}`, ...grayPhrases(fault, `a ${unit} of ${part}`) }
+    : { one: `the ${many} of ${part}`, ...grayPhrases(fault, `a part of ${part}`) };
+}
+
+function grayPhrases(
+  fault: Extract<Fault, { kind: "grayService" | "grayPartner" }>,
+  subject: string,
+): Omit<FaultPhrases, "one"> {
+  const { silent, delay, failures = 1 } = fault;
+  if (silent === 1) return { happens: `${subject} does not answer` };
+  if (delay !== undefined || ("slower" in fault && fault.slower !== undefined))
+    return { happens: `${subject} is slow`, stays: `${subject} stays slow` };
+  const share = failures > 0 && failures < 1 ? ` ${percentText(failures)} of its calls` : "";
+  return { happens: `${subject} fails${share}` };
 }

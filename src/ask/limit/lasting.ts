@@ -1,4 +1,5 @@
 import type { AnswerFinding } from "../../answer/findings/answer-text.ts";
+import { warningText } from "../../answer/findings/caveat.ts";
 import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import { durationText } from "../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
@@ -156,7 +157,7 @@ export function lastingFindings(
   const failing = (at: string, { outcome }: Lasting) => testedAt(at, outcome, unmetIn(outcome, close));
   if (kept === undefined)
     return missed ? [{ ...common, fails: failing(`even if ${lasts} only ${time(missed)}`, missed) }] : [];
-  const { caveat } = kept.outcome;
+  const caveat = warningText(kept.outcome.caveats);
   // The limit of a goal that chance decides would read as the limit of the goals that are met.
   const isOfCloseGoals =
     close.length > 0 &&

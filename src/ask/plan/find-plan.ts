@@ -171,9 +171,7 @@ const isPossible = ({ switch: one, atMs, backMs }: Thrown): boolean =>
   backMs === undefined || (one.for === undefined && backMs > atMs);
 
 const isAllMet = (outcome?: TrialOutcome): boolean =>
-  outcome?.goalsThatAre("missed").length === 0 &&
-  outcome.marginalGoals.length === 0 &&
-  outcome.caveat === undefined;
+  outcome?.goalsThatAre("missed").length === 0 && outcome.marginalGoals.length === 0 && !outcome.hasCaveat;
 
 const requiredSaved = ({ saved, outcome }: SwitchEffect): number =>
   saved.filter((goal) => !outcome.isOnlyWarning(goal)).length;

@@ -12,6 +12,7 @@ import type { Result } from "../../result/result.ts";
 import type { Switch } from "../../scenario/scenario.ts";
 import { notesOnGivenUp } from "../../scenario/services/given-up.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
+import type { Description } from "../change.ts";
 import { cureRecord } from "../cures/cure-list.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { combinedText, switchText, thrownText } from "../switches.ts";
@@ -269,7 +270,7 @@ function findingOf(
   result: Result,
   own: TrialOutcome,
   { does, saved, spoiled, outcome }: SwitchEffect,
-  how: Partial<Cure>,
+  how: Description,
   hint: string | undefined,
 ): FindingOf<"remedy"> | FindingOf<"harmful"> | undefined {
   const recordOf = (goals: readonly string[]) =>

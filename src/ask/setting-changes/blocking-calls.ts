@@ -1,8 +1,6 @@
 import { group, max } from "d3-array";
-import { listText } from "../../result/listed.ts";
 import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
 import { maxAt } from "../../result/message.ts";
-import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { callsOf } from "../../scenario/flow/operations.ts";
@@ -15,6 +13,7 @@ import { timeoutOf, usersTimeout, usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsForRequests, type ServiceSpec, serviceOf } from "../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
+import { type TimeoutEdit, timeoutEdit } from "../change.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { twoDigits } from "../limit/edge.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
@@ -132,17 +131,14 @@ export const callsTo = (scenario: Scenario, to: string): BlockingCalls[] =>
     callsForRequests(scenario, from).includes(to) ? [{ from, to, terms: calls[to] }] : [],
   );
 
-/** Text and overrides of a time-out that is long enough for usual answers. The overrides are empty if the calls have a shorter one. */
+/** Length and overrides of a time-out that is long enough for usual answers. The overrides are empty if the calls have a shorter one. */
 export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCalls) {
   const enoughMs = Math.max(TIMEOUT_MIN, enoughFor(scenario, to), enoughForNetwork(scenario, to));
   const isLong = terms?.timeout === undefined || terms.timeout > enoughMs;
   const ms = isLong ? enoughMs : (terms?.timeout ?? enoughMs);
   return {
-    ...{
-      ms,
-      text: durationText(ms),
-      isShortened: isLong && terms?.timeout !== undefined && terms.timeout !== NO_LIMIT,
-    },
+    ms,
+    isShortened: isLong && terms?.timeout !== undefined && terms.timeout !== NO_LIMIT,
     sets: isLong ? [`services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`] : [],
   };
 }
@@ -158,12 +154,18 @@ function enoughForNetwork(scenario: Scenario, to: string): number {
   return delayMs ? twoDigits(DELAYED_MARGIN * (usualMs(scenario, to) + delayMs)) : 0;
 }
 
-/** When calls count as failed, after the name of the part that they call: "fails or exceeds a new time-out of 300 ms". */
-export function failsText(limits: readonly ReturnType<typeof timeoutFor>[]): string {
+/** What callers do when a call fails. Its words take "fails or exceeds a new time-out of 300 ms". */
+export function whenFailing(
+  limits: readonly ReturnType<typeof timeoutFor>[],
+  words: (fails: string) => string,
+): TimeoutEdit {
   const changed = limits.filter(({ sets }) => sets.length > 0);
   const which =
     changed.length === 0 ? "its" : changed.every(({ isShortened }) => isShortened) ? "a shorter" : "a new";
-  return `fails or exceeds ${which} time-out of ${listText([...new Set(limits.map(({ text }) => text))])}`;
+  return timeoutEdit(
+    limits.map(({ ms }) => ms),
+    (time) => words(`fails or exceeds ${which} time-out of ${time}`),
+  );
 }
 
 /** Names of the parts whose calls faults lose, so that only a time-out ends them. */
@@ -179,7 +181,11 @@ export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): Readonly
 export const missingTimeouts = (scenario: Scenario) =>
   [...partsLosingCalls(scenario)]
     .flatMap((part) => [...endlessCalls(scenario, part), ...endlessRequests(scenario, part)])
-    .map(({ waiting, text, sets }) => ({ what: `a time-out of ${text} for ${waiting}`, waiting, sets }));
+    .map(({ waiting, ms, sets }) => ({
+      what: timeoutEdit(ms, (time) => `a time-out of ${time} for ${waiting}`),
+      waiting,
+      sets,
+    }));
 
 export const hasTimeout = ({ partners }: Scenario, { to, terms }: BlockingCalls): boolean =>
   (terms?.timeout ?? partners?.[to]?.timeout ?? NO_LIMIT) !== NO_LIMIT;
@@ -197,7 +203,11 @@ const endlessRequests = (scenario: Scenario, part: string) =>
     const ms = twoDigits(usersTimeout(scenario, step).wifi);
     return {
       waiting: `${step} requests`,
-      text: durationText(ms),
+      ms,
       sets: [`requests.${step}.timeout=${duration.print(ms)}`],
     };
   });
+
+/** A new time-out of all callers of a part. */
+export const timeoutOfCallsTo = (to: string, ms: number): TimeoutEdit =>
+  timeoutEdit(ms, (time) => `a time-out of ${time} for calls to ${to}`);

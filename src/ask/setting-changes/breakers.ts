@@ -3,6 +3,7 @@ import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ServiceSpec } from "../../scenario/services/work.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 /** The terms that a breaker is advised to have, as in Hystrix. One that opens at a lower failure rate, or after fewer calls, is too sensitive. */
@@ -54,7 +55,7 @@ function lessSensitive({ from, to, key, terms }: Breaker, failures: number): Set
         what: `${opening} at least ${minCalls} calls fail, instead of ${inARow} in a row`,
         sets: [...sets, `${key}.inARow=null`],
         // A longer fault opens this breaker, too, and for just as long.
-        condition: `${to} fails only briefly, or only for few calls`,
+        condition: onlyIf("failsBriefly", to),
       },
     ];
   const after = terms.minCalls === minCalls ? "" : ` (after at least ${minCalls} calls)`;

@@ -1,5 +1,4 @@
 import { groups } from "d3-array";
-import { NO_SLOWER } from "../../result/cures.ts";
 import { listText } from "../../result/listed.ts";
 import { durationText, percentText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -7,6 +6,8 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { lentThreads } from "../../scenario/services/lent-threads.ts";
 import { callsOfService, type ServiceSpec } from "../../scenario/services/work.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
+import { changeText, type Edit, timeoutEdit } from "../change.ts";
+import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { Overrides } from "../overrides.ts";
 import {
@@ -17,6 +18,7 @@ import {
   partsLosingCalls,
   shortTimeouts,
   timeoutFor,
+  timeoutOfCallsTo,
   timeoutsBelowDelay,
 } from "./blocking-calls.ts";
 import { breakerChanges, USUAL_BREAKER } from "./breakers.ts";
@@ -71,7 +73,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
     // Waiting longer holds more threads in a worse fault.
     ...timeoutsBelowDelay(scenario).map((call) => ({
       ...longer(call),
-      condition: `${call.to} ${NO_SLOWER}`,
+      condition: onlyIf("noSlower", call.to),
     })),
   ];
 }
@@ -96,7 +98,7 @@ const callsText = ({ from, to }: Pick<BlockingCalls, "from" | "to">) => `calls f
 
 /** A change of one caller. Its words take the names of all callers with the same change. */
 interface CallerChange {
-  readonly what: (from: string) => string;
+  readonly what: (from: string) => Edit;
   readonly sets: Overrides;
 }
 
@@ -107,19 +109,23 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
   const places = threads === "none" ? 0 : lentThreads(threads);
   const { pool, whenFull } = terms ?? {};
   const key = `services.${call.from}.calls.${to}`;
-  const { text, sets } = timeoutFor(scenario, call);
+  const { ms, sets } = timeoutFor(scenario, call);
   const isEndless = partsLosingCalls(scenario).has(to) && !hasTimeout(scenario, call);
-  const [within, limits] = isEndless ? [` and a time-out of ${text} for them`, sets] : ["", []];
+  const limits = isEndless ? sets : [];
+  const within = (limit: string) =>
+    isEndless ? timeoutEdit(ms, (time) => `${limit} and a time-out of ${time} for them`) : limit;
   if (places > 0 && (pool === undefined || pool > places))
     return {
       what: (from) =>
-        `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) > 1 ? "each shard of " : ""}${to}${within}`,
+        within(
+          `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) > 1 ? "each shard of " : ""}${to}`,
+        ),
       sets: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
     };
   return pool === undefined || places === 0 || whenFull === "fail"
     ? undefined
     : {
-        what: (from) => `${callsText({ from, to })} that fail at once when their pool is full${within}`,
+        what: (from) => within(`${callsText({ from, to })} that fail at once when their pool is full`),
         sets: [`${key}.whenFull=fail`, ...limits],
       };
 }
@@ -128,10 +134,14 @@ export const shorterTimeouts = (scenario: Scenario, calls: readonly BlockingCall
   together(calls, (call) => shorterTimeout(scenario, call));
 
 function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
-  const { text, sets } = timeoutFor(scenario, call);
+  const { ms, sets } = timeoutFor(scenario, call);
   const { timeout } = call.terms ?? {};
   const instead = timeout === undefined ? "" : ` instead of ${durationText(timeout)}`;
-  return { what: (from) => `a time-out of ${text}${instead} for ${callsText({ from, to: call.to })}`, sets };
+  return {
+    what: (from) =>
+      timeoutEdit(ms, (time) => `a time-out of ${time}${instead} for ${callsText({ from, to: call.to })}`),
+    sets,
+  };
 }
 
 /** Whether calls that their callers have given up still hold a thread of the service, or a connection to it. */
@@ -140,12 +150,16 @@ const isLimited = (service: ServiceSpec | undefined, pool: number | undefined): 
 
 /** A time-out that ends the work of the called service, too, such as a database's statement time-out. */
 function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
-  const { text, sets } = timeoutFor(scenario, call);
+  const { ms, sets } = timeoutFor(scenario, call);
   const { to, terms } = call;
   if (terms?.cancel === true) return undefined;
   return {
     what: (from) =>
-      `a time-out of ${text} for ${callsText({ from, to })}, after which ${to} stops working on them`,
+      timeoutEdit(
+        ms,
+        (time) =>
+          `a time-out of ${time} for ${callsText({ from, to })}, after which ${to} stops working on them`,
+      ),
     sets: [...sets, `services.${call.from}.calls.${to}.cancel=true`],
   };
 }
@@ -163,7 +177,7 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const sets = [`services.${to}.threads=${places}`, `services.${to}.queue=${places}`];
   const alone = { what: `load shedding at each server of ${to} (at most ${sizes})`, sets };
   if (changed === undefined) return [alone];
-  const what = `a time-out of ${changed.text} for calls to ${to}, and ${alone.what}`;
+  const what = [timeoutOfCallsTo(to, changed.ms), alone.what];
   // A shorter time-out may fail calls that the short queue lets through in time.
   return [alone, { what, sets: [...limits.flatMap((limit) => limit.sets), ...sets] }];
 }
@@ -177,7 +191,7 @@ function together(
     const change = changeOf(call);
     return change === undefined || change.sets.length === 0 ? [] : [{ ...change, from: call.from }];
   });
-  const texts = groups(some, ({ what }) => what("")).flatMap(
+  const edits = groups(some, ({ what }) => changeText({ what: what("") })).flatMap(
     ([, alike]) =>
       alike[0]?.what(
         listText(
@@ -186,5 +200,5 @@ function together(
         ),
       ) ?? [],
   );
-  return some.length === 0 ? [] : [{ what: texts.join(", and "), sets: some.flatMap(({ sets }) => sets) }];
+  return some.length === 0 ? [] : [{ what: edits, sets: some.flatMap(({ sets }) => sets) }];
 }

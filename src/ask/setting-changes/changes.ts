@@ -2,6 +2,7 @@ import { cross } from "d3-array";
 import { pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { combined } from "../change.ts";
 import { missingTimeouts } from "./blocking-calls.ts";
 import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -10,7 +11,6 @@ import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { campusFailovers, fasterFailovers } from "./failover.ts";
-import { changesText } from "./fixes.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
 import { lossyChanges } from "./lossy.ts";
@@ -73,9 +73,5 @@ const surgesWithWarmUp = (
   cross(
     operators.filter(({ sets }) => sets.some((set) => pathOf(set).endsWith(".maxSurge"))),
     warmUp,
-    (surge, balancer) => ({
-      ...surge,
-      sets: [...surge.sets, ...balancer.sets],
-      what: changesText([surge, balancer]),
-    }),
+    (surge, balancer) => combined([surge, balancer]),
   );

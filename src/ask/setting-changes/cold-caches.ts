@@ -1,6 +1,7 @@
 import type { Result } from "../../result/result.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -26,5 +27,5 @@ export const sharedCaches = (scenario: Scenario, result: Result): SettingChange[
   coldCaches(scenario, result).map(({ service, sets }) => ({
     what: `one shared cache instead of a cache in each server of ${service}`,
     sets,
-    condition: "you can run a cache server",
+    condition: onlyIf("hasCacheServer"),
   }));

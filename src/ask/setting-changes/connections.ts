@@ -11,6 +11,7 @@ import {
   fittingPools,
   SURGE,
 } from "../../scenario/services/connections.ts";
+import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Smaller pools, or else a higher limit, with which every server gets its connections. */
@@ -47,7 +48,7 @@ function higherLimit({ services = {} }: Scenario, { to, limit, pools }: Connecti
   const at = (count: number): SettingChange => ({
     what: `a limit of ${wholeText(count)} connections at ${to} instead of ${wholeText(maxConnections)}`,
     sets: [`services.${to}.maxConnections=${count}`],
-    condition: `${to} can take as many`,
+    condition: onlyIf("takesConnections", to),
   });
   return Number.isFinite(enough) && enough > maxConnections
     ? [{ ...at(enough), less: { from: maxConnections, to: enough, at } }]

@@ -9,6 +9,7 @@ import { usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { partsMet, serviceOf } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -91,5 +92,5 @@ export const sharedPartitions = (result: Result): SettingChange[] =>
     .map(({ queue }) => ({
       what: `letting any free consumer of ${queue} take messages from any partition`,
       sets: [`queues.${queue}.readBy=any`],
-      condition: "the messages of one customer may be handled in any order",
+      condition: onlyIf("mayReorder"),
     }));

@@ -1,9 +1,9 @@
 import { throttledServices } from "../../answer/findings/moments/throttled.ts";
-import { listText } from "../../result/listed.ts";
 import type { Result } from "../../result/result.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsForRequests } from "../../scenario/services/work.ts";
+import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -37,7 +37,7 @@ export function fewerThreads(scenario: Scenario, result: Result): SettingChange[
     const what = `${enough} threads for each server of ${name} instead of ${threads}`;
     // Few threads are soon all blocked by a slow call.
     const called = callsForRequests(scenario, name);
-    const condition = `${listText(called)} never ${called.length === 1 ? "gets" : "get"} slow`;
+    const condition = onlyIf("neverSlow", called);
     const sets = [`services.${name}.threads=${enough}`];
     return enough < threads ? [{ what, sets, ...(called.length > 0 && { condition }) }] : [];
   });

@@ -4,6 +4,7 @@ import { estimateLoad, usesDatabase } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Time that a prepared failover of a database takes [ms]. */
@@ -23,7 +24,7 @@ export function campusFailovers(scenario: Scenario, { incidents = [] }: Result):
     {
       what: `a failover of ${DATABASES} after ${durationText(FAILOVER_MS)}`,
       sets: [`sets.elsewhere=${duration.print(FAILOVER_MS)}`],
-      condition: "the other data centre has copies of their data",
+      condition: onlyIf("hasRemoteReplicas"),
     },
     ...ofUsers,
   ];
@@ -35,7 +36,7 @@ const sooner = (what: string, part: string, ms: number): SettingChange[] =>
   FASTER.filter((factor) => ms !== NO_LIMIT && ms / factor >= FASTEST_MS).map((factor) => ({
     what: `a failover of ${what} after ${durationText(ms / factor)} instead of ${durationText(ms)}`,
     sets: [`${part}.elsewhere=${duration.print(ms / factor)}`],
-    condition: "the failover can be that fast",
+    condition: onlyIf("fastFailover"),
   }));
 
 /** A new primary that takes over sooner, if the run had a failover that takes a fixed time. */
@@ -50,6 +51,6 @@ export function fasterFailovers(scenario: Scenario, { timeline }: Result): Setti
       `sets.storage.failover.detection=${duration.print(detection.value / factor)}`,
       `sets.storage.failover.election=${duration.print(election.value / factor)}`,
     ],
-    condition: "the database can fail over that fast, and a brief stall does not trigger a needless failover",
+    condition: onlyIf("fastDatabaseFailover"),
   }));
 }

@@ -1,13 +1,15 @@
 import { sum } from "d3-array";
-import { changesIn } from "../../result/listed.ts";
 import { pathOf } from "../../result/override-path.ts";
+import type { Drawback } from "../../result/trials.ts";
 import { fewest } from "../causes.ts";
+import { combined, isUnconditional } from "../change.ts";
+import type { TriedChanges } from "../cures/tried-changes.ts";
+import { drawbackOf, effectOf, isRegression, sellsLess } from "../drawbacks.ts";
+import { type IsKept, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, type Overrides, shareKey } from "../overrides.ts";
-import { type IsKept, MOST_ANSWERED_GOAL } from "../spared.ts";
+import { type Overrides, shareKey } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
 import type { SettingChange } from "./change.ts";
-import { isRegression, rejectionOf, sellsLess } from "./regression.ts";
 
 /** A minimal group of free changes that meets goals. */
 export interface SettingFix {
@@ -22,16 +24,14 @@ export interface SettingFix {
 }
 
 /** A harmless change, and its distance from the limits of the missed goals, as a share of the distance without it. */
-export interface PartialFix extends Pick<SettingChange, "what" | "sets" | "condition" | "isFeltByUsers"> {
+export interface PartialFix extends SettingChange {
   readonly distance: number;
-  /** The goals that it meets with one seed. `MOST_ANSWERED_GOAL` stands for half of the harm or of the missing messages. */
-  readonly helps: readonly string[];
 }
 
 /** How a search judges changes, and where it records them. */
 interface Records {
   readonly isKept: IsKept;
-  readonly tried: Set<string>;
+  readonly tried: TriedChanges;
   readonly partial: PartialFix[];
   /** Changes that spare requests, but do a harm that another change may make up for. */
   readonly mixed: SettingChange[];
@@ -61,10 +61,10 @@ export async function settingFixes(
   const isCured = () =>
     ways.some((way) => way.goals.length > 0 && missed.every((goal) => way.goals.includes(goal)));
   for (const change of all) {
-    const isUnconditional = change.condition === undefined;
     if (
       isCured() &&
-      (!isUnconditional || ways.some((way) => way.goals.length > 0 && conditionsOf(way).length === 0))
+      (!isUnconditional(change) ||
+        ways.some((way) => way.goals.length > 0 && way.changes.every(isUnconditional)))
     )
       continue;
     if (!trials.isValid(change.sets)) continue;
@@ -74,12 +74,12 @@ export async function settingFixes(
     // No count in the answer shows lower sales, so a reader would not know why such a change is in no fix.
     const isHarmful =
       kept.length === 0 && (goals.some((goal) => isKept(outcome, goal)) || sellsLess(as, outcome));
-    const note = isOnlyMoved
-      ? "these requests miss a goal even without other traffic"
+    const drawback: Drawback | undefined = isOnlyMoved
+      ? { kind: "movesHarm" }
       : isHarmful
-        ? rejectionOf(as, outcome, change.refuses)
+        ? drawbackOf(as, outcome, change.refuses)
         : undefined;
-    triedChanges.add(note === undefined ? change.what : `${change.what} (${note})`);
+    triedChanges.add({ change, k: as.trial.k, effect: effectOf(as, outcome, drawback) });
     if (isOnlyMoved) continue;
     const way = {
       ...{ ...wayOf([change]), goals: kept },
@@ -87,22 +87,20 @@ export async function settingFixes(
       isNarrow: kept.some((goal) => outcome.isClose(goal)),
     };
     const isWorse = isRegression(as, outcome);
-    const isHarmless = isUnconditional && !isWorse;
+    const isHarmless = isUnconditional(change) && !isWorse;
     const isSparing = isHarmless && way.lost < SPARED * as.people("unanswered") && !costsMore(as, outcome);
     const milder = ways.find((other) => isMilder(other, way));
     if (milder?.isNarrow && !way.isNarrow && kept.length === milder.goals.length)
       ways[ways.indexOf(milder)] = way;
     else if ((kept.length > 0 || isSparing) && milder === undefined) ways.push(way);
-    const helps =
-      2 * outcome.totalOf("missing") < as.totalOf("missing") ? [...kept, MOST_ANSWERED_GOAL] : kept;
-    if (!isWorse) partial.push({ ...change, helps, distance: distanceOf(outcome) / distanceOf(as) });
+    if (!isWorse) partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
     if (isHarmless && !harmless.some((other) => shareKey(other.sets, change.sets))) harmless.push(change);
-    if (isUnconditional && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
+    if (isUnconditional(change) && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
   }
   allMixed.push(...mixed);
   const isNearlyEnough = ways.some(
-    (way) => conditionsOf(way).length === 0 && (way.lost ?? 0) <= NEARLY * as.people("unanswered"),
+    (way) => way.changes.every(isUnconditional) && (way.lost ?? 0) <= NEARLY * as.people("unanswered"),
   );
   const withMixed = [...harmless, ...mixed].filter(
     (change, i, some) => !some.slice(0, i).some((other) => shareKey(other.sets, change.sets)),
@@ -144,16 +142,6 @@ function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
   return sum(steps, (step) => Math.max(0, moreLost(step))) > -moreLost();
 }
 
-/** What must be true for a fix to do no harm. */
-export const conditionsOf = ({ changes }: Pick<SettingFix, "changes">): string[] =>
-  changes.flatMap(({ condition }) => condition ?? []);
-
-/** Changes in words: "A, and B", or "A; B; and C". Each may be such a list itself, and nested lists are hard to read. */
-export function changesText(changes: readonly Pick<SettingChange, "what">[]): string {
-  const each = changes.flatMap(({ what }) => changesIn(what));
-  return each.length < 3 ? each.join(", and ") : `${each.slice(0, -1).join("; ")}; and ${each.at(-1)}`;
-}
-
 /** Whether another value of the same settings changes less and has the same effect. */
 const isMilder = (one: SettingFix, other: SettingFix): boolean =>
   one.sets.every((set) => other.sets.map(pathOf).includes(pathOf(set))) &&
@@ -163,8 +151,7 @@ const isMilder = (one: SettingFix, other: SettingFix): boolean =>
 /** Two changes have the same effect if their numbers of unanswered requests differ by at most this factor. */
 export const ALIKE = 1.25;
 
-const setsOf = (changes: readonly SettingChange[]): Overrides =>
-  changes.reduce<Overrides>((before, { sets }) => mergeOverrides(before, sets), []);
+const setsOf = (changes: readonly SettingChange[]): Overrides => combined(changes).sets;
 
 /** The overrides of a fix in a trouble that lasts longer. */
 export const setsIfLonger = ({ changes }: SettingFix): Overrides =>

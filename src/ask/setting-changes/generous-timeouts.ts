@@ -1,6 +1,6 @@
-import { durationText } from "../../result/number-text.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
+import { type Edit, editsOf, isTimeout, type TimeoutEdit } from "../change.ts";
 import { twoDigits } from "../limit/edge.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -46,8 +46,10 @@ export function withGenerousTimeouts(
 ): SettingChange[] {
   const all = shorterTimeoutsIn(scenario, changed);
   const [{ ms = NO_LIMIT } = {}] = all;
-  // The words of a change name one time.
-  if (2 * ms > GENEROUS_MS || all.some((other) => other.ms !== ms)) return [];
+  const isTight = (edit: Edit): edit is TimeoutEdit => isTimeout(edit) && edit.timesMs.includes(ms);
+  // Different time-outs have no common longer value.
+  if (!editsOf(change).some(isTight) || 2 * ms > GENEROUS_MS || all.some((other) => other.ms !== ms))
+    return [];
   const longer = [
     GENEROUS_MS,
     ...FACTORS.map((factor) => twoDigits(factor * ms)).filter((one) => one < GENEROUS_MS),
@@ -56,13 +58,12 @@ export function withGenerousTimeouts(
     .filter((longerMs) => all.every(({ beforeMs }) => 2 * longerMs <= beforeMs))
     .map((longerMs) => ({
       ...change,
-      what: change.what.replace(/(?<=time-out of )[\d.]+ m?s/g, (time) =>
-        time === durationText(ms) ? durationText(longerMs) : time,
+      what: editsOf(change).map((edit) =>
+        isTight(edit) ? { ...edit, timesMs: edit.timesMs.map((one) => (one === ms ? longerMs : one)) } : edit,
       ),
       sets: change.sets.map((set) => {
         const { key } = all.find((one) => set.startsWith(`${one.key}=`)) ?? {};
         return key === undefined ? set : `${key}=${duration.print(longerMs)}`;
       }),
-    }))
-    .filter(({ what }) => what !== change.what);
+    }));
 }

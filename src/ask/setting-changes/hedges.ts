@@ -4,6 +4,7 @@ import { quantileMs, timesNeeded } from "../../scenario/flow/times.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsOfService, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import { twoDigits } from "../limit/edge.ts";
 import type { SettingChange } from "./change.ts";
 import { COSTLY_ATTEMPTS } from "./queues-and-retries.ts";
@@ -44,7 +45,7 @@ export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChang
         {
           what: `hedged calls from ${from} to ${to}, sent to a second server after ${durationText(afterMs)}`,
           sets: [`services.${from}.calls.${to}.hedge=${duration.print(afterMs)}`],
-          condition: `${to} may get a call twice`,
+          condition: onlyIf("bearsHedges", to),
         },
       ];
     }),

@@ -2,6 +2,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 /** A hold that is too short is tried these many times as long. The longer it is, the fewer units are sold for a while. */
@@ -18,6 +19,6 @@ export const longerHolds = (scenario: Scenario, result: Result): SettingChange[]
     LONGER.map((factor) => ({
       what: `holding ${item} for ${durationText(factor * hold)} instead of ${durationText(hold)}`,
       sets: [`items.${item}.hold=${duration.print(factor * hold)}`],
-      condition: `unpaid ${item} may stay reserved for ${durationText(factor * hold)}`,
+      condition: onlyIf("mayStayReserved", item, factor * hold),
     })),
   );

@@ -9,11 +9,12 @@ import { isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
 import { serviceOf } from "../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { onlyIf } from "../condition.ts";
 import { LONGER } from "../harder-trouble.ts";
 import { answerableShare, partsWithoutHeadroom } from "../lacking.ts";
 import { actionOverrides } from "../switches.ts";
 import { jobsIn } from "../traffic-suspects.ts";
-import { blockingCalls, failsText, timeoutFor } from "./blocking-calls.ts";
+import { blockingCalls, timeoutFor, whenFailing } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { dispensableParts, needOf, readsAllShards } from "./essential-work.ts";
 import { olderAnswers } from "./older-answers.ts";
@@ -71,7 +72,11 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       ({ terms }) => failing !== to && terms?.breaker && terms.breaker.per !== "shard",
     );
     return {
-      what: `${how} when ${failing === to ? "it" : "that shard"} ${failsText(limits)}${shared.length > 0 ? " (with a separate breaker for each shard)" : ""}`,
+      what: whenFailing(
+        limits,
+        (fails) =>
+          `${how} when ${failing === to ? "it" : "that shard"} ${fails}${shared.length > 0 ? " (with a separate breaker for each shard)" : ""}`,
+      ),
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
         ...(shared.some((call) => call.from === from)
@@ -82,10 +87,10 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       ...(callers !== "" && {
         condition:
           failing !== to
-            ? `${callers} may answer without that data (or with older data)`
+            ? onlyIf("mayLackShard", callers)
             : isOlder
-              ? `calls to ${to} only read, and ${callers} always has an earlier answer to reuse`
-              : `${callers} may answer without ${to} (or with older data)`,
+              ? onlyIf("hasOlderAnswer", callers, to)
+              : onlyIf("mayLackCall", callers, to),
       }),
     };
   });
@@ -105,7 +110,7 @@ function withoutParts(scenario: Scenario, result: Result, trouble: Span): Settin
     return {
       ...during(scenario, trouble, `no “${part}” in answers of ${service}`, `services.${key}.share`),
       ...(!isOptional && {
-        condition: `${service} may answer without “${part}”`,
+        condition: onlyIf("mayLackPart", service, part),
       }),
     };
   });
@@ -148,7 +153,7 @@ function withoutTheLeastImportant(scenario: Scenario, result: Result, trouble: S
           `requests.${step}.admit`,
           some,
         ),
-        condition: `“${step}” requests matter less than the others`,
+        condition: onlyIf("mattersLess", step),
         refuses: [step],
         isFeltByUsers: true,
       })),

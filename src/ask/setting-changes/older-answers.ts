@@ -1,9 +1,9 @@
 import { listText } from "../../result/listed.ts";
-import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsChangeData } from "../../scenario/services/work.ts";
 import { share } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import { answerableShare } from "../lacking.ts";
 import { blockingCalls } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -36,7 +36,7 @@ export function olderAnswers(scenario: Scenario, result: Result): SettingChange[
         sets: some.map(
           ({ from }) => `services.${from}.calls.${to}.cache={hit: ${popular}, entries: ${ENTRIES}}`,
         ),
-        condition: `${percentText(saved)} of the calls from ${callers} to ${to} ask for popular answers, which may be some minutes old`,
+        condition: onlyIf("isCacheable", saved, callers, to),
       },
     ];
   });

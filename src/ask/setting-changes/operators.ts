@@ -5,6 +5,7 @@ import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { rate } from "../../scenario/units/unit.ts";
 import { actionsUnderSuspicion } from "../action-suspects.ts";
+import { onlyIf } from "../condition.ts";
 import { peakRateOf } from "../edge/trouble.ts";
 import { jobsIn, withOnlyTraffic } from "../traffic-suspects.ts";
 import type { SettingChange } from "./change.ts";
@@ -78,7 +79,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
         what: `no “${name}” requests during these minutes`,
         sets: [`traffic.${name}.${part.path}`],
         jobAlone: withOnlyTraffic(scenario, name),
-        condition: "they can be blocked, or moved to a quiet time of day",
+        condition: onlyIf("canBeMoved"),
       },
     ];
   });
@@ -99,6 +100,6 @@ const fewerClients = ({ traffic, requests = {} }: Scenario, { totals }: Result):
     return [...fewer].map((clients) => ({
       what: `${wholeText(clients)} “${name}” ${clients === 1 ? "request" : "requests"} at a time instead of ${wholeText(closed.clients)}`,
       sets: [`traffic.${name}.closed.clients=${clients}`],
-      condition: "this job may take longer",
+      condition: onlyIf("mayTakeLonger"),
     }));
   });

@@ -7,12 +7,15 @@ import { usersTimeout } from "../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { kindsOfWork, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { changeText, editsOf, timeoutEdit } from "../change.ts";
+import { allOf, onlyIf } from "../condition.ts";
 import {
   type BlockingCalls,
   blockingCalls,
   callsTo,
   partsLosingCalls,
   timeoutFor,
+  timeoutOfCallsTo,
 } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -123,13 +126,8 @@ const FAILING = { many: 0.5, max: 0.7 };
 /** A fault fails the same share of calls at any load. A real part that is overloaded would fail more of them. */
 function conditionOfRetries(scenario: Scenario, to: string): Pick<SettingChange, "condition"> {
   const faults = scenario.faults.filter((fault) => !areSomeBad(fault) && failingShare(fault) >= FAILING.many);
-  const condition = [
-    conditionOfRepeats(scenario, to).condition ?? [],
-    partsHit({ faults }).has(to) ? `more calls do not make ${to} fail more often` : [],
-  ]
-    .flat()
-    .join(", and that ");
-  return condition === "" ? {} : { condition };
+  const ofLoad = partsHit({ faults }).has(to) ? onlyIf("bearsRetries", to) : undefined;
+  return { condition: allOf(conditionOfRepeats(scenario, to).condition, ofLoad) };
 }
 
 const passiveChecks = (name: string): string =>
@@ -146,7 +144,7 @@ function withoutSlowServers(scenario: Scenario, to: string, calls: readonly Bloc
   const limits = calls.map((call) => timeoutFor(scenario, call));
   const checks = withoutBadServers([to]);
   return {
-    what: `a time-out of ${limits[0]?.text} for calls to ${to}, and ${checks.what}`,
+    what: [timeoutOfCallsTo(to, limits[0]?.ms ?? 0), ...editsOf(checks)],
     sets: [...limits.flatMap(({ sets }) => sets), ...checks.sets],
   };
 }
@@ -174,7 +172,10 @@ function retriesAfterTimeouts(scenario: Scenario, calls: readonly BlockingCalls[
   return (limits.every(({ ms }) => ms >= patienceMs) ? [] : [1, 2])
     .flatMap((retries) => retriesOf(calls, retries))
     .map(({ what, sets }) => ({
-      what: timeout === undefined ? what : `a time-out of ${timeout.text} and ${what}`,
+      what:
+        timeout === undefined
+          ? what
+          : timeoutEdit(timeout.ms, (time) => `a time-out of ${time} and ${changeText({ what })}`),
       sets: [...limits.flatMap((limit) => limit.sets), ...sets],
     }));
 }
@@ -191,6 +192,6 @@ export function conditionOfRepeats(scenario: Scenario, to: string): Pick<Setting
   const kinds = [...kindsOfWork(scenario.services ?? {})].filter(([, { service }]) => service === to);
   const calls = [to, ...kinds.map(([called]) => called)].map((call) => ({ call }));
   return isEssential(calls, scenario) || isDatabase(to, scenario) || keepsMoney(to)
-    ? { condition: `${to} recognises a repeated call` }
+    ? { condition: onlyIf("isIdempotent", to) }
     : {};
 }

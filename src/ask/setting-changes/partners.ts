@@ -6,8 +6,10 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsChangeData, callsOfAccess, callsOfService, serviceOf } from "../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
+import { timeoutEdit } from "../change.ts";
+import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
-import { blockingCalls, enoughFor, failsText, timeoutFor } from "./blocking-calls.ts";
+import { blockingCalls, enoughFor, timeoutFor, whenFailing } from "./blocking-calls.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
 
@@ -24,7 +26,11 @@ export function partnerTimeouts(scenario: Scenario, result: Result): SettingChan
     if (!direct.has(name) || timeout <= enoughMs) return [];
     return [
       {
-        what: `a time-out of ${durationText(enoughMs)} for calls to ${name} instead of ${timeout === NO_LIMIT ? "none" : durationText(timeout)}`,
+        what: timeoutEdit(
+          enoughMs,
+          (time) =>
+            `a time-out of ${time} for calls to ${name} instead of ${timeout === NO_LIMIT ? "none" : durationText(timeout)}`,
+        ),
         sets: [`partners.${name}.timeout=${duration.print(enoughMs)}`],
       },
     ];
@@ -55,12 +61,12 @@ export function callsOfSpares(scenario: Scenario, result: Result): SettingChange
     const limits = some.map((call) => timeoutFor(scenario, call));
     return [
       {
-        what: `calls to ${spare} when ${to} ${failsText(limits)}`,
+        what: whenFailing(limits, (fails) => `calls to ${spare} when ${to} ${fails}`),
         sets: some.flatMap(({ from }, i) => [
           ...(limits[i]?.sets ?? []),
           `services.${from}.calls.${to}.whenFailed={call: ${spare}}`,
         ]),
-        condition: `${spare} can do the same as ${to}`,
+        condition: onlyIf("canReplace", spare, to),
       },
     ];
   });
@@ -94,7 +100,7 @@ export function standbyLimits(scenario: Scenario, result: Result): SettingChange
     const at = (count: number): SettingChange => ({
       what: `a limit of ${wholeText(count)} calls a second at ${name} instead of ${countText(limit, 2)}`,
       sets: [`partners.${name}.limit=${count}/s`],
-      condition: `${name} agrees`,
+      condition: onlyIf("agrees", name),
     });
     // A limit below the busiest window would be enough only by chance.
     return [{ ...at(enough), less: { from: Math.ceil(Math.max(limit, peak)), to: enough, at } }];

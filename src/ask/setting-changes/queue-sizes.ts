@@ -5,6 +5,7 @@ import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import { timeoutOf } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { combined } from "../change.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { blockingCalls, callsTo, timeoutFor } from "./blocking-calls.ts";
 import { shorterTimeouts } from "./calls.ts";
@@ -33,14 +34,13 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
     const limits = callsTo(scenario, name).map((call) => ({ ...call, ...timeoutFor(scenario, call) }));
     const shorter = limits.filter(({ sets }) => sets.length > 0);
     const together = sizeFor(Math.min(...limits.map(({ ms }) => ms)));
-    const { what, sets } = queueChange(scenario, name, together);
     const timeouts = shorterTimeouts(scenario, shorter);
     return [
       ...(full.has(name) ? sizes : []).map((size) => queueChange(scenario, name, size)),
       ...(together >= queue ? [] : timeouts).flatMap((timeout) => [
         // A queue that never filled up may add nothing to the time-out.
         ...(full.has(name) ? [] : [timeout]),
-        { what: `${timeout.what}, and ${what}`, sets: [...timeout.sets, ...sets] },
+        combined([timeout, queueChange(scenario, name, together)]),
       ]),
     ];
   });

@@ -8,6 +8,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { serviceOf } from "../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 import { conditionOfRepeats } from "./partial-failures.ts";
@@ -42,7 +43,7 @@ export function userRetryChanges(scenario: Scenario, result: Result): SettingCha
   return [1, 0]
     .filter((tries) => tries < most)
     .map((tries) => ({
-      condition: "you can change the app that retries",
+      condition: onlyIf("controlsApp"),
       what: `users who try ${tries === 0 ? "only once" : "at most twice"} instead of ${most === 1 ? "twice" : `${most + 1} times`}`,
       sets: [
         ...(isUsual && client.retries > tries ? [`client.retries=${tries}`] : []),

@@ -8,6 +8,8 @@ import { faultTarget } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { serverCount, serviceOf } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { changeText, editsOf } from "../change.ts";
+import { onlyIf } from "../condition.ts";
 import { segmentOf } from "../suspects.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -27,7 +29,10 @@ export const gentlerRollouts = (scenario: Scenario): SettingChange[] =>
         faultTarget(other).part === faultTarget(fault).part,
     );
     const when = isRepeated ? ` (at ${timeOfDay(scenario.run.from, fault.at)})` : "";
-    return gentler(scenario, fault, key).map((change) => ({ ...change, what: `${change.what}${when}` }));
+    return gentler(scenario, fault, key).map((change) => ({
+      ...change,
+      what: editsOf(change).map((what, i) => (i === 0 ? `${changeText({ what })}${when}` : what)),
+    }));
   });
 
 function gentler(scenario: Scenario, fault: Fault, key: string): SettingChange[] {
@@ -78,7 +83,7 @@ function smallerBatches(
     return slowMs === 0
       ? { what: `${what}, over ${durationText(lastsMs)}`, sets: longer }
       : {
-          what: `${what}, over ${durationText(lastsMs)}, and a load balancer that prefers less busy servers`,
+          what: [`${what}, over ${durationText(lastsMs)}`, "a load balancer that prefers less busy servers"],
           sets: [...longer, `services.${name}.choose=twoChoices`],
         };
   };
@@ -100,7 +105,7 @@ const newServersFirst = (
             "maxSurge=1",
             "maxUnavailable=0",
           ].map((set) => `${key}.${set}`),
-          condition: `${service} has room for one more server during the update`,
+          condition: onlyIf("hasRoomToSurge", service),
         },
       ];
 
@@ -144,7 +149,7 @@ function oneServerFirst(scenario: Scenario, fault: FaultOf<"grayService">, key: 
     {
       what: `trying ${called} on one server of ${name} first`,
       sets: [`${key}.servers=1`],
-      ...(deploy === undefined && { condition: `your team changed “${part}”` }),
+      ...(deploy === undefined && { condition: onlyIf("isOwnChange", String(part)) }),
     },
   ];
 }
@@ -157,6 +162,6 @@ const shorterLock = ({ service, work, for: lasts }: FaultOf<"lockTable">, key: s
         {
           what: `locking ${work === undefined ? "the tables" : `the table for “${work}”`} in ${service} for only ${durationText(LOCKED_MS)}${lasts === undefined ? "" : ` instead of ${durationText(lasts)}`}`,
           sets: [`${key}.for=${duration.print(LOCKED_MS)}`],
-          condition: "the lock can be shortened, as in an online schema change",
+          condition: onlyIf("shorterLock"),
         },
       ];

@@ -31,7 +31,7 @@ export const partsScaled = (
   { timeline }: Result,
   how: "stops" | "starts",
 ): string[] =>
-  partsWith(timeline, ({ kind, text }) => kind === "scale" && text.startsWith(how)).filter(
+  partsWith(timeline, ({ servers = 0 }) => (how === "starts" ? servers > 0 : servers < 0)).filter(
     (part) => services[part]?.scaling !== undefined,
   );
 

@@ -3,6 +3,7 @@ import { durationText } from "../../result/number-text.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { duration } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import { segmentOf } from "../suspects.ts";
 import type { SettingChange } from "./change.ts";
 
@@ -18,6 +19,6 @@ export const shorterStops = (scenario: Scenario): SettingChange[] =>
     return {
       what: `starting the consumers of ${fault.queue} again after ${durationText(stopMs)} instead of ${durationText(fault.for)}`,
       sets: [`faults.${segmentOf(scenario, place)}.for=${duration.print(stopMs)}`],
-      condition: `somebody notices within ${durationText(stopMs)} that the consumers have stopped`,
+      condition: onlyIf("isNoticed", stopMs),
     };
   });

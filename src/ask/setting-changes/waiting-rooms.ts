@@ -10,6 +10,7 @@ import { estimateLoad, partsOfFlow, utilisationOf } from "../../scenario/flow/fl
 import { curvesOf, customTraffic, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../scenario/scenario.ts";
 import { duration, rate } from "../../scenario/units/unit.ts";
+import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 type Round = TrafficCurve["rounds"][number];
@@ -29,7 +30,7 @@ export function waitingRooms(scenario: Scenario, result: Result): SettingChange[
   const room = (what: string, rushes: readonly SpreadRush[]): SettingChange => ({
     what: `a waiting room that spreads ${what}`,
     sets: rushes.flatMap(({ sets }) => sets),
-    condition: `people accept a wait of up to ${durationText(max(rushes, ({ waitMs }) => waitMs) ?? 0)} (no goal counts this wait)`,
+    condition: onlyIf("peopleWait", max(rushes, ({ waitMs }) => waitMs) ?? 0),
     isFeltByUsers: true,
   });
   return groups(all, ({ name }) => name).flatMap(([name, rushes]) => {
@@ -68,7 +69,7 @@ function waitMaxMs(result: Result): number {
 export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>
   spreadRushes(scenario, result, false).map(({ name, lastsMs, sets }) => ({
     what: `the same “${name}” requests spread over ${durationText(lastsMs)}`,
-    condition: "you control when they are sent",
+    condition: onlyIf("controlsTiming"),
     sets,
   }));
 

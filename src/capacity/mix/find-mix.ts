@@ -68,7 +68,9 @@ export async function findMix(
       ...grid.coarse.map(
         ({ path, step }) => `${path} was tried in steps of ${step}: a narrower range has finer ones`,
       ),
-      ...(found.status === "none holds" ? overloads(tested, [grid.top]) : []),
+      ...(found.status === "none holds"
+        ? overloads(tested, [grid.top]).map(({ at, text }) => `at ${at} ${text}`)
+        : []),
     ],
     tested: await tableOf(searching, axes, tested, all),
   };

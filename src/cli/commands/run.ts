@@ -291,10 +291,11 @@ async function withWhy(
 ): Promise<[Result, error?: unknown]> {
   const isAdvised = flag(args, "advise");
   const isExplained = !flag(args, "no-why");
-  if (!simulated.complete || options.shouldStop?.() === true || !(isExplained || isAdvised))
-    return [simulated];
+  if (!simulated.complete || !(isExplained || isAdvised)) return [simulated];
   const stop = new AbortController();
-  const watch = setInterval(() => options.shouldStop?.() === true && stop.abort(), 200);
+  const checkStop = () => options.shouldStop?.() === true && stop.abort();
+  checkStop();
+  const watch = setInterval(checkStop, 200);
   const executor = await context.engine.executor(options.threads ?? 1);
   const { signal } = stop;
   let explained = simulated;

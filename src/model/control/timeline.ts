@@ -37,6 +37,8 @@ export interface TimelineEntry {
   state?: "up" | "back";
   /** After a route's switch, the path in use; null if no path is left. */
   to?: string | null;
+  /** Number of servers that an autoscaler starts; negative if it stops some. */
+  servers?: number;
 }
 
 /**

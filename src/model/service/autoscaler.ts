@@ -93,7 +93,7 @@ export class Autoscaler {
       ? `its ${more > 0 ? "minimum" : "maximum"} is ${wanted}`
       : `${share} % of its ${terms.request === undefined ? "" : "requested "}${terms.by} in use`;
     const text = `${change}: ${reason}`;
-    sink?.({ atMs: sim.now, kind: "scale", part: name, text });
+    sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers: more });
   }
 
   /**

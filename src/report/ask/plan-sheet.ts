@@ -44,9 +44,7 @@ function row(plan: Plan, one: Switch): Markup {
   const isOneOfSeveral = isCombined || use === "instead" || use === "onlyInstead";
   const sentences = [
     ...(against?.length ? [`It helps against ${listText(against, 8)}.`] : []),
-    isOneOfSeveral
-      ? effect.replace(/^Then /, "With this switch alone, ").replace(/^This /, "This switch alone ")
-      : effect,
+    isOneOfSeveral && effect !== "" ? `With this switch alone: ${effect}` : effect,
   ];
   return html`<li class="${look}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
 <div><strong>${withNbsp(text)}</strong> from ${from} ${back === undefined ? "on" : `to ${back}`}

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { peopleSchema } from "../people.ts";
-import { evidenceSchema, searchSchema } from "../trials.ts";
+import { evidenceSchema, searchSchema, suspectNames } from "../trials.ts";
 import { alertsSchema } from "./alerts.ts";
 
 export const ASKED_FORMAT = "hongbao-answer";
@@ -16,6 +16,7 @@ const tried = z.strictObject({
   set: z.array(z.string()),
   /** Indexes of the removed faults in the result's `incidents`. */
   without: z.array(z.number()).optional(),
+  ...suspectNames,
   /** The scale, 1/k. */
   k: z.number(),
   seeds: z.array(z.string()),

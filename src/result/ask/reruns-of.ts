@@ -12,7 +12,20 @@ export function rerunsOf({ tries }: Pick<AskResult, "tries">, result: Result): R
   // Runs that ended early have no counts, so seeds can be told apart only if none did.
   const own = tries.find(({ set, seeds, bySeed }) => set.length === 0 && bySeed?.length === seeds.length);
   return tries.map(
-    ({ what, set, without = [], k, seeds, goals, closeGoals, people, bySeed = [people] }): Rerun => {
+    ({
+      what,
+      set,
+      without = [],
+      leftOut,
+      enlarged,
+      evidence,
+      k,
+      seeds,
+      goals,
+      closeGoals,
+      people,
+      bySeed = [people],
+    }): Rerun => {
       const goalsIn = (...states: string[]) =>
         Object.keys(goals).filter((id) => states.includes(goals[id] ?? ""));
       const isMore = set.some((change) => !/^faults\..+\.off=true$/.test(change));
@@ -30,6 +43,8 @@ export function rerunsOf({ tries }: Pick<AskResult, "tries">, result: Result): R
         ...{ set, without, k, ...first },
         ...(isMore ? { what: what.replace(/^with /, "") } : {}),
         ...{ missed: goalsIn("missed"), onEdge: goalsIn("edge", "unseen") },
+        ...(leftOut && enlarged && { leftOut, enlarged }),
+        ...(evidence && { evidence }),
         ...(closeGoals && { closeGoals }),
         ...(others.length > 0 && { others }),
       };

@@ -44,10 +44,7 @@ export function harmfulScaleDowns(scenario: Scenario, { clock, timeline }: Resul
 
 /** The servers that the scaling rule of a service has started, less the servers that it has stopped. */
 const serversAdded = (timeline: Result["timeline"], name: string): number =>
-  sum(timeline, ({ kind, part, text }) => {
-    const [verb, count] = text.split(" ");
-    return kind === "scale" && part === name ? (verb === "stops" ? -1 : 1) * Number(count) : 0;
-  });
+  sum(timeline, ({ part, servers = 0 }) => (part === name ? servers : 0));
 
 export const scaleDownMessage = (scenario: Scenario, result: Result): string | undefined =>
   harmfulScaleDowns(scenario, result).map(

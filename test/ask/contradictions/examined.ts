@@ -1,4 +1,5 @@
-import { causesOfRun, curesOfRun } from "../../../src/ask/by-itself.ts";
+import { causesOfRun } from "../../../src/ask/causes-of-run.ts";
+import { curesOfRun } from "../../../src/ask/cures-of-run.ts";
 import { withGoals } from "../../../src/ask/goals.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
 import type { Result } from "../../../src/result/result.ts";
@@ -29,7 +30,7 @@ export async function examined(seed: string): Promise<Examined> {
 async function explained(text: string): Promise<Result> {
   const own = await run(scenarioOf(text));
   const search = { read: reader(text), window: {}, executor: inProcess() };
-  const reruns = await causesOfRun(own, search);
+  const { reruns } = await causesOfRun(own, search);
   const { cures } = await curesOfRun(own, search);
   return { ...own, reruns, cures };
 }

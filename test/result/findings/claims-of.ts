@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { findingRecords } from "../../../src/answer/findings/records.ts";
-import { causesOfRun } from "../../../src/ask/by-itself.ts";
+import { causesOfRun } from "../../../src/ask/causes-of-run.ts";
 import { explain } from "../../../src/ask/explain.ts";
 import { withGoals } from "../../../src/ask/goals.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
@@ -31,7 +31,7 @@ export async function explained(read: Read, isWhole: boolean) {
   const simulated = await run(read([]));
   const result = isWhole
     ? await explain(simulated, search, { hasCauses: true, fixes: "some" })
-    : { ...simulated, reruns: await causesOfRun(simulated, search) };
+    : { ...simulated, reruns: (await causesOfRun(simulated, search)).reruns };
   const { goals, incidents, events, reruns = [] } = result;
   // A search whose first change is refused would end without a word.
   if (goals?.some(({ isKept }) => isKept === false) && incidents?.length && events < SEARCHED)

@@ -1,31 +1,31 @@
 import { sum } from "d3-array";
-import { goalsText } from "../../answer/findings/verdict-text.ts";
-import { REPORTED_MIN } from "../../result/loss-windows.ts";
-import { isClearlyMore } from "../../result/significance.ts";
-import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
+import { REPORTED_MIN } from "../result/loss-windows.ts";
+import { isClearlyMore } from "../result/significance.ts";
+import type { Drawback, TriedChange } from "../result/trials.ts";
+import { halvesHarm } from "./halved-harm.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
 
 /**
- * The harm for which a change is not advised, as text that fits after "it": "sells less". Undefined if it does none.
+ * The harm for which a change is not advised. Undefined if it does none.
  *
  * @param refuses requests that the change refuses on purpose
  */
-function regressionOf(
+export function drawbackOf(
   before: TrialOutcome,
   after: TrialOutcome,
   refuses: readonly string[] = [],
-): string | undefined {
+): Drawback | undefined {
   const { k } = before.trial;
   const spared = before.people("unanswered") - after.people("unanswered");
   const broken = regressedGoals(before, after);
-  if (broken.length > 0) return `misses ${goalsText(broken)}`;
-  if (sellsLess(before, after)) return "sells less";
-  if (after.losesMoreMessages(before)) return "loses or repeats more messages";
-  if (isUnrecovered(after) && !isUnrecovered(before)) return "lets calls fail long after the fault";
+  if (broken.length > 0) return { kind: "breaksGoals", goals: broken };
+  if (sellsLess(before, after)) return { kind: "sellsLess" };
+  if (after.losesMoreMessages(before)) return { kind: "losesMessages" };
+  if (isUnrecovered(after) && !isUnrecovered(before)) return { kind: "staysDown" };
   if (refuses.length > 0) return undefined;
   // The reader is told the counts of the first seed.
   const isWorseFirst = spared < 0 && isClearlyMore(lostWithFirstSeed(after), lostWithFirstSeed(before), k);
-  if (isWorseFirst || reducedHarms(after, before).includes("unanswered"))
-    return "leaves more requests unanswered";
+  if (isWorseFirst || reducedHarms(after, before).includes("unanswered")) return { kind: "moreUnanswered" };
   const late = after.people("late") - before.people("late");
   // Late messages that miss no goal do not stand in the way of a change that ends an outage.
   const endsOutage =
@@ -34,12 +34,12 @@ function regressionOf(
       .goalsThatAre("missed")
       .some((goal) => before.isOf("availability", goal) && after.stateOf(goal) === "kept");
   if (late > Math.max(REPORTED_MIN * k, LATE * spared) && !before.losesMoreMessages(after) && !endsOutage)
-    return "makes more messages late";
+    return { kind: "moreLate" };
   // A request that waits long with the change, but had no answer without it, fares no worse. Many of them are no cure.
   const waiting = after.people("waited") - before.people("waited");
   const share = endsOutage ? WAITING_FOR_GOAL : WAITING;
   return waiting > Math.max(REPORTED_MIN * k, share * spared) && !after.allowsLongWaits
-    ? "makes more users wait for over 10 s"
+    ? { kind: "longWaits" }
     : undefined;
 }
 
@@ -56,19 +56,19 @@ export const regressedGoals = (before: TrialOutcome, after: TrialOutcome): strin
     (goal) => !isMetByOutage(before, after, goal) && !isMetByLosses(before, after, goal),
   );
 
-/** Why a change that meets a goal or spares requests is not advised: "meets the goal “fast”, but misses the goal “up”". */
-export function rejectionOf(...runs: Parameters<typeof regressionOf>): string | undefined {
-  const [before, after] = runs;
-  const harm = regressionOf(...runs);
-  const met = before
-    .goalsThatAre("missed")
-    .filter((goal) => after.stateOf(goal) === "kept" && !after.isClose(goal));
-  if (harm === undefined || met.length > 0) return harm && `meets ${goalsText(met)}, but ${harm}`;
-  return after.people("unanswered") < before.people("unanswered") ? `helps, but ${harm}` : harm;
-}
+/** What a change gains, and why it is not advised. */
+export type Effect = Pick<TriedChange, "meets" | "helps" | "drawback">;
 
-export const isRegression = (...runs: Parameters<typeof regressionOf>): boolean =>
-  regressionOf(...runs) !== undefined;
+export const effectOf = (before: TrialOutcome, after: TrialOutcome, drawback?: Drawback): Effect => ({
+  meets: before
+    .goalsThatAre("missed")
+    .filter((goal) => after.stateOf(goal) === "kept" && !after.isClose(goal)),
+  helps: halvesHarm(before, after) || 2 * after.totalOf("missing") < before.totalOf("missing"),
+  ...(drawback && { drawback }),
+});
+
+export const isRegression = (...runs: Parameters<typeof drawbackOf>): boolean =>
+  drawbackOf(...runs) !== undefined;
 
 /**
  * A goal on latency may be met only because most requests had no answer, and one on messages because unanswered requests published none. It does not

@@ -26,12 +26,12 @@ export const keptOrSpared =
     return (
       before !== undefined &&
       outcome.replications.every(({ complete }) => complete) &&
-      spares(before, outcome)
+      halvesHarm(before, outcome)
     );
   };
 
 /** Whether a change halves the harm: the losses, or else the late messages or slow answers by which a goal is missed. */
-function spares(before: TrialOutcome, after: TrialOutcome): boolean {
+export function halvesHarm(before: TrialOutcome, after: TrialOutcome): boolean {
   const isHalved = (was: number, is: number) => was >= REPORTED_MIN * before.trial.k && is <= SPARES * was;
   const harm = lossOf(before);
   if (harm !== undefined && isHalved(before.people(harm), after.people(harm))) return true;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { findingsOf } from "../../src/answer/findings/findings.ts";
-import { causesOfRun } from "../../src/ask/by-itself.ts";
+import { causesOfRun } from "../../src/ask/causes-of-run.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import type { Executor } from "../../src/execute/executor.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
@@ -14,7 +14,7 @@ import { plantedNight } from "./planted.ts";
 async function explained(...losses: number[]): Promise<Result> {
   const read = plantedNight(losses);
   const own = await run(read([]));
-  const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
+  const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   return { ...own, reruns };
 }
 
@@ -53,7 +53,7 @@ budgets: [{id: pages, figure: availability, min: 99%}]
       ),
     );
   const own = await run(read([]));
-  const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
+  const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   const result = { ...own, reruns };
   expect(findingsOf(result)).toContainEqual(
     expect.objectContaining({ kind: "cause", faults: [0, 1], isEachEnough: true, goals: ["pages"] }),
@@ -87,7 +87,7 @@ budgets: [{id: answers, figure: availability, min: 99%}]
       ),
     );
   const own = await run(read([]));
-  const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
+  const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   expect(textsOn("why", { ...own, reruns })[0]).toMatch(
     /^Cause: the burst .* \(“question 1”\), and the burst .* \(“question 2”\)\. Each of them does most of the harm by itself\. /,
   );
@@ -130,7 +130,7 @@ services:
           : outcome,
       ),
   };
-  const reruns = await causesOfRun(own, { read, window: {}, executor });
+  const { reruns } = await causesOfRun(own, { read, window: {}, executor });
   expect(reruns.map(({ what }) => what)).toEqual([undefined, "without the maximum of 4 servers of web"]);
 });
 
@@ -157,6 +157,6 @@ ${harmless.join("\n")}
       ),
     );
   const own = { ...(await run(read([]))), events: 2.5e6 };
-  const reruns = await causesOfRun(own, { read, window: {}, executor: inProcess() });
+  const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   expect(textsOn("why", { ...own, reruns })[0]).toMatch(/^Cause: web often hung/);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { curesOfRun } from "../../src/ask/by-itself.ts";
+import { curesOfRun } from "../../src/ask/cures-of-run.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import type { Executor } from "../../src/execute/executor.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
