@@ -9,7 +9,7 @@ import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
 import { type Cures, quickCures } from "./cures/find-cures.ts";
 import { triedRecord } from "./cures/tried-changes.ts";
 import { drawbackOf, effectOf } from "./drawbacks.ts";
-import { limitForFixes } from "./event-budget.ts";
+import { limitForFixes, seedsForChance } from "./event-budget.ts";
 import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
@@ -90,7 +90,7 @@ export async function curesOfRun(
 
 /**
  * Tries larger sizes with other seeds, because a smaller size than necessary would be a false promise. One that is not enough is tried with more
- * headroom, or else left out.
+ * headroom, or else left out. A large run affords no other seed, which the evidence of its fixes shows.
  */
 async function confirmedSizes(
   own: Result,
@@ -99,7 +99,8 @@ async function confirmedSizes(
   { own: unchanged, cures, tried, untried }: Cures,
 ): Promise<Searched> {
   const { k } = own.scale;
-  const seeds = seedsOf(own.seed, unchanged.seedsAtLimit);
+  const seeds = seedsOf(own.seed, Math.min(unchanged.seedsAtLimit, 1 + seedsForChance(own)));
+  if (seeds.length === 1) return { cures, tried, untried };
   const others = trialsOf(own, asked, {}, seeds.slice(1));
   const isEnough = async (set: Overrides, goals: readonly string[], isLast = false) => {
     const [outcome] = await others.run([{ sets: set, k, seeds: seeds.length - 1 }]);

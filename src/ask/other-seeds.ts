@@ -8,8 +8,8 @@ import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { SEEDS_AT_LIMIT, SEEDS_MAX } from "./base-run.ts";
 import { besideUnchanged, oftenMissedIn, unluckySeeds, withUnluckySeed } from "./doubts.ts";
+import { seedsForChance } from "./event-budget.ts";
 import { type SearchSetup, trialsOf } from "./search-setup.ts";
-import { seedsForChance } from "./verdict-of-seeds.ts";
 
 /** Number of other seeds with which the first causes and fixes are tried again, by the events of the run: larger systems get fewer. */
 const OTHER_SEEDS = [
@@ -75,10 +75,16 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     const first = await others.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
     // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
     const isInDoubt =
-      hasCollapsed || cure.fitsOnlyThis || cure.closeGoals?.length || cure.caveat || first?.mayBeLucky;
+      hasCollapsed ||
+      cure.fitsOnlyThis ||
+      cure.closeGoals?.length ||
+      first?.doubts.length ||
+      first?.mayBeLucky;
     if (!isInDoubt && !own.goals?.some(({ id }) => cure.goals.includes(id))) return found;
-    // A fix is held to as many seeds as a run with that fix would be. A run without the collapse has far fewer events.
-    const most = 1 + seedsForChance(first?.replications[0] ?? own);
+    // A fix gets few seeds only if a second seed clearly meets its goals, and no service is busy. A run without the collapse has far fewer events.
+    const [run] = first?.replications ?? [];
+    const isClear = !isInDoubt && !run?.isBusy && cure.goals.every((goal) => first?.isKeptInRun(goal));
+    const most = 1 + seedsForChance(run ?? own, isClear ? "usual" : "inDoubt");
     const count = isShown(cure) ? most : Math.min(most, SEEDS_AT_LIMIT);
     return (await withUnluckySeed(all, found, { kept: goalsThatAre(true) }, count))?.cure ?? found;
   }

@@ -23,6 +23,8 @@ const SHORT = 1_500_000;
 /** A figure is far from its limit if it differs by this logarithm. */
 const FAR = Math.log(2);
 
+const COUNTED: readonly Caveat["kind"][] = ["unanswered", "degraded", "missing"];
+
 /** The outcome of a trial: its goals, and how users fared. */
 export class TrialOutcome {
   readonly trial: Trial;
@@ -141,6 +143,11 @@ export class TrialOutcome {
 
   get hasCaveat(): boolean {
     return this.caveats.length > 0;
+  }
+
+  /** The kinds of its caveats, without those that only point to a count of requests or messages. */
+  get doubts(): Caveat["kind"][] {
+    return this.caveats.map(({ kind }) => kind).filter((kind) => !COUNTED.includes(kind));
   }
 
   /** Whether another trial has all the kinds of caveats that this one has. */

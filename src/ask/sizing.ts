@@ -234,8 +234,9 @@ export class Sizing {
   async guess(way: ResizeFix, k: number): Promise<number> {
     let enough = way.factor;
     const isLacking = async (x: number) => {
-      // Leaves the runs that confirm the estimate.
-      if (this.trials.runsLeftAt(this.own.trial.k) < CONFIRMED) throw new RunLimitError();
+      // Leaves the runs that confirm the estimate. The events of a large system are enough for one only.
+      if (this.trials.runsLeftAt(this.own.trial.k) < (this.own.isShort ? CONFIRMED : 1))
+        throw new RunLimitError();
       const is = !this.keeps(await this.with(way, x, { k, seeds: 1 }), way.goals);
       if (!is) enough = x;
       return is;

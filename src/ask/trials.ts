@@ -78,7 +78,7 @@ export class RunFailed extends Error {
 export class Trials<Of extends Window = Required<Window>> {
   readonly setup: ExperimentSetup<Of>;
   readonly options: TrialsOptions;
-  private readonly scenarios = new Map<string, AnyScenario>();
+  private scenarios = new Map<string, AnyScenario>();
   private eventsOf = new Map<string, number>();
   private limit = { isReached: false };
   private readonly log: RunLog;
@@ -92,11 +92,21 @@ export class Trials<Of extends Window = Required<Window>> {
 
   /** Trials of the scenario with these overrides, and perhaps other seeds. Their runs count with these. */
   on(sets: Overrides, seeds = this.setup.seeds, oftenMissed = this.setup.oftenMissed): Trials<Of> {
-    const others = new Trials(
+    return this.sharingRuns(
       { ...this.setup, seeds, oftenMissed, sets: mergeOverrides(this.setup.sets, sets) },
       this.options,
     );
+  }
+
+  /** These trials without their limit on events, for runs that no advice may go without. */
+  get withoutEventLimit(): Trials<Of> {
+    return this.sharingRuns(this.setup, { ...this.options, eventsMax: Number.POSITIVE_INFINITY });
+  }
+
+  private sharingRuns(setup: ExperimentSetup<Of>, options: TrialsOptions): Trials<Of> {
+    const others = new Trials(setup, options);
     others.eventsOf = this.eventsOf;
+    others.scenarios = this.scenarios;
     others.limit = this.limit;
     return others;
   }

@@ -4,16 +4,10 @@ import { judgementOf } from "../answer/judgement.ts";
 import { TOO_CLOSE } from "../result/figure-text.ts";
 import type { Goal, Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
-import { SEEDS_MAX } from "./base-run.ts";
 import { missedByChanceIn } from "./doubts.ts";
+import { seedsForChance } from "./event-budget.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { type SearchSetup, trialsOf } from "./search-setup.ts";
-
-/** Budget of events to try a run with other seeds: about two seconds of work. */
-const CHANCE_EVENTS = 3e6;
-
-export const seedsForChance = ({ events }: Pick<Result, "events">): number =>
-  Math.min(SEEDS_MAX - 1, Math.floor(CHANCE_EVENTS / events));
 
 /**
  * Tries the goals that a run does not miss with other seeds, if retries, a warning, a busy service or a close figure leave doubts. A goal

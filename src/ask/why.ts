@@ -17,12 +17,12 @@ import { type AnswerDetails, type Experiment, trialRecord } from "./answer-detai
 import { SEEDS, SEEDS_AT_LIMIT } from "./base-run.ts";
 import { sameGroup } from "./causes.ts";
 import { undecidedIn } from "./doubts.ts";
+import { seedsForChance } from "./event-budget.ts";
 import { type Why, type Without, why } from "./find-causes.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import type { Suspect } from "./suspects.ts";
 import { goalsMetIn } from "./together.ts";
 import { type Trials, unlessRunLimit } from "./trials.ts";
-import { seedsForChance } from "./verdict-of-seeds.ts";
 import { wentWrong } from "./went-wrong.ts";
 
 /** The causes among the run's findings, then goals that none of them explains. */

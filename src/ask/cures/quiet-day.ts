@@ -30,7 +30,7 @@ export async function harmsQuietDay(
     bursts.flatMap(({ sets }) => sets),
   );
   if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
-  const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  const run = (sets: Overrides) => trials.withoutEventLimit.runIfAffordable({ sets, k, seeds: 1 });
   /** The runs of a day with and without the change. Most changes do no harm at all, which needs no second run. */
   const troubledDay = async (day: Overrides) => {
     const after = await run(mergeOverrides(day, change));

@@ -195,14 +195,11 @@ function avoidableLosses({ scenario, list }: Ranked): (outcome: TrialOutcome) =>
     : (outcome) => outcome.people("unanswered");
 }
 
-/** The kinds of caveats on the goals that a cure meets, without those that its counts show. A missed goal says more than one that may be missed. */
+/** The doubts about the goals that a cure meets. A missed goal says more than one that may be missed. */
 function doubtsAbout({ cure, outcome }: Found): Caveat["kind"][] {
   const isBad = outcome.unsettled !== undefined || outcome.missedInRun.length > 0;
-  const known: Caveat["kind"][] = ["unanswered", "degraded", "missing"];
-  if (isBad) known.push("saturated", "untested");
-  return cure.caveat === undefined
-    ? []
-    : outcome.caveats.map(({ kind }) => kind).filter((kind) => !known.includes(kind));
+  if (cure.caveat === undefined) return [];
+  return outcome.doubts.filter((kind) => !isBad || (kind !== "saturated" && kind !== "untested"));
 }
 
 /** Whether two cures meet and miss the same goals, with the same kinds of warnings. */
