@@ -5,6 +5,7 @@
 const WITH_PROGRAMS = [
   "ask/alerts/alerts",
   "ask/alerts/cluster",
+  "ask/alerts/own-rules",
   "ask/alerts/replay",
   "ask/alerts/small-shops",
   "cli/ask-alerts",

@@ -1,9 +1,8 @@
 import { nearest } from "../../result/nearest.ts";
 import { parseJson } from "../../result/parse-json.ts";
 import { InputError } from "../../scenario/input-error.ts";
-import { isStatusLabel } from "./labels.ts";
-import { conditionText, isNamed, type Labels } from "./needs.ts";
-import { type Matcher, passes, type Selector } from "./promql.ts";
+import { isStatusLabel, type Labels } from "./labels.ts";
+import { conditionText, isNamed, type Matcher, passes, type Selector } from "./promql.ts";
 import type { RuleFile } from "./rules.ts";
 
 const CLASSES = [1, 2, 3, 4, 5];

@@ -38,9 +38,6 @@ export interface SeriesOfRun {
   readonly isReported: (second: number) => boolean;
 }
 
-/** Before the last two hours, a sample every ten minutes is enough for long ranges [s]. */
-const DENSE_S = 7200;
-const SPARSE_S = 600;
 const MINUTE_S = 60;
 
 /** The seconds of a day to judge: a quiet past, the troubled run, and what follows. Samples lie between evaluations, as in a real Prometheus. */
@@ -51,44 +48,38 @@ export class Day {
     this.options = options;
   }
 
-  /** The samples of a series, as promtool's unit tests write them: three places for each interval. */
-  samples(troubled: SeriesOfRun, quiet: SeriesOfRun, isCounter: boolean): string {
+  levels(troubled: SeriesOfRun, quiet: SeriesOfRun): string {
+    return this.samples((atS) => {
+      const [run, second] = this.placeOf(atS);
+      return { troubled, quiet }[run].values[Math.floor(second)] ?? 0;
+    });
+  }
+
+  /**
+   * The samples of a counter. A counter of errors begins with 0, because each error has occurred before.
+   *
+   * @param windowS each sample is the increase within this time; undefined: since the day began
+   */
+  counts(troubled: SeriesOfRun, quiet: SeriesOfRun, windowS: number | undefined): string {
+    const [ofTrouble, ofQuiet] = [counterOf(troubled.values), counterOf(quiet.values)];
+    const countAt = (atS: number) => this.sumUntil(atS, ofTrouble, ofQuiet);
+    if (windowS !== undefined) return this.samples((atS) => countAt(atS) - countAt(atS - windowS));
+    return this.samples((atS) => {
+      const [run, second] = this.placeOf(atS);
+      return { troubled, quiet }[run].isReported(Math.floor(second)) ? countAt(atS) : undefined;
+    });
+  }
+
+  /** Samples as promtool's unit tests write them: three places for each interval. A scrape without a value ends the series. */
+  private samples(valueAt: (atS: number) => number | undefined): string {
     const { everyS, leadS, judgedS, age } = this.options;
-    const countOfTrouble = counterOf(troubled.values);
-    const countOfQuiet = counterOf(quiet.values);
-    const slot = 3 - age;
     const samples: string[] = [];
-    /** Places without a sample since the last one. */
-    let missing = 0;
-    let wasReported = false;
-    const add = (sample: string): void => {
-      if (missing > 0) samples.push(missing === 1 ? "_" : `_x${missing}`);
-      missing = 0;
-      samples.push(sample);
-    };
     for (let fromS = 0; fromS <= leadS + judgedS; fromS += everyS) {
-      const nowS = fromS + (slot * everyS) / 3;
-      missing += slot;
-      const isScraped = fromS >= leadS - DENSE_S || fromS % SPARSE_S < everyS;
-      const [run, second] = this.placeOf(nowS);
-      const series = run === "troubled" ? troubled : quiet;
-      if (!isScraped) missing++;
-      else if (!series.isReported(Math.floor(second))) {
-        // A failed scrape ends the series.
-        if (wasReported) add("stale");
-        else missing++;
-        wasReported = false;
-      } else {
-        // A counter of errors begins with 0, because each error has occurred before.
-        const value = isCounter
-          ? this.sumUntil(nowS, countOfTrouble, countOfQuiet)
-          : (series.values[Math.floor(second)] ?? 0);
-        add(String(Number(value.toFixed(3))));
-        wasReported = true;
-      }
-      missing += 2 - slot;
+      const value = valueAt(fromS + ((3 - age) * everyS) / 3);
+      const sample = value === undefined ? "stale" : Number(value.toFixed(3));
+      samples.push(age === 1 ? `_ _ ${sample}` : `_ ${sample} _`);
     }
-    return samples.length === 0 ? "_" : samples.join(" ");
+    return samples.join(" ");
   }
 
   /** The run that fills a second of the day, and the second of that run. */
@@ -108,12 +99,14 @@ export class Day {
     return holdsFromS === undefined ? troubledRun.seconds : Number.POSITIVE_INFINITY;
   }
 
-  /** What a counter has counted since the day began. */
+  /** What a counter has counted since the day began; negative before it. */
   private sumUntil(atS: number, ofTrouble: Counter, ofQuiet: Counter): number {
     const { troubledRun, quiet, leadS, lateS, holdsFromS } = this.options;
     const beginS = leadS + lateS;
-    const quietUntil = (second: number) =>
-      Math.floor(second / quiet.seconds) * ofQuiet(quiet.seconds) + ofQuiet(second % quiet.seconds);
+    const quietUntil = (second: number) => {
+      const rounds = Math.floor(second / quiet.seconds);
+      return rounds * ofQuiet(quiet.seconds) + ofQuiet(second - rounds * quiet.seconds);
+    };
     if (atS <= beginS) return quietUntil(atS);
     const lastS = Math.min(troubledRun.seconds, holdsFromS ?? troubledRun.seconds);
     const second = atS - beginS;

@@ -1,34 +1,20 @@
-import { type AlertStates, statesOf } from "./alert-states.ts";
+import { groups, max, range } from "d3-array";
+import type { AlertStates } from "./alert-states.ts";
 import { Day, type RecordedRun } from "./day.ts";
-import type { Need } from "./needs.ts";
-import type { Promtool, Query, QueryGroup, Values } from "./promtool.ts";
+import type { Promtool } from "./promtool.ts";
+import type { Question } from "./question.ts";
 import type { Reason } from "./reasons.ts";
-import { type InputSeries, seriesOf } from "./simulated-series.ts";
+import type { Rule } from "./rules.ts";
+import { seriesOf } from "./simulated-series.ts";
 
 /** Quiet time before each troubled run in which a false alarm is noticed: the quiet run repeats after it [s]. */
 const QUIET_S = 300;
 const QUIET_STEPS = 5;
-/** Rules that look back no further than one of these durations share their series [s]. */
-const BACK_S = [3600, 6 * 3600, 86_400, 3 * 86_400];
-/** Each evaluation is a bit of a number with 53 bits. */
-const BITS = 50;
-/** promtool reads 10,000 samples at most for an expression. */
-const SAMPLES_MAX = 8000;
-/** Evaluations of an expression within the expression, as for a range of recorded series. */
-const INNER_STEPS = 60;
-
-/** An alert's expression for simulated series, and when it fires. */
-export interface Question {
-  readonly expr: string;
-  readonly needs: readonly Need[];
-  /** How far the expression looks back [s]. */
-  readonly backS: number;
-  /** How long the expression must hold, and how long the alert goes on after it [s]. */
-  readonly forS: number;
-  readonly keepS: number;
-  /** Time between two evaluations; 0: that between two scrapes [s]. */
-  readonly intervalS: number;
-}
+/** The warm-up is a multiple of this time, so that similar rules share their series [s]. */
+const WARM_UP_S = 900;
+/** Prometheus takes a sample of up to this age as the value of its series [s]. */
+const LOOKBACK_S = 300;
+const STATES = "count by (alertname, alertstate) (ALERTS)";
 
 /** A run with its troubles, and how alerts are judged in it. */
 export interface TroubledRun {
@@ -52,169 +38,139 @@ export type Outcome =
   | { readonly troubledRuns: readonly AlertStates[]; readonly evaluatedS: number }
   | { readonly reason: Reason };
 
-/** Questions that share their series and evaluations. */
-interface Batch {
-  readonly plan: Plan;
-  readonly evaluatedS: number;
-  readonly backS: number;
-  readonly questions: Question[];
+export interface Judging {
+  readonly promtool: Promtool;
+  readonly quiet: RecordedRun;
 }
 
-/** Evaluates alerts in runs with troubles, all of them by a single call of promtool. Returns an outcome for each plan. */
+/** Questions that share their series and evaluations. All times are in seconds. */
+interface Batch {
+  readonly everyS: number;
+  readonly evaluatedS: number;
+  /** The longest interval of scrapes, alerts and recording rules. */
+  readonly periodS: number;
+  readonly warmUpS: number;
+  readonly questions: readonly Question[];
+}
+
+/** Lets promtool evaluate alerts in runs with troubles. Returns an outcome for each plan. */
 export async function judge(
   questions: readonly Question[],
   plans: readonly Plan[],
-  { promtool, quiet }: { readonly promtool: Promtool; readonly quiet: RecordedRun },
+  how: Judging,
 ): Promise<Map<Question, Outcome[]>> {
   const outcomes = new Map(questions.map((question) => [question, [] as Outcome[]]));
-  const asked = plans
-    .flatMap((plan) => batchesOf(questions, plan))
-    .map((batch) => {
-      const periodS = Math.max(batch.plan.everyS, batch.evaluatedS);
-      return { batch, days: batch.plan.troubledRuns(periodS).map((run) => new AskedDay(batch, run, quiet)) };
-    });
-  const answers = await promtool.evaluate(asked.flatMap(({ days }) => days.map(({ group }) => group)));
-  let next = 0;
-  for (const { batch, days } of asked) {
-    const own = answers.slice(next, next + days.length);
-    next += days.length;
-    for (const question of batch.questions) {
-      const states = days.map((day, i) => day.statesOf(question, own[i] ?? []));
-      const failed = states.find((state) => "reason" in state);
-      const troubledRuns = states.flatMap((state) => ("reason" in state ? [] : [state]));
-      outcomes.get(question)?.push(failed ?? { troubledRuns, evaluatedS: batch.evaluatedS });
-    }
-  }
+  for (const plan of plans)
+    for (const batch of batchesOf(questions, plan.everyS))
+      for (const [question, outcome] of await judgeBatch(batch, plan, how))
+        outcomes.get(question)?.push(outcome);
   return outcomes;
 }
 
-/** Whether each expression has a result at the end of a troubled run. */
+async function judgeBatch(batch: Batch, plan: Plan, how: Judging): Promise<[Question, Outcome][]> {
+  const { questions, evaluatedS, periodS } = batch;
+  if (questions.length === 0) return [];
+  const days = plan.troubledRuns(periodS).map((run) => dayOf(batch, run, how.quiet));
+  const { results, errors } = await how.promtool.replay({
+    evaluatedS,
+    rules: questions.flatMap(({ rules }) => rules.map((rule) => forPromtool(rule, batch))),
+    groups: days.map((day) => ({ ...day, queries: day.times.map((atS) => ({ expr: STATES, atS })) })),
+  });
+  const failed = new Map(
+    questions.flatMap((question): [Question, Outcome][] => {
+      const [error] = question.rules.flatMap(({ alert, record = "" }) => errors.get(alert ?? record) ?? []);
+      return error === undefined
+        ? []
+        : [[question, { reason: { kind: "evaluation", what: error.split(/[:;{]/)[0] ?? "" } }]];
+    }),
+  );
+  if (failed.size > 0) {
+    const others = questions.filter((question) => !failed.has(question));
+    return [...failed, ...(await judgeBatch({ ...batch, questions: others }, plan, how))];
+  }
+  return questions.map((question) => {
+    const troubledRuns = days.map(({ times, beginS }, day) => {
+      const timesIn = (state: keyof AlertStates) =>
+        times
+          .filter((_, i) =>
+            results[day]?.[i]?.some((one) => one.alertname === question.id && one.alertstate === state),
+          )
+          .map((atS) => atS - beginS);
+      // A group with an offset sees the trouble later. The quiet time before it is always the same.
+      const delayed = (atS: number) => (atS < 0 ? atS : atS + question.alert.offsetS);
+      return { pending: timesIn("pending").map(delayed), firing: timesIn("firing").map(delayed) };
+    });
+    return [question, { troubledRuns, evaluatedS }];
+  });
+}
+
+/** The expressions that have a result at the end of a troubled run, among some that read the series of each question. */
 export async function heldAtEnd(
-  questions: readonly Question[],
+  asked: ReadonlyMap<Question, readonly string[]>,
   {
     promtool,
     quiet,
     everyS,
     troubledRun,
-  }: {
-    readonly promtool: Promtool;
-    readonly quiet: RecordedRun;
-    readonly everyS: number;
-    readonly troubledRun: TroubledRun;
-  },
-): Promise<boolean[]> {
-  if (questions.length === 0) return [];
-  const backS = Math.max(...questions.map((question) => question.backS));
-  const batch: Batch = {
-    plan: { everyS, troubledRuns: () => [] },
-    evaluatedS: everyS,
-    backS,
-    questions: [...questions],
+  }: Judging & { readonly everyS: number; readonly troubledRun: TroubledRun },
+): Promise<Set<string>> {
+  const held = new Set<string>();
+  for (const batch of batchesOf([...asked.keys()], everyS)) {
+    const { questions, evaluatedS } = batch;
+    const exprs = questions.flatMap((question) => asked.get(question) ?? []);
+    if (exprs.length === 0) continue;
+    const day = dayOf(batch, troubledRun, quiet);
+    const recordings = questions.flatMap(({ rules }) => rules.filter(({ record }) => record !== undefined));
+    const { results } = await promtool.replay({
+      ...{ evaluatedS, rules: recordings.map((rule) => forPromtool(rule, batch)) },
+      groups: [{ ...day, queries: exprs.map((expr) => ({ expr, atS: day.times.at(-1) ?? 0 })) }],
+    });
+    for (const [i, expr] of exprs.entries()) if (results[0]?.[i]?.length) held.add(expr);
+  }
+  return held;
+}
+
+function batchesOf(all: readonly Question[], everyS: number): Batch[] {
+  const timesOf = ({ alert, rules, warmUpS }: Question) => {
+    const evaluatedS = alert.intervalS || everyS;
+    // A rule that stands before its recording rule reads the evaluation before.
+    const neededS = warmUpS + everyS + rules.length * evaluatedS;
+    const periodS = Math.max(everyS, ...rules.map(({ intervalS }) => intervalS));
+    return { everyS, evaluatedS, periodS, warmUpS: WARM_UP_S * Math.ceil(neededS / WARM_UP_S) };
   };
-  const { group } = new AskedDay(batch, troubledRun, quiet);
-  const atS = Math.max(...group.queries.map((query) => query.atS));
-  const queries = questions.map(({ expr }) => ({ expr, atS }));
-  const [values = []] = await promtool.evaluate([{ ...group, queries }]);
-  return values.map((value) => !("error" in value) && value.size > 0);
+  return groups(all, (question) => JSON.stringify(timesOf(question))).map(([, questions]) => ({
+    ...timesOf(questions[0] as Question),
+    questions,
+  }));
 }
 
-function batchesOf(questions: readonly Question[], plan: Plan): Batch[] {
-  const batches = new Map<string, Batch>();
-  for (const question of questions) {
-    const evaluatedS = question.intervalS || plan.everyS;
-    const backS = BACK_S.find((most) => question.backS <= most) ?? question.backS;
-    const key = `${evaluatedS} ${backS}`;
-    const batch = batches.get(key) ?? { plan, evaluatedS, backS, questions: [] };
-    batch.questions.push(question);
-    batches.set(key, batch);
-  }
-  return [...batches.values()];
+/** promtool has one interval for all rules, so a recording rule with a longer interval repeats its last value in between. */
+function forPromtool(rule: Rule, { everyS, evaluatedS }: Batch): object {
+  const { alert, record, labels, keep_firing_for, reads } = rule;
+  const intervalS = rule.intervalS || everyS;
+  const expr =
+    intervalS > evaluatedS && reads.selectors.length > 0
+      ? `last_over_time((${rule.expr}\n)[${1000 * Math.min(intervalS, LOOKBACK_S) - 1}ms:${1000 * intervalS}ms])`
+      : rule.expr;
+  return { alert, record, expr, labels, for: rule.for, keep_firing_for };
 }
 
-/** A day with a troubled run, and the expressions that promtool evaluates in it. */
-class AskedDay {
-  readonly group: QueryGroup;
-  /** The evaluations [s]. */
-  private readonly times: readonly number[];
-  private readonly beginS: number;
-  /** Places of the queries of an expression, and how many evaluations each has. */
-  private readonly places = new Map<string, { readonly first: number; readonly sizes: readonly number[] }>();
-
-  constructor(
-    { plan, evaluatedS, backS, questions }: Batch,
-    { run, judgedS, ...how }: TroubledRun,
-    quiet: RecordedRun,
-  ) {
-    const { everyS } = plan;
-    const quietS = evaluatedS * Math.max(QUIET_STEPS, Math.ceil(QUIET_S / evaluatedS));
-    const togetherS = leastCommonMultiple(everyS, evaluatedS);
-    const leadS = togetherS * Math.ceil((backS + quietS) / togetherS);
-    const longestS = Math.max(...questions.map((question) => question.backS + question.forS));
-    const judged = judgedS(longestS);
-    const day = new Day({ troubledRun: run, quiet, everyS, leadS, judgedS: judged, ...how });
-    const count = Math.floor((quietS + judged) / evaluatedS);
-    this.times = Array.from({ length: count }, (_, i) => leadS - quietS + i * evaluatedS);
-    this.beginS = leadS + how.lateS;
-    const series = new Map<Need, InputSeries[]>();
-    for (const need of questions.flatMap(({ needs }) => needs))
-      if (!series.has(need)) series.set(need, seriesOf(need, day));
-    const queries: Query[] = [];
-    for (const { expr, needs } of questions) {
-      if (this.places.has(expr)) continue;
-      const read = needs.reduce((sum, need) => sum + (series.get(need)?.length ?? 0), 1);
-      const inner = /\[[^\]]*:/.test(expr) ? INNER_STEPS : 0;
-      const most = Math.max(1, Math.min(BITS, Math.floor(SAMPLES_MAX / read) - inner));
-      const sizes: number[] = [];
-      const first = queries.length;
-      for (let from = 0; from < count; from += most) {
-        const times = this.times.slice(from, from + most);
-        sizes.push(times.length);
-        queries.push(bitsOf(expr, times, evaluatedS));
-      }
-      this.places.set(expr, { first, sizes });
-    }
-    this.group = { placeS: everyS / 3, series: [...series.values()].flat(), queries };
-  }
-
-  /** What an alert did, in seconds since the troubled run's beginning. */
-  statesOf(
-    { expr, forS, keepS }: Question,
-    answers: readonly Values[],
-  ): AlertStates | { readonly reason: Reason } {
-    const { first, sizes } = this.places.get(expr) ?? { first: 0, sizes: [] };
-    /** The evaluations at which the expression holds, by the labels of its result. */
-    const held = new Map<string, boolean[]>();
-    let from = 0;
-    for (const [i, size] of sizes.entries()) {
-      const values = answers[first + i] ?? new Map();
-      if ("error" in values)
-        return { reason: { kind: "evaluation", what: values.error.split(/[:;{]/)[0] ?? "" } };
-      for (const [labels, value] of values) {
-        const holds = held.get(labels) ?? this.times.map(() => false);
-        held.set(labels, holds);
-        for (let bit = 0, rest = value; bit < size; bit++, rest = Math.floor(rest / 2))
-          holds[from + bit] = rest % 2 === 1;
-      }
-      from += size;
-    }
-    const times = this.times.map((atS) => atS - this.beginS);
-    return statesOf(times, [...held.values()], { forS, keepS });
-  }
-}
-
-/**
- * An expression whose value has a bit for each time at which another expression holds. So Prometheus evaluates a rule once for all times, and
- * reads each series once.
- */
-function bitsOf(expr: string, times: readonly number[], stepS: number): Query {
-  const [firstS = 0, lastS = 0] = [times[0], times.at(-1)];
-  // The time of a mere selector would be that of its samples.
-  const isSelector = /^[\s(]*[\w:]+\{.*\}[\s)]*$/s.test(expr);
-  const held = isSelector ? `timestamp(${expr} or ${expr})` : `timestamp(${expr}\n)`;
-  const bits = `2 ^ ((${held} - ${firstS}) / ${stepS})`;
+/** The series of a day with a troubled run, the evaluations that count, and when the run begins [s]. */
+function dayOf(
+  { everyS, evaluatedS, warmUpS, questions }: Batch,
+  { run, judgedS, ...how }: TroubledRun,
+  quiet: RecordedRun,
+) {
+  const quietS = evaluatedS * Math.max(QUIET_STEPS, Math.ceil(QUIET_S / evaluatedS));
+  const togetherS = leastCommonMultiple(everyS, evaluatedS);
+  const leadS = togetherS * Math.ceil((warmUpS + quietS) / togetherS);
+  const judged = judgedS(max(questions, ({ reachS }) => reachS) ?? 0);
+  const day = new Day({ troubledRun: run, quiet, everyS, leadS, judgedS: judged, ...how });
   return {
-    expr: `sum_over_time((${bits})[${1000 * (lastS - firstS) + 500 * stepS}ms:${stepS}s])`,
-    atS: lastS,
+    placeS: everyS / 3,
+    series: [...new Set(questions.flatMap(({ needs }) => needs))].flatMap((need) => seriesOf(need, day)),
+    times: range(leadS - quietS, leadS + judged, evaluatedS),
+    beginS: leadS + how.lateS,
   };
 }
 

@@ -1,7 +1,12 @@
 import { type Matcher, passes } from "./promql.ts";
 
-/** What a label of simulated series says: the service, its server, the calling service, or which side reports, as Istio and Linkerd write it. */
-export type Role = "service" | "server" | "caller" | "reporter" | "direction";
+export type Labels = Readonly<Record<string, string>>;
+
+/**
+ * What a label of simulated series says: the service, its server, the calling service, or which side reports, as Istio and Linkerd write it.
+ * A label of the whole system has a single value.
+ */
+export type Role = "service" | "server" | "caller" | "reporter" | "direction" | "system";
 
 const ROLES: readonly (readonly [names: RegExp, role: Role])[] = [
   [
@@ -22,13 +27,28 @@ const ROLES: readonly (readonly [names: RegExp, role: Role])[] = [
 export const roleOf = (label: string): Role | undefined => ROLES.find(([names]) => names.test(label))?.[1];
 
 /** Labels with which a gateway names the service behind it. */
+const BACKEND =
+  /^(?:exported_)?(?:service|backend|ingress|proxy|upstream)$|^(?:envoy_cluster|upstream)_name$/;
+export const isBackend = (label: string): boolean => BACKEND.test(label) || isBackendServer(label);
+export const isBackendServer = (label: string): boolean => label === "server" || label === "upstream_addr";
+
+/** Labels that tell kinds of requests apart. */
 const ROUTE =
-  /^(?:exported_)?(?:service|backend|ingress|server|proxy|upstream|route)$|^envoy_cluster_name$|^upstream_/;
+  /^(?:http_(?:request_)?)?(?:handler|uri|url|path|route|endpoint|view|method|verb|operation|controller|action)$/;
 export const isRoute = (label: string): boolean => ROUTE.test(label);
 
-/** Labels that say where a process runs. A team's own names for them select no requests. */
+const PROBE = /health|actuator|metrics|prometheus|\b(?:readyz?|readiness|livez|liveness|ping)\b/i;
+
+/** Whether a matcher leaves out only health checks and scrapes, which are not simulated as requests. */
+export const excludesOnlyProbes = ({ operator, value }: Matcher): boolean =>
+  operator.startsWith("!") && value.split("|").every((route) => PROBE.test(route));
+
+export const isQueue = (label: string): boolean =>
+  /^(?:topic|queue|queue_name|name|consumergroup|group)$/.test(label);
+
+/** Labels that say where a process runs. Unless they name a service or a server, the whole system has one value. */
 const PLACE =
-  /^(?:job|app|application|service|instance|pod|container|namespace|cluster|env|environment|region|zone|az|dc|datacenter|stage|tier|team|prometheus|monitor|tenant|release|source|project|kubernetes_.*|k8s_.*|exported_.*|destination_.*_namespace|source_.*_namespace)$/;
+  /^(?:job|app|application|service|instance|pod|container|namespace|cluster|env|environment|host|node|vhost|stage|tier|team|prometheus|monitor|tenant|release|source|project|kubernetes_.*|k8s_.*|exported_(?:namespace|job|instance)|destination_.*_namespace|source_.*_namespace)$/;
 export const isPlace = (label: string): boolean => PLACE.test(label);
 
 /** Writes a status as a label has it. */

@@ -5,8 +5,13 @@ import type { Selector } from "./promql.ts";
 import type { Reason } from "./reasons.ts";
 import type { RuleFile } from "./rules.ts";
 
+interface Exported {
+  /** A label for whose values the exporter writes separate series. A rule without `sum` depends on it, even if it does not name it. */
+  readonly per?: string;
+}
+
 /** Attempts, as a counter or a histogram. */
-export interface RequestMetric {
+export interface RequestMetric extends Exported {
   readonly is: "requests";
   /**
    * The part that counts. A service does not count attempts that it rejects before a thread takes them. The proxies of a mesh count them on
@@ -22,13 +27,15 @@ export interface RequestMetric {
 }
 
 /** A level over time, such as threads in use: a column of the tables that a run writes. */
-export interface LevelMetric {
+export interface LevelMetric extends Exported {
   readonly is: "level";
   /** The table, such as "services", and its column without the unit. */
   readonly family: string;
   readonly metric: string;
   /** Factor from the column to the metric: a number, or keys of the service, such as "servers*threads". */
   readonly times: number | string;
+  /** Whether the metric is the level at full utilisation, such as the size of a pool. */
+  readonly isLimit?: boolean;
 }
 
 export type Metric = RequestMetric | LevelMetric;
@@ -41,35 +48,45 @@ const level = (family: string, metric: string, times: number | string = 1): Leve
   ...{ is: "level", family, metric, times },
 });
 
+const BACKENDS: RequestMetric = { ...GATEWAY, per: "backend" };
+const THREADS: LevelMetric = { ...level("services", "threadsUtilisation", "threads"), per: "instance" };
+const envoy = (names: string, metric: RequestMetric): [string, Metric][] => [
+  [`${names}_rq_xx`, { ...metric, code: "envoy_response_code_class" }],
+  [`${names}_rq_(completed|total)`, { ...metric, code: "none" }],
+  [`${names}_rq_timeout`, { ...metric, code: "none", only: "504" }],
+];
+
 /** Well-known names, as regular expressions for the whole name, and their simulated figure. */
 const KNOWN: readonly (readonly [names: string, metric: Metric])[] = [
-  ["nginx_http_requests_total|nginx_ingress_controller_requests", GATEWAY],
+  ["(nginx_http|traefik_entrypoint)_requests_total|haproxy_frontend_http_responses_total", GATEWAY],
+  ["(nginx_http|caddy_http|traefik_entrypoint)_request_duration_seconds_(bucket|sum|count)", GATEWAY],
+  ["caddy_http_requests_total", { ...GATEWAY, code: "none" }],
+  ["(kong_http|traefik_(service|backend))_requests_total|nginx_ingress_controller_requests", BACKENDS],
   [
-    "(nginx_http|nginx_ingress_controller|caddy_http|kong)_request_duration_seconds_(bucket|sum|count)",
-    GATEWAY,
+    "(nginx_ingress_controller|kong|traefik_(service|backend))_request_duration_seconds_(bucket|sum|count)",
+    BACKENDS,
   ],
-  ["(caddy_http|kong_http|traefik_(service|entrypoint|backend))_requests_total", GATEWAY],
-  ["traefik_(service|entrypoint|backend)_request_duration_seconds_(bucket|sum|count)", GATEWAY],
-  ["haproxy_(server|backend|frontend)_http_responses_total", GATEWAY],
-  ["envoy_(http_downstream|cluster_upstream)_rq_xx", { ...GATEWAY, code: "envoy_response_code_class" }],
-  ["envoy_(http_downstream|cluster_upstream)_rq_(completed|total)", { ...GATEWAY, code: "none" }],
-  ["envoy_(http_downstream|cluster_upstream)_rq_timeout", { ...GATEWAY, code: "none", only: "504" }],
+  ["haproxy_backend_http_responses_total", BACKENDS],
+  ["haproxy_server_http_responses_total", { ...GATEWAY, per: "server" }],
+  ...envoy("envoy_http_downstream", GATEWAY),
+  ...envoy("envoy_cluster_upstream", BACKENDS),
   ["istio_requests_total", MESH],
   ["istio_request_duration_milliseconds_(bucket|sum|count)", { ...MESH, unit: 1000 }],
   ["request_total", { ...MESH, code: "none" }],
   ["request_errors_total", { ...MESH, code: "none", only: "5.." }],
   ["response_total", { ...MESH, code: "classification" }],
   ["response_latency_ms_(bucket|sum|count)", { ...MESH, unit: 1000 }],
-  ["http_requests_total|http_request_duration_seconds_(bucket|sum|count)", REQUESTS],
-  ["django_http_responses_total_by_status(_view_method)?_total", SERVICE],
-  ["(http_server_requests_seconds|http_server_request_duration_seconds)_(bucket|sum|count)", SERVICE],
+  ["http_requests_total|http_request_duration_seconds_(bucket|sum|count)", { ...REQUESTS, per: "handler" }],
+  ["django_http_responses_total_by_status_total", SERVICE],
+  ["django_http_responses_total_by_status_view_method_total", { ...SERVICE, per: "view" }],
+  ["http_server_requests_seconds_(bucket|sum|count)", { ...SERVICE, per: "uri" }],
+  ["http_server_request_duration_seconds_(bucket|sum|count)", { ...SERVICE, per: "http_route" }],
+  ["tomcat_threads_busy_threads|jetty_threads_busy", THREADS],
+  ["tomcat_threads_config_max_threads", { ...THREADS, isLimit: true }],
+  ["process_cpu_usage|system_cpu_usage", { ...level("services", "coresUtilisation"), per: "instance" }],
+  ["kafka_consumergroup_lag", { ...level("queues", "depth"), per: "partition" }],
   [
-    "tomcat_threads_busy_threads|jetty_threads_busy",
-    level("services", "threadsUtilisation", "servers*threads"),
-  ],
-  ["process_cpu_usage|system_cpu_usage", level("services", "coresUtilisation")],
-  [
-    "kafka_consumergroup_lag|rabbitmq_queue_messages_ready|sidekiq_queue_(size|enqueued_jobs)",
+    "kafka_consumergroup_lag_sum|rabbitmq_queue_messages_ready|sidekiq_queue_(size|enqueued_jobs)",
     level("queues", "depth"),
   ],
   [
@@ -175,6 +192,13 @@ function metricOf(value: unknown, place: string): Metric {
   if (unit !== "s" && unit !== "ms")
     throw new InputError(`${place}: unit: found ${JSON.stringify(unit)}, expected s or ms`);
   const [code, only] = [textAt("code"), textAt("only")];
+  try {
+    new RegExp(only ?? "");
+  } catch {
+    throw new InputError(
+      `${place}: only: found ${JSON.stringify(only)}, expected a regular expression such as 5..`,
+    );
+  }
   return {
     ...{ is, unit: unit === "ms" ? 1000 : 1 },
     ...(at === undefined ? {} : { at }),

@@ -1,4 +1,5 @@
 import { parser } from "@prometheus-io/lezer-promql";
+import { CannotJudge } from "./reasons.ts";
 
 /** A condition on a label: `status=~"5.."`. */
 export interface Matcher {
@@ -20,8 +21,8 @@ export interface Selector extends Part {
   readonly matchers: readonly Matcher[];
   /** The range of time that it reads, as `rate` needs: `[5m]`. Undefined: it reads the latest value. */
   readonly range: string | undefined;
-  /** Where the range ends in the text, or else the selector. */
-  readonly end: number;
+  /** The function that takes the range as it is, without an offset. */
+  readonly call: (Part & { readonly name: string }) | undefined;
   /** Whether only the sum over all its series counts, or the sums by some labels; undefined: each series counts. */
   readonly summedBy: readonly string[] | undefined;
 }
@@ -45,8 +46,8 @@ export interface Reads {
   readonly hasAlternative: boolean;
   /** Whether it depends on the date or the time of day, which the simulated series do not have. */
   readonly isDated: boolean;
-  /** Whether its result is a number without labels. */
-  readonly isScalar: boolean;
+  /** Whether it computes labels from the texts of others, which differ in simulated series. */
+  readonly isRelabelling: boolean;
 }
 
 type Node = ReturnType<typeof parser.parse>["topNode"];
@@ -66,7 +67,7 @@ export function readsOf(expression: string): Reads {
   const operations: Operation[] = [];
   const groupedBy = new Set<string>();
   let backS = 0;
-  let [hasAlternative, isDated, hasVector] = [false, false, false];
+  let [hasAlternative, isDated, isRelabelling] = [false, false, false];
 
   const visit = (node: Node, outerS: number, summedBy: Selector["summedBy"]): void => {
     let [innerS, innerBy] = [outerS, summedBy];
@@ -76,7 +77,11 @@ export function readsOf(expression: string): Reads {
         const range = around && RANGE.exec(textOfNode(around))?.[1]?.trim();
         const rangeS = range === undefined ? 0 : secondsIn(range);
         backS = Math.max(backS, outerS + rangeS);
-        selectors.push({ ...selectorIn(node, textOfNode), range, end: (around ?? node).to, summedBy });
+        const caller = around?.parent?.name === "FunctionCallBody" ? around.parent.parent : null;
+        const call = caller?.firstChild
+          ? { ...placeOf(caller), name: textOfNode(caller.firstChild) }
+          : undefined;
+        selectors.push({ ...selectorIn(node, textOfNode), range, call, summedBy });
         return;
       }
       case "SubqueryExpr":
@@ -100,7 +105,8 @@ export function readsOf(expression: string): Reads {
             left: placeOf(left),
             right: placeOf(right),
           });
-        innerBy = undefined;
+        const isMultiple = operator?.name === "Mul" && node.getChild("NumberDurationLiteral") !== null;
+        if (!isMultiple) innerBy = undefined;
         break;
       }
       case "FunctionCall":
@@ -108,7 +114,7 @@ export function readsOf(expression: string): Reads {
         break;
       case "FunctionIdentifier":
         if (OF_DATE.test(textOfNode(node))) isDated = true;
-        if (textOfNode(node) === "vector") hasVector = true;
+        if (textOfNode(node).startsWith("label_")) isRelabelling = true;
         break;
       case "GroupingLabels":
         for (const label of node.getChildren("LabelName")) groupedBy.add(textOfNode(label));
@@ -120,9 +126,8 @@ export function readsOf(expression: string): Reads {
       visit(child, innerS, innerBy);
   };
   visit(parser.parse(expression).topNode, 0, undefined);
-  const isScalar = selectors.length === 0 && !hasVector;
   return {
-    ...{ selectors, backS, operations, hasAlternative, isDated, isScalar },
+    ...{ selectors, backS, operations, hasAlternative, isDated, isRelabelling },
     groupedBy: [...groupedBy],
   };
 }
@@ -202,10 +207,27 @@ export function passes({ operator, value }: Matcher, text: string): boolean {
 
 /** A regular expression of Prometheus, which always matches the whole text. */
 function patternOf(value: string): RegExp {
+  const [, flag = "", pattern = value] = /^\(\?(i)\)(.*)$/s.exec(value) ?? [];
   try {
-    return new RegExp(`^(?:${value})$`, "s");
+    return new RegExp(`^(?:${pattern})$`, `s${flag}`);
   } catch {
     // A few expressions of Go's syntax have no meaning in JavaScript.
-    return /^$/;
+    throw new CannotJudge("pattern", value);
   }
 }
+
+export const conditionText = ({ label, operator, value }: Matcher): string =>
+  `${label}${operator}${JSON.stringify(value)}`;
+
+/** Whether a series needs the matcher's label. */
+export const isNamed = (matcher: Matcher): boolean =>
+  matcher.operator.startsWith("=") && !passes(matcher, "");
+
+/** Whether every series with the matcher's label passes. */
+export const passesAny = ({ operator, value }: Matcher): boolean =>
+  operator.startsWith("!") ? value === "" : operator === "=~" && /^\.[*+]$/.test(value);
+
+export const oneOf = (label: string, texts: readonly string[]): Matcher => ({
+  ...{ label, operator: "=~" },
+  value: texts.map((text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|"),
+});

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { InputError } from "../../scenario/input-error.ts";
 import { Stopped } from "../trials.ts";
+import type { Labels } from "./labels.ts";
 import type { Rule } from "./rules.ts";
 import type { InputSeries } from "./simulated-series.ts";
 
@@ -29,8 +30,22 @@ export interface QueryGroup {
   readonly queries: readonly Query[];
 }
 
-/** The values of an expression by their labels, or why Prometheus could not evaluate it. */
-export type Values = ReadonlyMap<string, number> | { readonly error: string };
+/** Rules, which promtool evaluates from the time 0 on, for each group of series. */
+export interface Replay {
+  /** Each as in a rule file. */
+  readonly rules: readonly object[];
+  /** Time between two evaluations [s]. */
+  readonly evaluatedS: number;
+  readonly groups: readonly QueryGroup[];
+}
+
+/** What a replay gives. A rule that fails ends it, so the results count only if there are no errors. */
+interface Replayed {
+  /** By group and query: the labels of each series in the result. */
+  readonly results: Labels[][][];
+  /** Prometheus' messages, by the name of the rule. */
+  readonly errors: ReadonlyMap<string, string>;
+}
 
 /** Prometheus' own tool for rules, which needs no server. It is the only program that evaluates PromQL here. */
 export class Promtool {
@@ -59,42 +74,32 @@ export class Promtool {
     );
   }
 
-  /** Evaluates all expressions of some groups, in their order. */
-  async evaluate(groups: readonly QueryGroup[]): Promise<Values[][]> {
-    const answers: Values[][] = groups.map(({ queries }) => queries.map(() => new Map()));
-    if (groups.every(({ queries }) => queries.length === 0)) return answers;
-    const document = {
-      evaluation_interval: `${STEP_S}s`,
-      tests: groups.map(({ placeS, series, queries }, group) => ({
-        interval: `${1000 * placeS}ms`,
-        input_series: series,
-        // Nothing is expected, so promtool prints the values that it got. The comment tells the expressions apart.
-        promql_expr_test: [
-          ...queries.map(({ expr, atS }, i) => ({
-            expr: `#${group} ${i}\n${expr}`,
-            eval_time: `${1000 * atS}ms`,
-          })),
-          // promtool reads series only until the last whole step before the last expression.
-          {
-            expr: "vector(0) > 0",
-            eval_time: `${STEP_S * Math.ceil(1 + Math.max(...queries.map(({ atS }) => atS)) / STEP_S)}s`,
-          },
-        ],
+  /** Evaluates rules over time, then the queries, which may read recorded series and ALERTS. */
+  async replay({ rules, evaluatedS, groups }: Replay): Promise<Replayed> {
+    const tests = groups.map(({ placeS, series, queries }, group) => ({
+      interval: msText(placeS),
+      input_series: series,
+      // Nothing is expected, so promtool prints the series that it got. The comment tells the expressions apart.
+      promql_expr_test: queries.map(({ expr, atS }, i) => ({
+        expr: `#${group} ${i}\n${expr}`,
+        eval_time: msText(atS),
       })),
+    }));
+    const files = {
+      "rules.yml": { groups: [{ name: "all", rules }] },
+      "tests.yml": { rule_files: ["rules.yml"], evaluation_interval: msText(evaluatedS), tests },
     };
-    const output = await this.inFolder({ "tests.yml": document }, ["test", "rules", "tests.yml"]);
-    let isAnswered = output.code === 0;
-    for (const [, group, query, error, got = ""] of output.text.matchAll(ANSWER)) {
-      isAnswered = true;
-      const own = answers[Number(group)];
-      if (own === undefined) continue;
-      own[Number(query)] =
-        error === undefined
-          ? new Map([...got.matchAll(VALUE)].map(([, labels = "", value]) => [labels, Number(value)]))
-          : { error };
-    }
-    if (!isAnswered) throw new InputError(`promtool refuses the rules: ${output.text.trim().slice(0, 600)}`);
-    return answers;
+    const { code, text } = await this.inFolder(files, ["test", "rules", "tests.yml"]);
+    const results = groups.map(({ queries }) => queries.map((): Labels[] => []));
+    const answers = [...text.matchAll(ANSWER)];
+    for (const [, group, query, got = ""] of answers)
+      results[Number(group)]?.[Number(query)]?.push(...(got.match(SERIES) ?? []).map(labelsIn));
+    const errors = new Map(
+      [...text.matchAll(RULE_ERROR)].map(([, failed, refused = "", why = ""]) => [failed ?? refused, why]),
+    );
+    if (code !== 0 && answers.length + errors.size === 0)
+      throw new InputError(`promtool refuses the rules: ${text.trim().slice(0, 600)}`);
+    return { results, errors };
   }
 
   private async inFolder(
@@ -132,9 +137,15 @@ export class Promtool {
   }
 }
 
-/** Steps in which promtool reads series [s]. */
-const STEP_S = 60;
+const msText = (seconds: number): string => `${Math.round(1000 * seconds)}ms`;
+
 /** What promtool prints for an expression with a result, or with an error. */
-const ANSWER =
-  /expr: "#(\d+) (\d+)\\n(?:\\.|[^"\\])*", time: \w+,(?: err: (.+)|\s+exp: ?(?:nil)?\s+got: ?(.+))/g;
-const VALUE = /(\{(?:"(?:\\.|[^"\\])*"|[^"}])*\}) ([-+\w.]+)/g;
+const ANSWER = /expr: "#(\d+) (\d+)\\n(?:\\.|[^"\\])*", time: \w+,(?: err: |\s+exp: ?(?:nil)?\s+got: ?(.+))/g;
+/** What promtool prints for a rule that it cannot evaluate, or cannot load. */
+const RULE_ERROR = /(?:rule: ([\w:]+), time: [\w.]+, err|group "all", rule \d+, "([\w:]+)"): (.+)/g;
+const SERIES = /\{(?:"(?:\\.|[^"\\])*"|[^"}])*\}/g;
+
+const labelsIn = (series: string): Labels =>
+  Object.fromEntries(
+    [...series.matchAll(/(\w+)="((?:\\.|[^"\\])*)"/g)].map(([, label, text]) => [label, text]),
+  );

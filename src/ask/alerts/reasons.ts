@@ -16,9 +16,26 @@ const KINDS = {
     several: "name services that the scenario lacks",
   },
   label: {
-    one: (what) => `selects requests by ${what}, which does not follow from their status`,
-    several: "select requests by labels that do not follow from the status",
+    one: (what) => `needs separate series by ${what}, which the simulation does not have`,
+    several: "need separate series for labels that the simulation does not tell apart",
   },
+  relabel: {
+    one: () => "computes labels with label_replace or label_join",
+    several: "compute labels with label_replace or label_join",
+  },
+  pattern: {
+    one: (what) => `has the regular expression ${what}, which hongbao cannot read`,
+    several: "have regular expressions that hongbao cannot read",
+  },
+  key: {
+    one: (what) => `depends on the key ${what}, which is not read`,
+    several: "depend on keys that are not read",
+  },
+  timing: {
+    one: (what) => `reads a recording rule with another ${what}`,
+    several: "read recording rules with another timing",
+  },
+  past: { one: () => "needs more than a day of history", several: "need more than a day of history" },
   date: {
     one: () => "depends on the date or the time of day",
     several: "depend on the date or the time of day",
@@ -39,6 +56,16 @@ export interface Reason {
   readonly kind: keyof typeof KINDS;
   /** The metric, label, service or message; may be empty. */
   readonly what: string;
+}
+
+/** Ends the reading of an alert that cannot be judged. */
+export class CannotJudge extends Error {
+  readonly reason: Reason;
+
+  constructor(kind: Reason["kind"], what: string) {
+    super(what);
+    this.reason = { kind, what };
+  }
 }
 
 export const reasonText = ({ kind, what }: Reason): string => KINDS[kind].one(what);

@@ -10,6 +10,10 @@ export interface Rule {
   readonly group: string;
   /** The group's own interval between two evaluations; 0 without one [s]. */
   readonly intervalS: number;
+  /** How far behind the clock the group is evaluated: its `query_offset` [s]. */
+  readonly offsetS: number;
+  /** A key of the rule or its group that is not read, and may change when an alert fires. */
+  readonly unknownKey: string | undefined;
   /** The name of an alert, or of the series that a recording rule writes. */
   readonly alert?: string;
   readonly record?: string;
@@ -26,6 +30,18 @@ export interface RuleFile {
 }
 
 const DURATION = /^(?:0|(?:\d+(?:ms|[smhdwy]))+)$/;
+
+/** Keys that are read, or do not change when an alert fires. */
+const RULE_KEYS = ["alert", "record", "expr", "for", "keep_firing_for", "labels", "annotations"];
+const GROUP_KEYS = [
+  "name",
+  "rules",
+  "interval",
+  "query_offset",
+  "labels",
+  "partial_response_strategy",
+  "concurrency",
+];
 
 /** Resources of Kubernetes with rule groups. Those of VictoriaMetrics have the same keys. */
 const RULE_KINDS = ["PrometheusRule", "VMRule"];
@@ -49,29 +65,36 @@ type Path = readonly (string | number)[];
 
 function rulesIn({ file, text }: RuleFile): Rule[] {
   const lines = new LineCounter();
-  return parseAllDocuments(text, { lineCounter: lines, prettyErrors: false }).flatMap((document, d) => {
-    const [error] = document.errors;
-    if (error !== undefined)
-      throw new InputError(`${file}:${lines.linePos(error.pos[0]).line}: ${error.message}`);
-    if (document.contents === null) return [];
-    const placeOf = (path: Path): string => {
-      if (path.length === 0) return file;
-      const node = document.getIn(path, true) as { range?: [number, number, number] } | undefined;
-      return node?.range == null ? file : `${file}:${lines.linePos(node.range[0]).line}`;
-    };
-    return groupsIn(contentOf(document, file), [], placeOf).flatMap(({ group, path }, g) => {
-      const members = group.rules ?? [];
-      if (!Array.isArray(members))
-        throw new InputError(`${placeOf(path)}: "rules": expected a list of rules`);
-      const intervalS = secondsIn(String(group.interval ?? ""));
-      return members.map((rule: unknown, r) =>
-        ruleOf(rule, placeOf([...path, r]), { group: `${file} ${d} ${g}`, intervalS }),
-      );
-    });
-  });
+  return parseAllDocuments(text, { lineCounter: lines, prettyErrors: false, merge: true }).flatMap(
+    (document, d) => {
+      const [error] = document.errors;
+      if (error !== undefined)
+        throw new InputError(`${file}:${lines.linePos(error.pos[0]).line}: ${error.message}`);
+      if (document.contents === null) return [];
+      const placeOf = (path: Path): string => {
+        if (path.length === 0) return file;
+        const node = document.getIn(path, true) as { range?: [number, number, number] } | undefined;
+        return node?.range == null ? file : `${file}:${lines.linePos(node.range[0]).line}`;
+      };
+      return groupsIn(contentOf(document, file), [], placeOf).flatMap(({ group, path }, g) => {
+        const members = group.rules ?? [];
+        if (!Array.isArray(members))
+          throw new InputError(`${placeOf(path)}: "rules": expected a list of rules`);
+        const secondsAt = (key: string) =>
+          secondsIn(durationAt(group, key, placeOf([...path.slice(0, -1), key])) ?? "");
+        const shared = {
+          ...{ group: `${file} ${d} ${g}`, labels: labelsIn(group.labels) },
+          ...{ intervalS: secondsAt("interval"), offsetS: secondsAt("query_offset") },
+          // A limit of 0 is no limit.
+          unknownKey: Object.keys(group).find((key) => !GROUP_KEYS.includes(key) && group[key] !== 0),
+        };
+        return members.map((rule: unknown, r) => ruleOf(rule, placeOf([...path, r]), shared));
+      });
+    },
+  );
 }
 
-/** @throws InputError if aliases multiply the content */
+/** @throws InputError if aliases multiply the content, or `<<` merges no map */
 function contentOf(document: ReturnType<typeof parseAllDocuments>[number], file: string): unknown {
   try {
     return document.toJS();
@@ -80,7 +103,7 @@ function contentOf(document: ReturnType<typeof parseAllDocuments>[number], file:
       throw new InputError(
         `${file}: its aliases (*name) repeat too much content, expected the rules themselves`,
       );
-    throw error;
+    throw new InputError(`${file}: ${(error as Error).message}`);
   }
 }
 
@@ -116,9 +139,13 @@ function groupsIn(content: unknown, path: Path, placeOf: (path: Path) => string)
   return groupsIn(groups, [...path, "groups"], placeOf);
 }
 
-function ruleOf(value: unknown, place: string, group: Pick<Rule, "group" | "intervalS">): Rule {
-  const rule = recordOf(value);
-  const { alert, record, expr, labels, data } = rule ?? {};
+function ruleOf(
+  value: unknown,
+  place: string,
+  group: Pick<Rule, "group" | "intervalS" | "offsetS" | "labels" | "unknownKey">,
+): Rule {
+  const rule = recordOf(value) ?? {};
+  const { alert, record, expr, labels, data } = rule;
   if (Array.isArray(data))
     throw new InputError(
       `${place}: Grafana's own rules cannot be judged, expected rules of Prometheus with the keys "alert" and "expr"`,
@@ -126,22 +153,29 @@ function ruleOf(value: unknown, place: string, group: Pick<Rule, "group" | "inte
   const isNamed = (typeof alert === "string") !== (typeof record === "string");
   if (!isNamed || (typeof expr !== "string" && typeof expr !== "number"))
     throw new InputError(`${place}: expected a rule with the keys "alert" or "record", and "expr"`);
-  for (const key of ["for", "keep_firing_for"] as const) {
-    const duration = rule?.[key];
-    if (duration !== undefined && !DURATION.test(String(duration)))
-      throw new InputError(
-        `${place}: ${String(alert)}: ${key}: found "${duration}", expected a duration such as 5m or 1h30m`,
-      );
-  }
-  const { for: lasts, keep_firing_for: keeps } = rule ?? {};
+  const [lasts, keeps] = ["for", "keep_firing_for"].map((key) =>
+    durationAt(rule, key, `${place}: ${String(alert)}`),
+  );
   return {
     ...{ place, ...group, expr: String(expr), reads: readsOf(String(expr)) },
     ...(typeof alert === "string" ? { alert } : { record: String(record) }),
-    ...(lasts === undefined ? {} : { for: String(lasts) }),
-    ...(keeps === undefined ? {} : { keep_firing_for: String(keeps) }),
-    ...(recordOf(labels) === undefined ? {} : { labels: labels as Record<string, string> }),
+    ...(lasts === undefined ? {} : { for: lasts }),
+    ...(keeps === undefined ? {} : { keep_firing_for: keeps }),
+    labels: { ...group.labels, ...labelsIn(labels) },
+    unknownKey: Object.keys(rule).find((key) => !RULE_KEYS.includes(key)) ?? group.unknownKey,
   };
 }
+
+function durationAt(part: Readonly<Record<string, unknown>>, key: string, place: string): string | undefined {
+  const text = String(part[key] ?? "");
+  if (text === "" || DURATION.test(text)) return text || undefined;
+  throw new InputError(`${place}: ${key}: found "${text}", expected a duration such as 5m or 1h30m`);
+}
+
+const labelsIn = (labels: unknown): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(recordOf(labels) ?? {}).map(([label, text]) => [label, String(text ?? "")]),
+  );
 
 const recordOf = (value: unknown): Record<string, unknown> | undefined =>
   typeof value === "object" && value !== null && !Array.isArray(value)

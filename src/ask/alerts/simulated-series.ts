@@ -1,7 +1,8 @@
 import type { Result } from "../../result/result.ts";
 import type { Day, RecordedRun, SeriesOfRun } from "./day.ts";
+import type { Labels } from "./labels.ts";
 import type { LevelMetric, RequestMetric } from "./metrics.ts";
-import type { Labels, Need } from "./needs.ts";
+import type { Need } from "./needs.ts";
 import { passes } from "./promql.ts";
 import { type Ended, type Reporter, reportersOf } from "./reporters.ts";
 
@@ -32,11 +33,14 @@ function levels(need: Need, metric: LevelMetric, day: Day): InputSeries[] {
       const factor = typeof times === "number" ? times : sizeOf(result, reporter.service, times);
       const windowS = partWindowMs / stepWindowMs;
       const valueAt = (second: number) => column[Math.min(column.length - 1, Math.floor(second / windowS))];
-      const values = Array.from({ length: seconds }, (_, second) => factor * (valueAt(second) ?? 0));
+      const values = Array.from(
+        { length: seconds },
+        (_, second) => factor * (metric.isLimit ? 1 : (valueAt(second) ?? 0)),
+      );
       return { values, isReported: isAlways };
     };
     const series = seriesName(need.name, labelsOf(need, reporter));
-    return { series, values: day.samples(ofRun(troubledRun), ofRun(quiet), false) };
+    return { series, values: day.levels(ofRun(troubledRun), ofRun(quiet)) };
   });
 }
 
@@ -74,7 +78,7 @@ function counters(need: Need, metric: RequestMetric, day: Day): InputSeries[] {
       }));
       return {
         series: seriesName(need.name, { ...labels, ...more }),
-        values: day.samples(ofTrouble, ofQuiet, true),
+        values: day.counts(ofTrouble, ofQuiet, need.windowS),
       };
     };
     if (need.name.endsWith("_sum"))

@@ -1,7 +1,5 @@
-import type { RecordedRun } from "./day.ts";
-import { heldAtEnd, type Question, type TroubledRun } from "./judge.ts";
-import { readsOf } from "./promql.ts";
-import type { Promtool } from "./promtool.ts";
+import { heldAtEnd } from "./judge.ts";
+import type { Question } from "./question.ts";
 
 /**
  * Finds operators whose two sides have series, but none with the same labels, in alerts that never fire. Such an alert is silent whatever
@@ -9,29 +7,29 @@ import type { Promtool } from "./promtool.ts";
  */
 export async function whyEmpty(
   questions: readonly Question[],
-  options: {
-    readonly promtool: Promtool;
-    readonly quiet: RecordedRun;
-    readonly everyS: number;
-    readonly troubledRun: TroubledRun;
-  },
+  options: Parameters<typeof heldAtEnd>[1],
 ): Promise<Map<Question, string>> {
-  const asked = questions.flatMap((question) => {
-    const { expr } = question;
-    const textOf = ({ from, to }: { from: number; to: number }) => expr.slice(from, to);
-    return readsOf(expr).operations.map((operation) => ({
-      question,
-      operator: operation.operator,
-      parts: [textOf(operation.left), textOf(operation.right), textOf(operation)],
-    }));
-  });
-  const parts = asked.flatMap(({ question, parts }) => parts.map((expr) => ({ ...question, expr })));
-  const held = await heldAtEnd(parts, options);
+  const asked = questions.map(
+    (question) => [question, operationsOf(question).flatMap(({ parts }) => parts)] as const,
+  );
+  const held = await heldAtEnd(new Map(asked), options);
   const found = new Map<Question, string>();
-  for (const [i, { question, operator }] of asked.entries()) {
-    const [left, right, both] = held.slice(3 * i, 3 * i + 3);
-    if (left && right && !both && !found.has(question))
-      found.set(question, `no series on the two sides of "${operator}" have the same labels`);
+  for (const question of questions) {
+    const empty = operationsOf(question).find(({ parts }) => {
+      const [left, right, both] = parts.map((expr) => held.has(expr));
+      return left && right && !both;
+    });
+    if (empty !== undefined)
+      found.set(question, `no series on the two sides of "${empty.operator}" have the same labels`);
   }
   return found;
 }
+
+/** The operators in the rules of a question, with the texts of the left side, the right side and the whole. */
+const operationsOf = ({ rules }: Question) =>
+  rules.flatMap(({ expr, reads }) =>
+    reads.operations.map((whole) => ({
+      operator: whole.operator,
+      parts: [whole.left, whole.right, whole].map(({ from, to }) => expr.slice(from, to)),
+    })),
+  );

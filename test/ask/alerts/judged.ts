@@ -1,6 +1,6 @@
+import type { Labels } from "../../../src/ask/alerts/labels.ts";
 import type { Metric } from "../../../src/ask/alerts/metrics.ts";
 import { Metrics } from "../../../src/ask/alerts/metrics.ts";
-import type { Labels } from "../../../src/ask/alerts/needs.ts";
 import { Promtool } from "../../../src/ask/alerts/promtool.ts";
 import { readRules } from "../../../src/ask/alerts/rules.ts";
 import { windowOf } from "../../../src/ask/base-run.ts";

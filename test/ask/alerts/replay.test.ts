@@ -30,7 +30,7 @@ const share = (name: string, bad: string, range: string, by = "") =>
 const ALERTS = {
   nginx: { expr: `${share("nginx_http_requests_total", 'status=~"^5.."', "1m")} * 100 > 5`, for: "1m" },
   HAProxy: {
-    expr: `${share("haproxy_server_http_responses_total", 'code="5xx"', "1m", "by (server)")} > 0.05`,
+    expr: `${share("haproxy_server_http_responses_total", 'code="5xx"', "1m", "by (backend)")} > 0.05`,
     for: "1m",
   },
   Traefik: {
@@ -107,7 +107,7 @@ function seriesFrom({ ended, calls = [], limitsMs }: Attempts): { series: string
   for (const { status, groups } of asClass) {
     const count = (second: number) =>
       total(groups, second) + (status === 500 ? 1e-4 * total(answers, second) : 0);
-    add("haproxy_server_http_responses_total", `server="shop",code="${status / 100}xx"`, count);
+    add("haproxy_server_http_responses_total", `backend="shop",code="${status / 100}xx"`, count);
     add("envoy_http_downstream_rq_xx", `envoy_response_code_class="${status / 100}"`, count);
   }
   add("envoy_http_downstream_rq_completed", "", (second) => total(gateway, second));
