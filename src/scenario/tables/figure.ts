@@ -21,10 +21,19 @@ export const INSTANCE_LABELS =
 /** Labels of the Prometheus server that took a sample. Several servers watch the same requests. */
 export const REPLICA_LABELS = /^(?:__replica__|(?:[a-z]+_)?replica)$/;
 
-/** The name of a series without the Prometheus server that saved it. */
+/** The labels of a series without those of the scraper. Two jobs that scrape the same address and port see the same requests. */
+export function withoutScraper(labels: ReadonlyMap<string, string>): [label: string, value: string][] {
+  const hasAddress = /^(?!localhost|127\.|0\.).+:\d+$/.test(labels.get("instance") ?? "");
+  // The operator names a job after its Service.
+  const isOfJob = (label: string) =>
+    label === "job" || (label === "service" && labels.get(label) === labels.get("job"));
+  return [...labels].filter(([label]) => !REPLICA_LABELS.test(label) && !(hasAddress && isOfJob(label)));
+}
+
+/** The name of a series without the Prometheus server or job that saved it. */
 export function withoutReplica(name: string): string {
-  const labels = [...labelsOf(name)].filter(([label]) => !REPLICA_LABELS.test(label));
-  return labels.length === labelsOf(name).size ? name : JSON.stringify(labels);
+  const labels = withoutScraper(labelsOf(name));
+  return labels.length === labelsOf(name).size ? name : JSON.stringify([name.split("{")[0], labels]);
 }
 
 /** The labels in the name of a series: {handler="browse", code="200"}. */

@@ -94,7 +94,7 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
     );
   const series: { name: string; over: readonly PeriodValue[] }[] = [];
   let periods: readonly Period[] = [];
-  let [isCount, isAssumed, isOfTotal, mayBeTotal] = [false, false, false, false];
+  let [isCount, isAssumed, isOfTotal, mayBeTotal, isOfWorkers] = [false, false, false, false, false];
   for (const rows of seriesInRows(table, chosen)) {
     const duplicate = duplicateTime(rows);
     if (duplicate !== undefined) return duplicate;
@@ -110,6 +110,7 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
       series.push({ name: part.name, over: isCount ? perSecond(read.over) : read.over });
       periods = read.over;
       isOfTotal ||= read.isOfTotal === true;
+      isOfWorkers ||= read.isOfWorkers === true;
       mayBeTotal ||= mayRunOn(read);
     }
   }
@@ -130,7 +131,7 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
       ...(distinct.length === series.length
         ? []
         : [
-            `${file}: several Prometheus servers watched the same requests, as the label "replica" shows: they count once`,
+            `${file}: several Prometheus servers or jobs watched the same requests, as the label "replica" or "job" shows: they count once`,
           ]),
       ...(isGuess
         ? [`${file}: ${selection.name} is read from ${name}, as no column is called ${selection.name}`]
@@ -142,6 +143,9 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
         ? [`${file}: read as requests per second, as rate() gives them. For increase(), set "unit" to each`]
         : []),
       ...(isOfTotal ? [`${file}: ${name} is a running total: its increases are counted`] : []),
+      ...(isOfWorkers
+        ? [`${file}: Locust's workers report every 3 s, so each increase is spread over that time`]
+        : []),
       ...(mayBeTotal
         ? [`${file}: ${name} never falls: if it is a running total, add "total" to its name in the file`]
         : []),

@@ -1,7 +1,7 @@
 import { group, min, pairs, range, rollups, sort, sum } from "d3-array";
 import { quoted } from "../located.ts";
 import { kindOfSeries, type SeriesKind } from "./counter.ts";
-import { figureIn, INSTANCE_LABELS, REPLICA_LABELS } from "./figure.ts";
+import { figureIn, INSTANCE_LABELS, REPLICA_LABELS, withoutScraper } from "./figure.ts";
 import { tryParseJson } from "./json-lines.ts";
 import { type DataTable, type TableError, type TableRow, tableError } from "./table.ts";
 
@@ -244,6 +244,7 @@ function namesOf(series: readonly PrometheusSeries[]): string[] {
     only === "figure" ||
     INSTANCE_LABELS.test(only) ||
     REPLICA_LABELS.test(only) ||
+    (only === "job" && !new Map(withoutScraper(new Map(Object.entries(metric)))).has(only)) ||
     /^\d/.test(metric[only] ?? "") ||
     figureIn(seriesText({ __name__: metric.__name__ ?? "" }), []).kind !== "requests";
   const isWhole = another !== undefined || (labels.length > 1 && series.some(isBare));

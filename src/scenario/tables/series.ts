@@ -6,6 +6,7 @@ import { readQuantities } from "./quantities.ts";
 import { type PeriodValue, rowPeriods } from "./spans.ts";
 import { type DataTable, type TableError, type TableRow, wrongCell } from "./table.ts";
 import { unitMeasure } from "./unit-word.ts";
+import { spreadReports } from "./worker-reports.ts";
 
 /** A column over time. */
 export interface ColumnValues {
@@ -22,6 +23,8 @@ export interface SeriesOver extends ColumnValues {
   /** The rows that have a value. */
   readonly rows: readonly TableRow[];
   readonly over: readonly PeriodValue[];
+  /** Whether the increases were reports of Locust's workers, which are spread over the time before. */
+  readonly isOfWorkers?: boolean;
 }
 
 /**
@@ -39,7 +42,11 @@ export function seriesOver(
   const read = seriesIn(own, column);
   if ("problems" in read) return read;
   const { rows } = own;
-  if (read.isOfTotal) return { ...read, rows, over: increasesOver(own, read.values) };
+  if (read.isOfTotal) {
+    const increases = increasesOver(own, read.values);
+    const spread = spreadReports(column.name, increases);
+    return { ...read, rows, over: spread ?? increases, isOfWorkers: spread !== undefined };
+  }
   // A row without any value is a gap of this series, not a row of another one.
   const isOwn = (_: unknown, i: number) => isPresent(_, i) || isGap(table.rows[i], table.timeColumn.index);
   const isAny = own.atMs.length < 2 || isSparse(read);

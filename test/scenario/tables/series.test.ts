@@ -40,6 +40,16 @@ test("rates of several servers are added up, and those that several Prometheus s
   });
 });
 
+test("two jobs count once if they scrape the same address, and add up otherwise", () => {
+  const peakOf = (...instances: string[]) =>
+    readTraffic(
+      answer(
+        ...instances.map((instance, i) => [{ handler: "browse", job: `job${i}`, instance }, 50] as const),
+      ),
+    ).peakRps;
+  expect([peakOf("web:80", "web:80"), peakOf("web:80", "web:81")]).toEqual([50, 100]);
+});
+
 test("rows of several servers are added up, but not rows of several figures or the same row twice", () => {
   const rows = (labels: readonly string[]) =>
     [0, 60, 120, 180, 240].flatMap((s) => labels.map((label) => `requests,"${label}",${START + s},3000\n`));
