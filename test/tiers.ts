@@ -95,6 +95,7 @@ const SEARCHES = [
 
 /** Other files that take long. The quick tier has ten minutes of processor time in all, so a file has a few seconds. */
 const SLOW = [
+  "places/verdicts",
   "ask/confirmed-answers",
   "ask/edge/partner-storm",
   "bench/benches",

@@ -1,4 +1,5 @@
 import { windowsWithLosses } from "../result/loss-windows.ts";
+import { takesCampuses } from "../result/lost-places.ts";
 import type { Result } from "../result/result.ts";
 import { activeFaults } from "../scenario/names.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
@@ -15,7 +16,7 @@ export function slowReturnMs(
 ): number | undefined {
   return activeFaults(scenario)
     .flatMap((fault) =>
-      fault.for !== undefined && (fault.kind === "loseIdc" || isOfPart(fault)) ? fault.at + fault.for : [],
+      fault.for !== undefined && (takesCampuses(fault.kind) || isOfPart(fault)) ? fault.at + fault.for : [],
     )
     .find((backMs) =>
       windowsWithLosses(result).some(({ atMs }) => atMs >= backMs + LATER_MS && atMs < backMs + takesMs),

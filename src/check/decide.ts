@@ -50,13 +50,14 @@ export class Decision {
   }
 
   /**
-   * Whether more replications cannot change the verdict: it is decided, a queue grows forever while the limit is still met, a run lacks the
+   * Whether more replications cannot change the verdict: it is decided, nothing was tested, a queue grows forever while the limit is still met, a run lacks the
    * value, or even twice the samples expected at the last look would be too few.
    */
   private isSettled(judged: Verdict): boolean {
     const { id, verdict, samples, samplesMin, replications } = judged;
     if (verdict === "undecided") return this.isGrowing(id) && !isMissed(judged);
     if (verdict !== "no data") return !this.mayTip(judged);
+    if (samples >= samplesMin && budgetFigures(this.seen, id)[0]?.untested !== undefined) return true;
     if (seedWithoutLevel(id, this.seen) !== undefined) return true;
     const most = this.looks.at(-1) ?? 0;
     return (2 * samples * most) / replications < samplesMin;

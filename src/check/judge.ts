@@ -106,7 +106,7 @@ function sideOf(
           why: farMissesText(limit, figures) ?? whyOpen(limit, figure, estimate, replications.length, alpha),
         }
       : decision;
-  const judged = inTheLongRun(seen, unsettled, limit.max !== undefined);
+  const judged = unlessUntested(inTheLongRun(seen, unsettled, limit.max !== undefined), figure);
   const why =
     judged.verdict === "fail"
       ? (judged.why ?? noteOnUnanswered(figures) ?? noteOnOldReleases(limit, figures, alpha))
@@ -208,6 +208,12 @@ function noteOnOldReleases(
 interface Decided {
   verdict: VerdictWord;
   why: string | null;
+}
+
+/** What was not tested does not pass. A miss stays a miss, and an open verdict may still become one. */
+export function unlessUntested(seen: Decided, { untested }: Pick<Figure, "untested">): Decided {
+  if (untested === undefined || seen.verdict === "fail") return seen;
+  return { verdict: seen.verdict === "pass" ? "no data" : seen.verdict, why: untested };
 }
 
 /** Changes a verdict if a queue grows forever. Then no budget passes, because its figure is good only in a short run. */

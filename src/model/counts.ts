@@ -79,7 +79,7 @@ const partnerCounts = (partner: Partner) =>
   pick(partner, "calls", "timedOut", "failed", "refused", "waitedMs");
 
 function serviceCounts(services: Services, service: number) {
-  const links = services.links.filter(({ plan }) => plan.to === service);
+  const links = services.links.filter(({ plan }) => plan.to === service && !plan.isFromAfar);
   const sum = (countOf: (link: Services["links"][number]) => number) =>
     links.reduce((total, link) => total + countOf(link), 0);
   const ended = (how: (typeof TRY_ENDINGS)[number]) =>

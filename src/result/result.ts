@@ -712,6 +712,10 @@ export const resultSchema = z.strictObject({
   money,
   /** The scenario's budgets with this run's figures; absent without budgets. */
   goals: z.array(goalSchema).optional(),
+  /** Faults that act on no part, and figures that cannot move: their place in the file, the reason, and the goals that prove nothing. */
+  untested: z
+    .array(z.strictObject({ path: z.string(), text: z.string(), goals: z.array(z.string()) }))
+    .optional(),
   /** Absent if the scenario sets all limits, and in older results. */
   needs: z.array(needSchema).optional(),
   /** Set by `--advise`. */

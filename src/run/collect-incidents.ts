@@ -221,7 +221,7 @@ function momentsOf(
   const { sets, service } = incident;
   const parts = service === undefined ? sets.map((set) => world.plan.sets[set]?.name ?? "") : [service];
   // Servers that fail their checks later, or when a campus is lost, have another fault.
-  const lostCampuses = world.incidents.filter((other) => other.idc !== undefined && other.atMs > atMs);
+  const lostCampuses = world.incidents.filter((other) => other.idcs !== undefined && other.atMs > atMs);
   const endMs = Math.min(
     incident.untilMs ?? Number.POSITIVE_INFINITY,
     ...lostCampuses.map((other) => other.atMs),
@@ -299,15 +299,16 @@ function latestEventMs(
   return times.length === 0 ? null : Math.max(...times);
 }
 
-/** Attempts that found no access server in the campus that this fault disabled. */
+/** Attempts that found no access server in the campuses that this fault disabled. */
 function withoutAccess(world: WorldSnapshot, incident: IncidentSnapshot): number {
-  const { idc, atMs } = incident;
-  if (idc === undefined) return 0;
-  const nextMs = nextFaultMs(world.incidents, atMs, idc);
+  const { idcs = [], atMs } = incident;
   return world.edges
     .flatMap(({ access }) =>
       access.clusters.map((cluster) =>
-        cluster.idc === idc ? missedBefore(cluster, nextMs) - missedBefore(cluster, atMs) : 0,
+        idcs.includes(cluster.idc)
+          ? missedBefore(cluster, nextFaultMs(world.incidents, atMs, cluster.idc)) -
+            missedBefore(cluster, atMs)
+          : 0,
       ),
     )
     .reduce((total, missed) => total + missed, 0);

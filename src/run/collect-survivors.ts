@@ -35,9 +35,9 @@ export function collectSurvivors(
       : setSurvivors(world, incident, spanOf(world, avoidedAtMs, untilMs), parts);
   const { failover } = world.params.scenario.access;
   const access =
-    incident.idc === undefined
+    incident.idcs?.[0] === undefined
       ? null
-      : accessSurvivors(world, incident.idc, spanOf(world, atMs + failover, untilMs), parts);
+      : accessSurvivors(world, incident.idcs[0], spanOf(world, atMs + failover, untilMs), parts);
   return sets === null && access === null ? null : { sets, access };
 }
 
@@ -118,10 +118,8 @@ function accessSurvivors(
 function lostCampuses({ incidents, params }: WorldSnapshot, { first, end }: Span): string[] {
   const fromMs = params.fromMs + first * PART_WINDOW_MS;
   const toMs = params.fromMs + end * PART_WINDOW_MS;
-  return incidents.flatMap(({ idc, atMs, untilMs = toMs }) =>
-    idc !== undefined && Math.min(untilMs, toMs) - Math.max(atMs, fromMs) >= AWAY_SHARE * (toMs - fromMs)
-      ? [idc]
-      : [],
+  return incidents.flatMap(({ idcs = [], atMs, untilMs = toMs }) =>
+    Math.min(untilMs, toMs) - Math.max(atMs, fromMs) >= AWAY_SHARE * (toMs - fromMs) ? idcs : [],
   );
 }
 

@@ -4,6 +4,7 @@ import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { asksForGood, type Figure } from "../result/figures/figure.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { bearsOn, untestedIn, untestedText } from "../scenario/tested/untested.ts";
 import { advance } from "./advance.ts";
 import { brokenLaws } from "./broken-laws.ts";
 import { collect } from "./collect.ts";
@@ -59,6 +60,7 @@ export async function simulate(
     burstRunsOut(scenario, collected) ??
     scaleDownMessage(scenario, collected);
   const waits = new Waits(world, collected);
+  const gaps = untestedIn(scenario, worldOptions);
   const observed = scenario.budgets
     .filter(({ severity }) => severity !== "off")
     .map((budget) => ({
@@ -67,7 +69,8 @@ export async function simulate(
         // Growing waits do not matter for a budget that requires long ones.
         const isGood = asksForGood(seen, budget);
         const alone = missedAlone(budget, seen, world, collected);
-        const judged = alone === undefined ? seen : { ...seen, alone };
+        const gap = gaps.find((gap) => bearsOn(gap, budget, seen));
+        const judged = { ...seen, ...(alone && { alone }), ...(gap && { untested: untestedText(gap) }) };
         const figure = isGood
           ? { ...judged, waits: waits.of(budget), backlogs: waits.backlogsOf(budget) }
           : judged;
@@ -82,8 +85,15 @@ export async function simulate(
       }),
     }));
   const goals = observed.flatMap(({ budget, figures }) => goalsOf(budget, figures, world, collected));
+  const untested = gaps.map((gap) => ({
+    path: gap.path,
+    text: untestedText(gap),
+    goals: observed.flatMap(({ budget, figures }) =>
+      figures.filter((figure) => bearsOn(gap, budget, figure)).map(({ id }) => id),
+    ),
+  }));
   return {
-    result: goals.length === 0 ? collected : { ...collected, goals },
+    result: { ...collected, ...(goals.length > 0 && { goals }), ...(untested.length > 0 && { untested }) },
     budgets: observed.flatMap(({ figures }) => figures),
   };
 }

@@ -1,5 +1,3 @@
-import { listText } from "../result/listed.ts";
-import { type LoadEstimate, usesDatabase } from "./flow/flow.ts";
 import { isActiveFault } from "./names.ts";
 import type { KindOfNote } from "./notes/kind-of-note.ts";
 import { faultTarget } from "./parts/faults.ts";
@@ -37,41 +35,6 @@ export function notesOnFlushed({ faults }: Scenario): string[] {
       `faults.${place}.for: without it, "${name}" removes the cache of ${faultTarget(fault).part} until the run ends; to empty it once, set for: 1s`,
     ];
   });
-}
-
-/** Servers are distributed over the campuses in turn, so a service with few of them survives the loss of some campuses only. */
-export function notesOnPlacement(scenario: Scenario): string[] {
-  const { faults, regions, services = {} } = scenario;
-  return faults.flatMap((fault, place) => {
-    if (fault.kind !== "loseIdc" || !isActiveFault(fault)) return [];
-    const {
-      id = "",
-      users = 0,
-      campuses = [],
-    } = regions.find((region) => region.campuses.includes(fault.idc)) ?? {};
-    const single = Object.entries(services).flatMap(([name, service]) => {
-      const here =
-        typeof service.servers === "object" ? service.servers[id] : users * serverCount(service, scenario);
-      return service.scaling === undefined && Math.round(here ?? 0) <= service.shards ? [name] : [];
-    });
-    return single.length === 0 || campuses.length < 2
-      ? []
-      : [
-          `faults.${place}.idc: only one campus has the server of ${listText(single)}, so the result depends on which campus is lost. Try each: ${campuses.join(", ")}`,
-        ];
-  });
-}
-
-const OF_DATABASES = ["setDatabaseDown", "slowDatabase", "crashReplica", "slowReplicas", "partitionReplicas"];
-
-/** A file that describes its database as a service still has the built-in one, whose faults then do nothing. */
-export function notesOnIdleDatabase({ faults, requests }: Scenario, load: LoadEstimate): string[] {
-  const place = faults.findIndex((fault) => isActiveFault(fault) && OF_DATABASES.includes(fault.kind));
-  return place < 0 || usesDatabase(load) || requests === undefined
-    ? []
-    : [
-        `faults.${place}: no request reads or writes the built-in database, so this fault does nothing. If a service is the database, use {kind: loseServers, service: NAME}`,
-      ];
 }
 
 /** Without a `location`, a cache outlives the servers of its service, as if it were a separate server. */

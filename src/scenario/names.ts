@@ -116,3 +116,12 @@ export function faultSpan({ faults, run }: Scenario, fault: string): Span | unde
     ),
   };
 }
+
+/** The period of a fault. Without a duration it has no end. */
+export const periodOfFault = ({
+  at,
+  for: lasts = Number.POSITIVE_INFINITY,
+}: Pick<Fault, "at" | "for">): Span => ({
+  fromMs: at,
+  toMs: at + lasts,
+});

@@ -118,6 +118,7 @@ export function faultsOf({ campuses, lines, regions, sets, replicas, areAbroad, 
     slowReplicas: {
       sets: some,
       replica: maybe(replica),
+      lag: maybe(millis(0, 5000)),
       factor: fc.integer({ min: 1, max: 50 }),
     },
     congestCarrier: {
@@ -133,12 +134,15 @@ export function faultsOf({ campuses, lines, regions, sets, replicas, areAbroad, 
     duplicateMessages: { queue, share: percent(1, 60) },
     loseBroker: { queue, broker: fc.constant(0), sets: some },
     loseIdc: { idc },
+    isolateCampus: { idc },
+    loseRegion: { region },
   };
   const any = Object.entries(kinds).flatMap(([kind, own]) =>
     own === false ? [] : [fc.record({ kind: fc.constant(kind), at: at(), for: seconds(1, 15), ...own })],
   );
   return fc.array(fc.oneof(...any), { maxLength: 6 }).map((faults) => {
-    // Partitions of one set must not overlap: the first stays.
+    // A partition of named replicas must not overlap another one: the first stays.
+    if (!faults.some(({ kind }) => kind === "partitionReplicas")) return faults;
     const parts = (kind: string) =>
       kind === "partitionReplicas" || kind === "cutCampuses" || (areAbroad && kind === "partitionRegions");
     const first = faults.findIndex(({ kind }) => parts(kind));

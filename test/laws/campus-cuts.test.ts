@@ -1,5 +1,8 @@
+import { range, sum } from "d3-array";
 import { describe, expect, test } from "vitest";
-import { CampusReach } from "../../src/model/network/campus-reach.ts";
+import { AccessCampuses } from "../../src/model/places/access-campuses.ts";
+import { frameOf } from "../../src/model/world.ts";
+import { locationOfCampus } from "../../src/scenario/places/locations.ts";
 import { expectLawful } from "./expect-lawful.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 
@@ -64,24 +67,15 @@ describe("two campuses that cannot reach each other", () => {
   });
 });
 
-test("a request stays at one access server, and reaches each campus in proportion to its servers", () => {
-  const standing = [
-    [
-      { campus: 0, upTo: 0.2 },
-      { campus: 1, upTo: 1 },
-    ],
-  ];
-  const reach = new CampusReach(2, 1, standing);
-  expect(reach.campusOf(0, 1234.5678)).toBe(-1);
-  reach.separate(0, 1, 1);
-  const n = 20_000;
-  let at0 = 0;
-  for (let i = 0; i < n; i++) if (reach.campusOf(0, 5_000_000 + i * 1.73205081) === 0) at0++;
-  expect(Math.abs(at0 / n - 0.2)).toBeLessThan(4 * Math.sqrt((0.2 * 0.8) / n));
-  expect(reach.campusOf(0, 99.123456)).toBe(reach.campusOf(0, 99.123456));
-  expect(reach.losesCall(1, 0, 0)).toBe(true);
-  expect(reach.losesCall(1, 0, 1)).toBe(false);
-  expect(reach.losesAnswer(0, 0, 1)).toBe(true);
-  reach.separate(0, 1, -1);
-  expect(reach.losesCall(1, 0, 0)).toBe(false);
+test("requests have their access servers in the campuses that are present, in proportion to the servers", () => {
+  const scenario = smallNight("faults=[{kind: isolateCampus, idc: sz-3, at: 1min}]");
+  const { params } = frameOf(scenario, { seed: "1", k: 100, fromMs: 0, toMs: 120_000, warmUpMs: 0 });
+  const campuses = new AccessCampuses(params, 0);
+  const shareIn = (campus: string, fromMs: number) =>
+    sum(range(20_000), (i) =>
+      Number(campuses.locationOf(0, fromMs + i * 1.73205081) === locationOfCampus(scenario, campus)),
+    ) / 20_000;
+  expect(shareIn("sz-1", 0)).toBeCloseTo(1 / 3, 1);
+  expect(shareIn("sz-1", 60_000)).toBeCloseTo(1 / 2, 1);
+  expect(shareIn("sz-3", 60_000)).toBe(0);
 });

@@ -140,14 +140,14 @@ function expectKept(world: World, { books = {}, money }: Result): void {
     expect(takenBack).toBeLessThanOrEqual(writtenTwice);
     expect(book.rightAgainAtMs === null).toBe(book.missing > 0 || takenBack < writtenTwice);
   }
-  expect(books.wallet?.written).toBe(money.credits);
+  expect(books.wallet?.written ?? 0).toBe(money.credits);
   for (const { queue, centre } of world.idcs.flatMap(({ cells }) =>
     cells.flatMap(({ parts }) => parts.office.books),
   )) {
     expect(queue.depth).toBeGreaterThanOrEqual(0);
     // What no message is under way for, and none ever was lost or died for, is written.
     expect(centre.claims - centre.credits).toBeLessThanOrEqual(
-      queue.depth + queue.onDisk + queue.lost + queue.dead,
+      queue.depth + queue.onDisk + queue.atPublishers + queue.lost + queue.dead,
     );
     expect(queue.onDisk).toBe(queue.spill?.size ?? 0);
   }

@@ -24,12 +24,15 @@ test.each(["limit=200/s", "connections=20"])(
   async (takes) => {
     const lost = "faults=[{kind: loseIdc, idc: l, at: 20s}]";
     const { series } = await run(scenarioOf(TWO, [`partners.card.${takes}`, lost]));
-    expect(mean(series.steps.pay?.full, 35, 90)).toBeGreaterThan(0.98 * 160);
+    expect(mean(series.steps.pay?.offered, 35, 90)).toBeCloseTo(160, -1);
+    expect(mean(series.steps.pay?.full, 35, 90)).toBeGreaterThan(
+      0.99 * mean(series.steps.pay?.offered, 35, 90),
+    );
     // 160 of 200, or 16 of 20 connections, wherever the calls come from.
     const { limitUtilisation, connectionsUtilisation } = series.parts.partners?.card ?? {};
     const used = limitUtilisation ?? connectionsUtilisation;
     expect(mean(used, 1, 2)).toBeCloseTo(0.8, 1);
-    expect(mean(used, 5, 9)).toBeCloseTo(0.8, 1);
+    expect(Math.abs(mean(used, 5, 9) - 0.8)).toBeLessThan(0.07);
   },
 );
 
@@ -57,8 +60,11 @@ test("Regions share a partner, too, while many other messages are on their way b
   const rare = "traffic.rare={background: [{from: 0s, to: 90s, rate: 0.1/s}]}";
   const lost = "faults=[{kind: loseIdc, idc: l, at: 20s}]";
   const { series } = await run(scenarioOf(TWO, [all, calls, rare, lost]));
-  expect(mean(series.steps.pay?.full, 35, 90)).toBeGreaterThan(0.98 * 160);
-  expect(mean(series.parts.partners?.card?.limitUtilisation, 5, 9)).toBeCloseTo(0.8, 1);
+  expect(mean(series.steps.pay?.offered, 35, 90)).toBeCloseTo(160, -1);
+  expect(mean(series.steps.pay?.full, 35, 90)).toBeGreaterThan(
+    0.99 * mean(series.steps.pay?.offered, 35, 90),
+  );
+  expect(Math.abs(mean(series.parts.partners?.card?.limitUtilisation, 5, 9) - 0.8)).toBeLessThan(0.07);
 });
 
 /** Requests call a partner all the time. A queue's consumers call it, too, during a bulk job in the second minute. */

@@ -9,6 +9,7 @@ import { sampleResult } from "./sample-result.ts";
 const ADDED_SINCE = [
   "steps",
   "goals",
+  "untested",
   "needs",
   "advice",
   "reruns",

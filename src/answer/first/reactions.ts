@@ -1,5 +1,6 @@
 import { hasLateCredits } from "../../result/late-messages.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, windowsOf } from "../../result/loss-windows.ts";
+import { takesCampuses } from "../../result/lost-places.ts";
 import {
   capitaliseSentence,
   constant,
@@ -176,7 +177,7 @@ function failedOver(result: Result, faults: readonly FaultGroup[]): Reaction[] {
     (commits[windowAt(first.atMs) - 1] ?? 0) > 0 &&
     commits[windowAt(first.atMs + first.servesAfterMs) + 1] === 0;
   // The leader of a lost data centre may be replaced long before requests are sent elsewhere.
-  const isOfCampus = result.incidents?.some(({ kind, atMs }) => kind === "loseIdc" && atMs === first.atMs);
+  const isOfCampus = result.incidents?.some(({ kind, atMs }) => takesCampuses(kind) && atMs === first.atMs);
   const elsewhereMs = Number(scenarioValue(result, "sets", "elsewhere"));
   const limitation =
     isOfCampus && !hasPackets(result) && Number.isFinite(elsewhereMs) && elsewhereMs > 2 * first.servesAfterMs

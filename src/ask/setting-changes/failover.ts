@@ -1,3 +1,4 @@
+import { takesCampuses } from "../../result/lost-places.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { estimateLoad, usesDatabase } from "../../scenario/flow/flow.ts";
@@ -15,7 +16,7 @@ const FASTEST_MS = 1000;
 
 /** Databases that another data centre serves when their own is lost. A failover of databases or users that exists is made faster. */
 export function campusFailovers(scenario: Scenario, { incidents = [] }: Result): SettingChange[] {
-  if (!incidents.some(({ kind }) => kind === "loseIdc") || !hasOnlyCustomRequests(scenario)) return [];
+  if (!incidents.some(({ kind }) => takesCampuses(kind)) || !hasOnlyCustomRequests(scenario)) return [];
   const { access, sets } = scenario;
   const ofUsers = sooner("users to another region", "access", access.elsewhere);
   if (!usesDatabase(estimateLoad(scenario))) return ofUsers;

@@ -1,5 +1,6 @@
 import { max } from "d3-array";
 import { listText } from "../../result/listed.ts";
+import { takesCampuses } from "../../result/lost-places.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { activeFaults } from "../../scenario/names.ts";
@@ -41,7 +42,7 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
   const spread = Object.entries(services).flatMap(([name, service]) =>
     serverCount(service, scenario) > service.shards && service.health.passive === undefined ? [name] : [],
   );
-  const isCampusLost = activeFaults(scenario).some(({ kind }) => kind === "loseIdc");
+  const isCampusLost = activeFaults(scenario).some(({ kind }) => takesCampuses(kind));
   return [
     ...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []),
     // A balancer needs no time-out, which could fail calls in another trouble.

@@ -1,4 +1,5 @@
 import { listText } from "../../result/listed.ts";
+import { takesCampuses } from "../../result/lost-places.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { harmfulScaleDowns } from "../../run/settling/scale-down.ts";
@@ -18,7 +19,7 @@ const OUT_MAX = [0.3, 0.5];
 
 /** The largest share of a service's servers that a single fault takes away. */
 function lostServerShare(scenario: Scenario, name: string, service: ServiceSpec): number {
-  const ofCampus = activeFaults(scenario).some(({ kind }) => kind === "loseIdc") ? 1 / 2 : 0;
+  const ofCampus = activeFaults(scenario).some(({ kind }) => takesCampuses(kind)) ? 1 / 2 : 0;
   return Math.max(ofCampus, lostServers(scenario, name) / serverCount(service, scenario));
 }
 
@@ -89,7 +90,7 @@ function earlierChecks(scenario: Scenario): SettingChange[] {
   const everyOf = (name: string) => services[name]?.health.every ?? 0;
   const isSlow = (name: string) => everyOf(name) > CHECKED_MS;
   // A lost data centre takes servers of all services.
-  const hasLostCampus = activeFaults(scenario).some(({ kind }) => kind === "loseIdc");
+  const hasLostCampus = activeFaults(scenario).some(({ kind }) => takesCampuses(kind));
   const groups = [...[...new Set(lost)].map((name) => [name]), hasLostCampus ? Object.keys(services) : []];
   return groups.flatMap((group): SettingChange[] => {
     const names = group.filter(isSlow);

@@ -1,5 +1,6 @@
 import { group } from "d3-array";
 import { RECOVERY_MS, windowsOf, windowsWithLosses } from "../../result/loss-windows.ts";
+import { takesCampuses } from "../../result/lost-places.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { activeActions, isActiveFault, setNames } from "../../scenario/names.ts";
@@ -80,7 +81,7 @@ export const partsHit = ({ faults }: Pick<Scenario, "faults">): ReadonlySet<stri
 export const partsToSpare = (scenario: Scenario, result: Result): ReadonlySet<string> =>
   new Set([...partsHit(scenario), ...partsWithoutHeadroom(result, "partners")]);
 
-const WHOLE = ["grayService", "loseServers", "grayPartner", "loseIdc"];
+const WHOLE = ["grayService", "loseServers", "grayPartner", "loseIdc", "isolateCampus", "loseRegion"];
 
 /** Whether a fault hits every server of a part, so that more of them would fail, too. */
 function isWhole(fault: Fault, scenario: Scenario): boolean {
@@ -148,7 +149,7 @@ function failsNowAndThen(fault: Fault): boolean {
 export function whollyHit(scenario: Scenario, result: Result): ReadonlyMap<string, readonly Fault[]> {
   // The other campuses are the standby of a lost one.
   const whole = faultsOfLosses(scenario, result).filter(
-    (fault) => isWhole(fault, scenario) && fault.kind !== "loseIdc" && !failsNowAndThen(fault),
+    (fault) => isWhole(fault, scenario) && !takesCampuses(fault.kind) && !failsNowAndThen(fault),
   );
   const byPart = group(whole, (fault) => faultTarget(fault).part);
   // A slow database has replicas already, and lacks capacity.

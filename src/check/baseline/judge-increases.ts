@@ -5,7 +5,7 @@ import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Verdict } from "../check-report.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
-import { decided, finite, inTheLongRun, marginOf, samplesOf } from "../judge.ts";
+import { decided, finite, inTheLongRun, marginOf, samplesOf, unlessUntested } from "../judge.ts";
 import { alphaOf, type Limit, REPLICATIONS_MIN } from "../limit.ts";
 import { openText } from "../settle.ts";
 import { exactIncrease, type Increase, increaseOf } from "./increase.ts";
@@ -99,7 +99,7 @@ function verdictOf(
   const unsettled = unsettledIn(figures);
   const seen = decided({ max }, figure, found, all);
   // A queue that grows forever may have grown as fast before. Its figure misses a maximum, but its change may be allowed.
-  const longRun = inTheLongRun(seen, unsettled, false);
+  const longRun = unlessUntested(inTheLongRun(seen, unsettled, false), figure);
   const isOpen =
     longRun.verdict === "undecided" && unsettled === undefined && all.every(({ complete }) => complete);
   return {

@@ -28,7 +28,10 @@ export const checkDocument = (
     const caption = `${file}: ${name} (${runText(scenario)})`;
     const table = verdictTable(caption, verdicts, (judged) => {
       const worst = worstText(judged, scenario);
-      const needed = judged.verdict === "no data" ? `, ${judged.samplesMin} needed` : "";
+      const needed =
+        judged.verdict === "no data" && judged.samples < judged.samplesMin
+          ? `, ${judged.samplesMin} needed`
+          : "";
       return [
         storyText(judged, scenario),
         ...(judged.why === null

@@ -1,11 +1,10 @@
-import { activeActions } from "../../scenario/names.ts";
-import { actionText, type NamedSetting, namedSetting } from "../../scenario/parts/actions.ts";
+import { type NamedSetting, namedSetting } from "../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
-import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
-import { FaultSchedule } from "../control/fault-schedule.ts";
+import { preferLine } from "../places/route-ends.ts";
 import type { CallSpec } from "../service/compile.ts";
 import type { ServiceLink } from "../service/link.ts";
+import { followActions } from "./actions-in-force.ts";
 import type { IdcDistrict } from "./idc-district.ts";
 import type { RegionEdge } from "./region-edge.ts";
 
@@ -27,7 +26,7 @@ function ofQueue(name: string): Effect<ActionOn<`queues.${string}.consumers`>> {
     atIdc: (idc, now, { queues }) => {
       const spec = queuesByName(queues).get(name) as QueueSpec;
       const consumers = Math.min(now?.to ?? spec.consumers, spec.consumersMax ?? Number.POSITIVE_INFINITY);
-      for (const { parts } of idc.cells) parts.office.book(name)?.queue.setConsumers(consumers);
+      for (const { parts } of idc.cells) parts.office.book(name)?.setConsumers(consumers);
     },
   };
 }
@@ -104,10 +103,7 @@ const EFFECTS: {
     atEdge: (edge, now, { access }) => edge.accessLadder.admit(now?.to ?? access.admit),
   },
   "routes.lines": {
-    atEdge: (edge, now, _scenario, last) => {
-      const way = edge.ways.find((way) => way?.names.includes(last.to));
-      way?.route.prefer(now === undefined ? undefined : way.names.indexOf(now.to));
-    },
+    atEdge: (edge, now, _scenario, last) => preferLine(edge.ways, last.to, now?.to),
   },
   "sets.masked": {
     atEdge: (edge, now, _scenario, last) => edge.maskByHand(last.to, now !== undefined),
@@ -123,65 +119,17 @@ function effectOf(set: Action["set"]): Effect<Action> {
   return EFFECTS[set as keyof typeof EFFECTS] as Effect<Action>;
 }
 
-/**
- * Applies operators' actions. Each district changes its own parts, at the same time. If several actions change a
- * setting, the last one is in force. When it ends, the previous action or the scenario's value applies again.
- */
+/** Applies operators' actions. Each district changes its own parts, at the same time. */
 export function scheduleActions(
   scenario: Scenario,
   edges: readonly RegionEdge[],
   idcs: readonly IdcDistrict[],
 ) {
-  const actions = activeActions(scenario).sort((a, b) => a.at - b.at);
-  if (actions.length === 0) return;
-  for (const [i, district] of [...edges, ...idcs].entries()) {
-    const schedule = new FaultSchedule(district.sim, i === 0 ? district.timeline.sink : undefined, "action");
-    const held = new Map<string, Action[]>();
-    for (const action of actions) {
-      const setting = settingOf(action, scenario);
-      const active = held.get(setting) ?? [];
-      held.set(setting, active);
-      const change = () => {
-        const { atEdge, atIdc } = effectOf(action.set);
-        const edge = edges[i];
-        if (edge === undefined) atIdc?.(idcs[i - edges.length], active.at(-1), scenario);
-        else edge.disturb(() => atEdge?.(edge, active.at(-1), scenario, action));
-      };
-      const untilMs = untilMsOf(action, actions, scenario);
-      schedule.add({
-        ...actionText(action, hasOnlyCustomRequests(scenario) ? "requests" : "shakes"),
-        atMs: action.at,
-        untilMs,
-        apply: () => {
-          active.push(action);
-          change();
-        },
-        revert: () => {
-          // A permanent action stays in the list, below later actions on the same setting.
-          if (action.for === undefined) return;
-          active.splice(active.indexOf(action), 1);
-          change();
-        },
-      });
-    }
-  }
-}
-
-/** The setting that an action changes. Each route, each rung and each set is a separate setting. */
-function settingOf({ set, to }: Action, { routes }: Scenario): string {
-  if (set === "ladder.byHand" || set === "sets.masked") return `${set} ${to}`;
-  if (set !== "routes.lines") return set;
-  return `${set} ${routes.find(({ lines }) => lines.includes(to))?.id}`;
-}
-
-/**
- * When an action ends [ms]: after its duration, or when a permanent action changes the same setting; undefined if it
- * lasts until the end.
- */
-function untilMsOf(action: Action, actions: readonly Action[], scenario: Scenario): number | undefined {
-  if (action.for !== undefined) return action.at + action.for;
-  const setting = settingOf(action, scenario);
-  return actions.find(
-    (next) => next.at > action.at && next.for === undefined && settingOf(next, scenario) === setting,
-  )?.at;
+  for (const [i, district] of [...edges, ...idcs].entries())
+    followActions(scenario, district.sim, i === 0 ? district.timeline.sink : undefined, (now, last) => {
+      const { atEdge, atIdc } = effectOf(last.set);
+      const edge = edges[i];
+      if (edge === undefined) atIdc?.(idcs[i - edges.length], now, scenario);
+      else edge.disturb(() => atEdge?.(edge, now, scenario, last));
+    });
 }

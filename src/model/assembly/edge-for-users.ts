@@ -3,6 +3,7 @@ import type { CarrierEntry } from "../network/carrier.ts";
 import type { Router } from "../site/router.ts";
 import type { StepParts } from "../workflow/packet-step.ts";
 import type { PlannedSet } from "./plan.ts";
+import type { SharedQueues } from "./shared-queues.ts";
 import type { WorldParams } from "./world-params.ts";
 
 /** What users need of their region's edge. */
@@ -12,8 +13,9 @@ export interface EdgeForUsers extends StepParts {
   name: string;
   entries: readonly CarrierEntry[];
   router: Router;
-  /** Ends the call of a service by a queue's consumer. */
-  answerConsumer: (slot: number, ending: number) => void;
+  /** Ends the call of a service by a queue's consumer, or by another region. */
+  answerRemote: (slot: number, ending: number, degraded: boolean, about: number) => void;
+  sharedQueues: SharedQueues;
   /** Receives the timeline's entries. */
   sink: TimelineSink;
   /** Sets that take the region's new orders. */

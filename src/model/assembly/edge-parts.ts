@@ -3,28 +3,23 @@ import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, isMarked } from "../../scenario/parts/faults.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import { campusesTakenBy } from "../../scenario/places/locations.ts";
 import { CircuitBreaker } from "../control/breaker.ts";
 import { CalleeBreakers } from "../control/callee-breakers.ts";
 import { CalleeLevels } from "../control/callee-levels.ts";
 import type { TimelineLog, TimelineSink } from "../control/timeline.ts";
 import { ACCESS_TYPES, AccessType } from "../network/access-type.ts";
-import { CampusReach } from "../network/campus-reach.ts";
 import { CarrierEntry } from "../network/carrier.ts";
 import { DirectEntry } from "../network/direct-entry.ts";
-import { IncomingLine, Line } from "../network/line.ts";
 import { Link } from "../network/link.ts";
-import { PathProbes } from "../network/path-probes.ts";
-import { Route } from "../network/route.ts";
 import { type AccessLayer, servesEntry } from "../site/access-layer.ts";
 import { Router } from "../site/router.ts";
 import { Population } from "../traffic/population.ts";
 import type { CallChainParams } from "../workflow/call-trips.ts";
 import { IdleConnections } from "../workflow/idle-connections.ts";
-import { Batches, HELLO, type LinePost, type WayTo } from "../workflow/line-post.ts";
+import { Batches, type LinePost } from "../workflow/line-post.ts";
 import { FAN_OUT } from "../workflow/mail.ts";
 import type { ShareMix } from "../workflow/new-packet.ts";
-import type { RegionMail } from "../workflow/region-mail.ts";
 import { Showings } from "../workflow/showings.ts";
 import { FIRST_OWN, SHARE } from "../workflow/step.ts";
 import { timeoutsMs } from "./handsets.ts";
@@ -86,25 +81,6 @@ export function makeDirectEntry({ scenario }: WorldParams, region: string): Dire
     : undefined;
 }
 
-/** Which campuses a region's edge can reach; undefined if the scenario cuts off no campus. */
-export function makeReach({ scenario, plan }: WorldParams, region: number): CampusReach | undefined {
-  const cutsCampuses = activeFaults(scenario).some(
-    (fault) => isMarked(fault, "cutsWays") && faultTarget(fault).to === "campus",
-  );
-  if (!cutsCampuses) return undefined;
-  const standing = scenario.carriers.entries.map((_, entry) => {
-    const clusters = plan.clusters.filter(
-      (cluster) => cluster.region === region && servesEntry(cluster, entry),
-    );
-    const upTo = cumulative(clusters.map(({ servers }) => servers));
-    return clusters.map(({ idc }, i) => ({
-      campus: plan.idcs.findIndex(({ id }) => id === idc),
-      upTo: upTo[i] / (upTo.at(-1) as number),
-    }));
-  });
-  return new CampusReach(plan.idcs.length, scenario.regions.length, standing);
-}
-
 export function makeRouter(
   params: WorldParams,
   ownSets: readonly PlannedSet[],
@@ -144,6 +120,7 @@ function evenFailures({ name, idc }: PlannedSet, { plan, scenario }: WorldParams
     .filter((fault) => {
       const { to, names } = faultTarget(fault);
       const struck = to === "set" ? name : to === "campus" ? campus : undefined;
+      if (campusesTakenBy(fault, scenario).includes(campus)) return true;
       return isMarked(fault, "failsCalls") && (names === "all" || names.some((name) => name === struck));
     })
     .map(({ at, for: lasts = Number.POSITIVE_INFINITY }) => ({ fromMs: at, untilMs: at + lasts }));
@@ -310,108 +287,4 @@ export function keepAlive(
     if (sim.now + KEEP_ALIVE_TICK_MS <= endMs) sim.after(KEEP_ALIVE_TICK_MS, tick);
   }, "keep alive");
   sim.after(KEEP_ALIVE_TICK_MS, tick);
-}
-
-/** The ends of a region's routes to other regions, by region. */
-export function makeRouteEnds(
-  params: WorldParams,
-  region: number,
-  sim: Simulation,
-  timeline: TimelineLog,
-): (WayTo | undefined)[] {
-  const { scenario } = params;
-  const here = (scenario.regions[region] as { id: string }).id;
-  // There may be thousands of routes and lines, of which few end in this region.
-  const routes = scenario.routes.filter(({ between }) => between.includes(here));
-  const own = scenario.lines.filter(({ between }) => between.includes(here));
-  return scenario.regions.map(({ id: there }) => {
-    const route = routes.find(({ between }) => between.includes(there));
-    if (there === here || route === undefined) return undefined;
-    const lines = route.lines.map((id) => makeLine(params, lineOf(own, id), here));
-    const back = route.lines.map((id) => new IncomingLine(lineOf(own, id)));
-    return {
-      lines,
-      back,
-      names: route.lines,
-      via: route.via.map((id) => scenario.regions.findIndex((region) => region.id === id)),
-      route: new Route(
-        sim,
-        {
-          ...route,
-          name: route.id,
-          lines: route.lines.map((name, i) => ({
-            name,
-            out: lines[i],
-            back: back[i],
-          })),
-          via: route.via.map((id) => `via ${id}`),
-          untilMs: params.endMs,
-        },
-        openStream(params.seed, `hello/${route.id}/${here}`),
-        timeline.seenFrom(here),
-      ),
-    };
-  });
-}
-
-function makeLine(params: WorldParams, line: LineSpec, from: string): Line {
-  return new Line({ ...line, name: `${line.id} from ${from}`, scaleK: params.k });
-}
-
-type LineSpec = Scenario["lines"][number];
-
-function lineOf(lines: readonly LineSpec[], id: string): LineSpec {
-  const line = lines.find((line) => line.id === id);
-  if (line === undefined) throw new RangeError(`there is no line ${id}`);
-  return line;
-}
-
-/**
- * Tests the paths of a region's routes with real messages: hellos on paths through a third region, and quality probes
- * if the scenario uses them.
- */
-export function probePaths(
-  params: WorldParams,
-  region: number,
-  sim: Simulation,
-  ways: readonly (WayTo | undefined)[],
-  mail: RegionMail,
-): void {
-  const probes = ways.map((way, to) => {
-    if (way === undefined) return undefined;
-    way.route.sendHellosBy((path) => mail.post.probe(sim.now, to, path, HELLO, 0));
-    return makeProbes(params, region, sim, way, (path, probe, bytes) =>
-      mail.post.probe(sim.now, to, path, probe, bytes),
-    );
-  });
-  mail.echoesTo((from, path, probe) => {
-    if (probe === HELLO) ways[from]?.route.receiveEcho(path);
-    else probes[from]?.receiveEcho(path, probe);
-  });
-}
-
-function makeProbes(
-  params: WorldParams,
-  region: number,
-  sim: Simulation,
-  { route, lines, via }: WayTo,
-  send: (path: number, probe: number, bytes: number) => void,
-): PathProbes | undefined {
-  const { scenario, seed, endMs, k } = params;
-  const quality = scenario.routes.find(({ id }) => id === route.name)?.quality;
-  if (quality?.kind !== "probes") return undefined;
-  const here = (scenario.regions[region] as { id: string }).id;
-  return new PathProbes(
-    sim,
-    {
-      ...quality,
-      name: route.name,
-      paths: lines.length + via.length,
-      untilMs: endMs,
-      // A simulated probe stands for one real probe, so its size is divided by k.
-      send: (path, probe) => send(path, probe, quality.size / k),
-      judge: (path, brown, why) => route.setBrown(path, brown, why),
-    },
-    openStream(seed, `probes/${route.name}/${here}`),
-  );
 }

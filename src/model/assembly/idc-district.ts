@@ -6,6 +6,8 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import type { TimelineLog } from "../control/timeline.ts";
 import { SetWork, type Visit } from "../own/set-work.ts";
+import { setsAsPublisher } from "../places/queue-places.ts";
+import { locationsOfReplicas } from "../places/set-places.ts";
 import type { SetCell } from "../site/set-cell.ts";
 import { type PlaceInLoad, SharedLoad } from "../storage/shared-load.ts";
 import { FanOut } from "../workflow/fan-out.ts";
@@ -13,11 +15,10 @@ import { address, COPY } from "../workflow/mail.ts";
 import { SetGateway } from "../workflow/set-gateway.ts";
 import { SetService } from "../workflow/set-service.ts";
 import { callsOfCampus } from "./consumer-calls.ts";
-import { idcsOfCopies } from "./copy-places.ts";
 import { LadderLook, takeRungsByHand } from "./ladder-look.ts";
 import type { PlannedIdc } from "./plan.ts";
-import { publishAfar, type QueuePlace, receiveMessages } from "./queue-of-all-sets.ts";
-import { FIRST_SET, makeSetCell } from "./set-cells.ts";
+import { makeSetCell } from "./set-cells.ts";
+import type { SharedQueues } from "./shared-queues.ts";
 import { keptShares, type WorldParams } from "./world-params.ts";
 
 interface IdcOptions {
@@ -26,12 +27,11 @@ interface IdcOptions {
   /** Index of the IDC over all regions, and its district. */
   index: number;
   district: number;
-  /** Handler of the region's edge, which is built later. */
-  edgeHandler: () => number;
-  /** Handler for calls of the region's services by consumers, which is built later. */
-  consumerHandler: () => number;
-  /** The campus with the queues of all sets, once it is built. */
-  queuePlace: () => QueuePlace | undefined;
+  /** Handler of a region's edge, which is built later. */
+  edgeHandler: (region: number) => number;
+  /** Handler for calls of a region's services by consumers, which is built later. */
+  consumerHandler: (region: number) => number;
+  sharedQueues: SharedQueues;
   timeline: TimelineLog;
 }
 
@@ -42,18 +42,17 @@ export class IdcDistrict {
   readonly cells: readonly SetCell[];
   readonly door: SetGateway;
   readonly timeline: TimelineLog;
-  /** Only in the campus with the queues of all sets. */
-  readonly queuePlace: QueuePlace | undefined;
+  /** The number of the district, which is also the campus' location. */
+  readonly district: number;
   private readonly alike: AlikeSets;
   /** Age of the data that stale reads returned [ms]. */
   staleness = new Histogram();
-  /** Number of active faults that take the campus down. */
-  private losses = 0;
 
   constructor(options: IdcOptions) {
     const { params, federation, index, district } = options;
     const { scenario, plan, seed } = params;
     this.idc = plan.idcs[index];
+    this.district = district;
     this.sim = federation.district(district);
     this.timeline = options.timeline;
     const onWrite = this.copiesAbroad(options);
@@ -62,8 +61,7 @@ export class IdcDistrict {
     const callForConsumer = callsOfCampus(
       federation,
       district,
-      this.idc.region,
-      scenario.network.campusDelay,
+      params.paths,
       options.consumerHandler,
       () => cells,
     );
@@ -82,13 +80,11 @@ export class IdcDistrict {
         : undefined,
     );
     this.cells = cells.filter((cell) => cell !== undefined);
-    this.queuePlace = receiveMessages(params, federation, district, cells[FIRST_SET]);
     const { group } = scenario.packets;
     this.door = new SetGateway({
       federation,
       district,
       region: this.idc.region,
-      edgeDistrict: this.idc.region,
       edgeHandler: options.edgeHandler,
       cells,
       service: new SetService(this.sim, this.cells, keptShares(scenario, params.steps.length)),
@@ -111,31 +107,33 @@ export class IdcDistrict {
   }
 
   /** How the sets process the scenario's own requests; undefined without own requests. */
-  private ownWork(
-    { params, federation, district, queuePlace }: IdcOptions,
-    cells: readonly (SetCell | undefined)[],
-  ) {
+  private ownWork({ params, district, sharedQueues }: IdcOptions, cells: readonly (SetCell | undefined)[]) {
     const { own, seed } = params;
-    if (own === undefined) return undefined;
+    if (own === undefined || this.cells.length === 0) return undefined;
     const { program } = own;
-    const from = { district, region: this.idc.region };
-    const publish = publishAfar(params, federation, from, queuePlace);
+    const [outbox, publisher] = [sharedQueues.outboxOf(district), setsAsPublisher(district)];
     const stream = openStream(seed, `own/${this.idc.id}`);
     return (isLost: () => boolean, answer: (visit: Visit) => void) =>
-      new SetWork({ sim: this.sim, program, cells, isLost, answer, publishAfar: publish, stream });
+      new SetWork({ sim: this.sim, program, cells, isLost, answer, outbox, publisher, stream });
   }
 
   /** Reports writes for copies in other regions to the region's edge; undefined without such copies. */
   private copiesAbroad(options: IdcOptions): ((atMs: number) => void) | undefined {
     const { params, federation, district, edgeHandler } = options;
-    const { region } = this.idc;
-    const { campusDelay } = params.scenario.network;
-    const regions = idcsOfCopies(this.idc, params).map((idc) => params.plan.idcs[idc]?.region);
-    const abroad = regions.filter((other) => other !== region);
-    if (abroad.length === 0) return undefined;
+    const { regionOf, campusDelayMs } = params.paths;
+    const regions = locationsOfReplicas(params.scenario, district).map((location) => regionOf[location]);
+    if (regions.every((region) => region === this.idc.region)) return undefined;
     return (atMs) => {
-      for (const to of abroad)
-        federation.send(district, region, atMs + campusDelay, edgeHandler(), address(COPY, region, to, 0));
+      const { region } = this.door;
+      for (const to of regions)
+        if (to !== region)
+          federation.send(
+            district,
+            region,
+            atMs + campusDelayMs,
+            edgeHandler(region),
+            address(COPY, region, to, 0),
+          );
     };
   }
 
@@ -175,21 +173,11 @@ export class IdcDistrict {
     return this.cells.reduce((sum, { parts }) => sum + parts.office.sim.eventsFired, 0);
   }
 
-  /** Takes the campus down: it serves no requests and receives no messages. */
-  lose(): void {
-    this.losses++;
-    this.door.lost = true;
-    for (const cell of this.cells) {
-      for (const book of cell.parts.office.books) book.stopConsumers();
-      cell.parts.engine.databaseFailed();
-    }
-  }
-
-  /** Ends a fault of the campus, which is back after the last one. */
-  restore(): void {
-    this.losses--;
-    this.door.lost = this.losses > 0;
-    for (const { parts } of this.cells) for (const book of parts.office.books) book.resumeConsumers();
+  /** Sets the region that serves these sets from now on; undefined: they are down, and answer no call. */
+  serveIn(region: number | undefined): void {
+    this.door.lost = region === undefined;
+    if (region !== undefined) this.door.region = region;
+    else for (const { parts } of this.cells) parts.engine.databaseFailed();
   }
 
   /** Whether all credits and records are written, and all packets shown. */

@@ -1,8 +1,9 @@
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
+import { campusesTakenBy, linesBetween } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { BlastCounts } from "../measure/blast-counts.ts";
-import { linesBetween, regionsOf } from "./faults.ts";
+import { regionsCutOff } from "../places/make-paths.ts";
 import type { SitePlan } from "./plan.ts";
 
 /** How long after the end of a fault its effects are counted [ms]. */
@@ -20,8 +21,8 @@ export interface WatchedFault {
   sets: readonly number[];
   /** Affected lines, and their route. */
   lines?: { ids: readonly string[]; route: string };
-  /** Campus that is down. */
-  idc?: string;
+  /** Campuses that are lost or isolated. */
+  idcs?: readonly string[];
   /** Service whose servers are affected. */
   service?: string;
   /** Names of all affected parts. */
@@ -89,11 +90,11 @@ export function nextFaultMs(
   return Math.min(...next.map(({ atMs }) => atMs));
 }
 
-function partsOf({ sets, lines, idc, service }: FaultScope, plan: SitePlan): ReadonlySet<string> {
+function partsOf({ sets, lines, idcs = [], service }: FaultScope, plan: SitePlan): ReadonlySet<string> {
   return new Set([
     ...sets.map((set) => plan.sets[set]?.name ?? ""),
     ...(lines === undefined ? [] : [...lines.ids, lines.route]),
-    ...(idc === undefined ? [] : [idc]),
+    ...idcs,
     ...(service === undefined ? [] : [service]),
   ]);
 }
@@ -103,7 +104,7 @@ interface FaultScope {
   /** Two regions whose requests to each other are affected. */
   between?: readonly [number, number];
   lines?: { ids: readonly string[]; route: string };
-  idc?: string;
+  idcs?: readonly string[];
   service?: string;
   /** Regions whose requests are affected; default: all. */
   askers?: readonly number[];
@@ -113,6 +114,12 @@ interface FaultScope {
 
 /** The blast radius of a fault. */
 function blastRadiusOf(fault: Fault, scenario: Scenario, plan: SitePlan): FaultScope {
+  const idcs = campusesTakenBy(fault, scenario);
+  if (idcs.length > 0)
+    return {
+      idcs,
+      sets: plan.sets.filter(({ idc }) => idcs.includes(plan.idcs[idc].id)).map(({ index }) => index),
+    };
   const { to, names } = faultTarget(fault);
   const isNamed = (name: string | undefined) => names === "all" || names.some((other) => other === name);
   switch (to) {
@@ -130,8 +137,7 @@ function blastRadiusOf(fault: Fault, scenario: Scenario, plan: SitePlan): FaultS
       );
     case "campus": {
       const sets = plan.sets.filter(({ idc }) => isNamed(plan.idcs[idc]?.id)).map(({ index }) => index);
-      if ("regions" in fault) return { sets, askers: regionsOf(fault, scenario), shut: fault.idc };
-      if ("idc" in fault) return { sets, idc: fault.idc };
+      if ("regions" in fault) return { sets, askers: regionsCutOff(fault, scenario), shut: fault.idc };
       return { sets, askers: [plan.idcs.find(({ id }) => isNamed(id))?.region ?? 0] };
     }
     case "set":

@@ -2,13 +2,19 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
 import { customTraffic } from "../../scenario/parts/traffic.ts";
 import { triesForMs } from "../../scenario/patience.ts";
+import { distributeByShares } from "../../scenario/places/distribute.ts";
+import { hasReplicasAbroad } from "../../scenario/places/locations.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { CarrierEntry } from "../network/carrier.ts";
+import type { Steps } from "../network/steps.ts";
 import { IdempotencyStore } from "../own/idempotency-store.ts";
 import { hotIn, rowsIn } from "../own/item-plan.ts";
 import type { OwnData } from "../own/own-data.ts";
 import type { OwnRequestsOptions } from "../own/own-requests.ts";
+import type { Program } from "../own/program.ts";
 import { NONE, READ } from "../own/program.ts";
 import { Rows } from "../own/rows.ts";
+import { usersEnteringAt } from "../places/moved-users.ts";
 import type { Database } from "../storage/database.ts";
 import { Arrivals } from "../traffic/arrivals.ts";
 import type { PlannedSet } from "./plan.ts";
@@ -40,44 +46,46 @@ export function makeOwnData(
       (item) =>
         new Rows(item, rowsIn(item, index), openStream(seed, `${item.name}/${name}`), hotIn(item, index)),
     ),
-    done: Array.from(program.request, (request) => {
-      // Longer than any client retries.
-      const names = request === NONE ? program.requests : program.requests.slice(request, request + 1);
-      const triesMs = Math.max(...names.map(({ name }) => triesForMs(scenario, name)));
-      return new IdempotencyStore(Math.max(REMEMBER_MS, triesMs));
-    }),
+    done: makeIdempotencyStores(scenario, program),
   };
 }
 
-/**
- * Distributes whole objects by shares that add up to 1. Each share gets its rounded number, and at least `least`.
- * Surplus objects are taken from the shares that are furthest above their exact number.
- */
-export function distributeByShares(count: number, shares: readonly number[], least = 1): number[] {
-  let sum = 0;
-  let before = 0;
-  const own = shares.map((share) => {
-    sum += share;
-    const upTo = Math.round(count * sum);
-    const mine = upTo - before;
-    before = upTo;
-    return share > 0 ? Math.max(least, mine) : 0;
+/** By place of the program: the results that are remembered for retries. */
+export const makeIdempotencyStores = (scenario: Scenario, program: Program): IdempotencyStore[] =>
+  Array.from(program.request, (request) => {
+    // Longer than any client retries.
+    const names = request === NONE ? program.requests : program.requests.slice(request, request + 1);
+    const triesMs = Math.max(...names.map(({ name }) => triesForMs(scenario, name)));
+    return new IdempotencyStore(Math.max(REMEMBER_MS, triesMs));
   });
-  const beyond = (i: number) => (own[i] > least ? own[i] - count * shares[i] : Number.NEGATIVE_INFINITY);
-  for (let more = own.reduce((total, mine) => total + mine, 0) - count; more > 0; more--) {
-    const most = shares.reduce((best, _, i) => (beyond(i) > beyond(best) ? i : best), 0);
-    if (own[most] > least) own[most]--;
-  }
-  return own;
+
+/** The users of own requests who enter in a region: its own, and those who move there. */
+export function makeAskers(
+  params: WorldParams,
+  region: number,
+  entries: readonly CarrierEntry[],
+): OwnRequestsOptions["askers"] {
+  return params.scenario.regions.flatMap(({ users }, home) => {
+    const share = usersEnteringAt(params, region, home);
+    return home === region || (users > 0 && !share.isConstant)
+      ? askersFrom(params, region, entries, home, share)
+      : [];
+  });
 }
 
-/** The users of own requests in a region: one source for each carrier and each request with a curve. */
-export function makeAskers(
+/** One source for each carrier and each request with a curve. Closed clients stay in their own region. */
+function askersFrom(
   { own, scenario, plan, seed, k }: WorldParams,
   region: number,
   entries: readonly CarrierEntry[],
-  trafficShare: (entry: number) => number,
+  home: number,
+  share: Steps,
 ): OwnRequestsOptions["askers"] {
+  const { id, users } = scenario.regions[home];
+  const areGuests = home !== region;
+  const sets = plan.sets.filter((set) => set.region === plan.ordersIn[home] && set.joinsAtMs === 0);
+  const homeSets =
+    areGuests && sets.length > 0 && hasReplicasAbroad(scenario) ? sets.map(({ index }) => index) : undefined;
   const { program, curves } = own as OwnParams;
   const { load = 1 } = scenario.traffic;
   const userShares = scenario.regions.flatMap(({ users }, home) =>
@@ -87,23 +95,29 @@ export function makeAskers(
   return program.requests.flatMap(({ name }, request) => {
     const [curve, whole] = [customTraffic(scenario.traffic, name), curves[request]];
     if (curve === undefined || whole === undefined) return [];
-    const { batch = 1, closed } = curve;
+    const { batch = 1 } = curve;
+    const closed = areGuests ? undefined : curve.closed;
     if (whole.segments === 0 && closed === undefined) return [];
-    const here = curveIn(scenario, curve, whole, scenario.regions[region]);
+    const here = curveIn(scenario, curve, whole, scenario.regions[home], share);
     // At a coarse scale fewer requests arrive at once, and a simulated request stands for several.
     const atOnce = Math.max(1, Math.round(batch / k));
     const clients = distributeByShares(Math.round((load * (closed?.clients ?? 0)) / k), userShares, 0);
     return entries.map((entry, i) => ({
       request,
       entry: i,
-      arrivals: new Arrivals(here, trafficShare(i) / atOnce, Math.max(1, (k * atOnce) / batch)),
+      arrivals: new Arrivals(
+        here,
+        (users * plan.entryShare[region][i]) / k / atOnce,
+        Math.max(1, (k * atOnce) / batch),
+      ),
       batch: atOnce,
+      homeSets,
       closed: closed && {
         clients: clients[first + i],
         think: compileDistribution(closed.think),
         stream: openStream(seed, `think/${name}/${entry.name}`),
       },
-      stream: openStream(seed, `arrivals/${name}/${entry.name}`),
+      stream: openStream(seed, `arrivals/${name}/${entry.name}${areGuests ? ` from ${id}` : ""}`),
     }));
   });
 }

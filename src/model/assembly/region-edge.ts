@@ -13,25 +13,28 @@ import type { TimelineLog } from "../control/timeline.ts";
 import type { BlastCounts } from "../measure/blast-counts.ts";
 import { ChainCounts } from "../measure/chain-counts.ts";
 import { Tallies } from "../measure/tallies.ts";
-import type { CampusReach } from "../network/campus-reach.ts";
 import type { CarrierEntry } from "../network/carrier.ts";
+import { NOWHERE } from "../network/paths.ts";
+import { AccessCampuses } from "../places/access-campuses.ts";
+import { probePaths } from "../places/route-ends.ts";
 import { AccessLayer } from "../site/access-layer.ts";
 import { BlockingWorkers } from "../site/blocking-workers.ts";
 import { RequestTable } from "../site/request-table.ts";
 import type { Router } from "../site/router.ts";
 import type { Crowd } from "../traffic/crowd.ts";
 import { CallDeadlines } from "../workflow/call-deadlines.ts";
+import { CampusGate } from "../workflow/campus-gate.ts";
 import type { IdleConnections } from "../workflow/idle-connections.ts";
 import { Journey } from "../workflow/journey.ts";
 import { LinePost, type WayTo } from "../workflow/line-post.ts";
 import { bringsPacket, type Directory } from "../workflow/mail.ts";
 import { RegionMail } from "../workflow/region-mail.ts";
+import { RemoteCalls } from "../workflow/remote-calls.ts";
 import { ServiceCalls } from "../workflow/service-calls.ts";
 import { type OwnVisits, SetCalls } from "../workflow/set-calls.ts";
 import type { Shake } from "../workflow/shake.ts";
 import { AccessLadder } from "./access-ladder.ts";
 import { makeAccessClusters } from "./access-lanes.ts";
-import { ConsumerCalls } from "./consumer-calls.ts";
 import {
   callChain,
   calleeLevels,
@@ -41,17 +44,15 @@ import {
   makeBreakers,
   makeDirectEntry,
   makeEntries,
-  makeReach,
   makeRouter,
   makeShowings,
-  probePaths,
   releaseWindows,
 } from "./edge-parts.ts";
 import { callUntil, makeClients, timeoutsByStep } from "./handsets.ts";
 import { latencyGrid } from "./latency-grid.ts";
-import type { Outages } from "./outage-log.ts";
 import { joinsOf, type PlannedSet } from "./plan.ts";
 import { RegionUsers } from "./region-users.ts";
+import type { SharedQueues } from "./shared-queues.ts";
 import { makePriorities, type OwnParams, type WorldParams } from "./world-params.ts";
 
 interface RegionEdgeOptions {
@@ -62,8 +63,7 @@ interface RegionEdgeOptions {
   ways: readonly (WayTo | undefined)[];
   /** Counts of the region's requests for each fault. */
   blasts: readonly BlastCounts[];
-  /** Outages of the region's and other IDCs, as this edge learns of them. */
-  outages: Outages;
+  sharedQueues: SharedQueues;
   timeline: TimelineLog;
 }
 
@@ -82,7 +82,8 @@ export class RegionEdge {
   private readonly ownSets: readonly PlannedSet[];
   readonly requests = new RequestTable();
   readonly chain: ChainCounts;
-  readonly reach: CampusReach | undefined;
+  /** Only if faults cut the networks of campuses. */
+  readonly gate: CampusGate | undefined;
   /** Connections from the access servers to the sets; undefined if idle connections stay open. */
   readonly connections: IdleConnections | undefined;
   readonly tallies: Tallies;
@@ -93,12 +94,12 @@ export class RegionEdge {
   readonly calls: SetCalls;
   readonly breakers: CalleeBreakers | undefined;
   readonly users: RegionUsers;
-  /** Calls of services by the consumers of queues. */
-  readonly consumerCalls: ConsumerCalls | undefined;
+  /** Calls of services by the consumers of queues, and between regions. */
+  readonly remoteCalls: RemoteCalls | undefined;
   /** Counts of the region's requests for each fault. */
   private readonly blasts: readonly BlastCounts[];
   private readonly params: WorldParams;
-  private readonly region: number;
+  readonly region: number;
 
   constructor(options: RegionEdgeOptions) {
     const { params, federation, region, timeline } = options;
@@ -123,12 +124,12 @@ export class RegionEdge {
     this.ownSets = ownSets;
     this.router = makeRouter(params, ownSets, this.name, timeline);
     this.scheduleJoins(ownSets);
-    this.reach = makeReach(params, region);
+    this.gate = this.makeGate();
     const post = this.makePost(options);
     this.connections = idleConnections(params, region, this.access);
     keepAlive(params, region, this.sim, post);
     this.mail = this.makeMail(options, post);
-    probePaths(params, region, this.sim, this.ways, this.mail);
+    probePaths(params, region, this.sim, this.ways, post);
     this.journey = this.makeJourney();
     this.journey.workers = this.makeWorkers();
     this.journey.services = this.makeServiceCalls();
@@ -147,17 +148,23 @@ export class RegionEdge {
       calls,
       sink: timeline.sink,
       ownSets,
-      answerConsumer: (slot, ending) => this.consumerCalls?.answered(slot, ending),
+      sharedQueues: options.sharedQueues,
+      answerRemote: (slot, ending, degraded, about) => this.remoteCalls?.ended(slot, ending, degraded, about),
     });
-    this.mail.deliverTo(calls, this.crowd);
     const { services } = this.users;
-    if (services !== undefined)
-      this.consumerCalls = new ConsumerCalls(
-        options.federation,
+    const { scenario, paths, steps } = params;
+    this.remoteCalls =
+      services &&
+      new RemoteCalls({
+        federation,
         region,
-        params.scenario.network.campusDelay,
+        paths,
+        post,
         services,
-      );
+        serviceBytes: scenario.bytes.service,
+        requestBytes: steps.map((step) => scenario.requests?.[step]?.bytes),
+      });
+    this.mail.deliverTo(calls, this.crowd, this.remoteCalls);
   }
 
   /** The region's shakes; undefined if no user shakes. */
@@ -238,6 +245,18 @@ export class RegionEdge {
     return new AccessLayer(clusters, carriers.entries.length);
   }
 
+  private makeGate(): CampusGate | undefined {
+    const { sim, requests, region, params } = this;
+    const { paths, setPlaces } = params;
+    if (paths.campusTurnsMs.length === 0) return undefined;
+    const access = new AccessCampuses(params, region);
+    const callerOf = (slot: number) =>
+      requests.isOfService(slot)
+        ? (this.users.services?.locationOf(requests.task(slot)) ?? region)
+        : access.locationOf(requests.entry(slot), requests.enteredMs(slot));
+    return new CampusGate({ sim, paths, setPlaces, callerOf });
+  }
+
   private makePost({ federation, directory }: RegionEdgeOptions): LinePost {
     const { params, region, ways, blasts, chain } = this;
     const { network, bytes } = params.scenario;
@@ -253,13 +272,14 @@ export class RegionEdge {
       serviceBytes: bytes.service,
       batches: makeBatches(params),
       stream: this.stream("lines"),
+      probeStream: this.stream("lost probes"),
       showsAgain: network.showRetries > 0,
     });
   }
 
-  private makeMail({ federation, directory, outages }: RegionEdgeOptions, post: LinePost): RegionMail {
+  private makeMail({ federation, directory }: RegionEdgeOptions, post: LinePost): RegionMail {
     const { params, region, requests, chain } = this;
-    const { scenario, plan } = params;
+    const { scenario, setPlaces } = params;
     return new RegionMail({
       federation,
       region,
@@ -273,8 +293,8 @@ export class RegionEdge {
       untilMs: callUntil(params, requests),
       counts: chain,
       showings: makeShowings(params, this.sim, region, post),
-      reach: this.reach,
-      idcGone: (set, leftMs) => outages.sets.goneAt((plan.sets[set] as { idc: number }).idc, leftMs),
+      gate: this.gate,
+      idcGone: (set, leftMs) => setPlaces[directory.setDistrict[set]].at(leftMs) === NOWHERE,
     });
   }
 

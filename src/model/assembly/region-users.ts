@@ -1,15 +1,18 @@
 import { GOLDEN, QuasiRandomDraws } from "../../kernel/even-draws.ts";
 import { openStream, type RandomStream } from "../../kernel/random.ts";
 import { BANK } from "../../scenario/parts/bank.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { DirectPublishing } from "../own/direct-publishing.ts";
 import { OwnRequests } from "../own/own-requests.ts";
+import type { Program } from "../own/program.ts";
 import type { Partner } from "../service/partner.ts";
 import type { Services } from "../service/services.ts";
 import { OrderKeys } from "../site/ring.ts";
+import { isRemoteCall } from "../workflow/remote-calls.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
-import { isOfConsumer } from "./consumer-calls.ts";
-import { type EdgeForUsers, trafficShare } from "./edge-for-users.ts";
-import { makeAskers } from "./own-parts.ts";
+import type { EdgeForUsers } from "./edge-for-users.ts";
+import { makeAskers, makeIdempotencyStores } from "./own-parts.ts";
 import { PacketUsers } from "./packet-users.ts";
 import { makePartners } from "./partners.ts";
 import { makeServices } from "./services.ts";
@@ -32,7 +35,7 @@ export class RegionUsers {
     const partners = makePartners(params, region);
     const calls = {
       ended: (slot: number, tag: number, ending: number, degraded: boolean, about: number) => {
-        if (isOfConsumer(slot)) edge.answerConsumer(slot, ending);
+        if (isRemoteCall(slot)) edge.answerRemote(slot, ending, degraded, about);
         else if (requests.step(slot) >= FIRST_OWN) this.own?.served(slot, tag, ending, degraded, about);
         else journey.services?.answered(slot, tag, ending, degraded);
       },
@@ -53,6 +56,22 @@ export class RegionUsers {
     return new QuasiRandomDraws(this.edge.params.k, step, this.stream(cause));
   }
 
+  private makePublishing(program: Program): DirectPublishing | undefined {
+    const { params, region, sharedQueues } = this.edge;
+    const isPlaced = Array.from(
+      queuesByName(params.scenario.queues).values(),
+      (queue) => queue.in !== undefined,
+    );
+    if (!isPlaced.includes(true)) return undefined;
+    return new DirectPublishing({
+      program,
+      isPlaced,
+      outbox: sharedQueues.outboxOf(region),
+      done: makeIdempotencyStores(params.scenario, program),
+      stream: this.stream("publishing"),
+    });
+  }
+
   private makeOwn(): OwnRequests | undefined {
     const { sim, requests, journey, calls, entries, params, region, router, ownSets } = this.edge;
     const { own, scenario, toMs } = params;
@@ -68,7 +87,9 @@ export class RegionUsers {
       direct: journey.parts.direct,
       items,
       services: this.services,
-      askers: makeAskers(params, region, entries, (entry) => trafficShare(this.edge, entry)),
+      askers: makeAskers(params, region, entries),
+      publishing: this.makePublishing(program),
+      region,
       ownSets: ownSets.map(({ index }) => index),
       homes: router.ring,
       keys: new OrderKeys(() => router.ring, params.k === 1 ? undefined : this.evenly("own ring", GOLDEN)),

@@ -1,17 +1,19 @@
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { estimateLoad, type PartLoad } from "../../scenario/flow/flow.ts";
-import { firstServers } from "../../scenario/services/work.ts";
+import { locationOfCampus } from "../../scenario/places/locations.ts";
+import { hostsAfar, namedCampuses, namedServers, serversIn } from "../../scenario/places/service-places.ts";
 import { overloadParams } from "../control/create-overload-control.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import { counterIncrease, PartRecorder, type PartSeries } from "../measure/part-series.ts";
-import { compileServices, type ServersAtScale, type ServiceSpec } from "../service/compile.ts";
+import { AccessCampuses } from "../places/access-campuses.ts";
+import { compileServices, type ServersAtScale } from "../service/compile.ts";
 import { type ServicePlan, UNLIMITED } from "../service/graph.ts";
 import { OK } from "../service/link.ts";
+import type { Placement, ServicePlace } from "../service/placement.ts";
 import type { Servers } from "../service/servers.ts";
 import { Services, type ServicesOptions } from "../service/services.ts";
 import { timeoutsByStep } from "./handsets.ts";
-import { distributeByShares } from "./own-parts.ts";
 import { makePriorities, type WorldParams } from "./world-params.ts";
 
 /** Family of series that the result leaves out: the calls that wait for a thread or a core of a service. */
@@ -37,8 +39,15 @@ export function makeServices(
     services,
     partners: scenario.partners ?? {},
     ...(own === undefined ? {} : { visits: own.program.visits }),
-    serversOf: (name, spec) =>
-      serversAtScale(serversIn(params, region, spec), k, workShareOf(asked.get(name))),
+    serversOf: (name, spec, total) =>
+      serversAtScale(serversIn(scenario, region, spec, total), k, workShareOf(asked.get(name))),
+    serversAfar: (name) => {
+      const [host] = Object.hasOwn(services, name) ? hostsAfar(scenario, region, services[name]) : [];
+      return host === undefined
+        ? undefined
+        : serversAtScale(serversIn(scenario, host, services[name]), k).servers[0];
+    },
+    isCalledFromAfar: (spec) => namedServers(scenario, spec)?.includes(0) ?? false,
     overloadOf: ({ overload }) =>
       overload &&
       overloadParams(overload, { businesses: makePriorities(scenario, overload).businesses, k: 1 }),
@@ -46,6 +55,7 @@ export function makeServices(
   return new Services({
     sim,
     graph,
+    placement: placementOf(params, region),
     streams: graph.services.map(({ name }) => openStream(seed, `services/${name}/${id}`)),
     balancing: openStream(seed, `balancing/${id}`),
     ended,
@@ -58,6 +68,21 @@ export function makeServices(
   });
 }
 
+function placementOf(params: WorldParams, region: number): Placement {
+  const { scenario, paths } = params;
+  const access = new AccessCampuses(params, region);
+  const services = Object.values(scenario.services ?? {}).map((service): ServicePlace => {
+    const named = namedCampuses(scenario, region, service);
+    const campuses = named.length === 0 ? scenario.regions[region].campuses : named.map(([campus]) => campus);
+    return {
+      campuses: campuses.map((campus) => locationOfCampus(scenario, campus)),
+      weights: named.length === 0 ? undefined : named.map(([, servers]) => servers),
+      hosts: hostsAfar(scenario, region, service),
+    };
+  });
+  return { paths, region, services, accessAt: (nowMs) => access.locationOf(0, nowMs) };
+}
+
 /**
  * At the peak, the share of a busy thread's time in which its own server works. In the rest, the thread waits for other
  * services.
@@ -68,39 +93,13 @@ function workShareOf({ loads }: Pick<PartLoad, "loads"> = { loads: [] }): number
   return ms("heldMs") === 0 ? 0 : ms("workMs") / ms("heldMs");
 }
 
-/** Number of real servers of each shard in a region. All regions together have the scenario's number. */
-export function serversIn(
-  { scenario: { regions } }: Pick<WorldParams, "scenario">,
-  region: number,
-  { shards, ...service }: ServiceSpec,
-): number[] {
-  const servers = firstServers(service);
-  const here = regions[region] as { id: string; users: number };
-  const own =
-    servers === undefined
-      ? shards
-      : typeof servers === "number"
-        ? Math.max(
-            shards,
-            distributeByShares(
-              servers,
-              regions.map(({ users }) => users),
-              shards,
-            )[region],
-          )
-        : (servers[here.id] as number);
-  return Array.from(
-    { length: shards },
-    (_, i) => Math.floor(((i + 1) * own) / shards) - Math.floor((i * own) / shards),
-  );
-}
-
 /**
- * Chooses whole servers to simulate at scale 1/k, and keeps at least one per shard.
+ * Chooses whole servers to simulate at scale 1/k, and keeps at least one per shard if the region has any.
  *
  * @param workShare share of a busy thread's time in which its own server works
  */
 export function serversAtScale(real: readonly number[], k: number, workShare = 0): ServersAtScale {
+  if (real[0] === 0) return { servers: real, size: 1, threadsSize: 1 };
   const servers = real.map((count) => Math.max(1, Math.round(count / k)));
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   const size = sum(real) / k / sum(servers);
@@ -125,7 +124,8 @@ export function watchServices(
     [name, [...inRegion, ...part].join("/")].filter((text) => text !== "").join(":");
   const { graph, servers, firstGroup, links } = services;
   graph.services.forEach((plan, service) => {
-    if (plan.partner !== undefined) return;
+    // A partner, or a service of other regions.
+    if (plan.servers[0] === 0) return;
     plan.servers.forEach((_, shard) => {
       const part = plan.servers.length === 1 ? named(plan.name) : named(plan.name, shard);
       const record = new PartRecorder(series, "services", part, k);
@@ -135,7 +135,7 @@ export function watchServices(
   });
   for (const link of links) {
     const from = graph.services[link.plan.from];
-    if (from === undefined) continue;
+    if (from === undefined || from.servers[0] === 0) continue;
     const record = new PartRecorder(series, "calls", named(link.name), k);
     const groups = from.servers.map((_, shard) => firstGroup[link.plan.from] + shard);
     record.rate("callsRps", () => link.calls);

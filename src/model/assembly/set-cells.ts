@@ -18,6 +18,8 @@ import { MessageCentre } from "../messaging/message-centre.ts";
 import { MessageQueue } from "../messaging/queue.ts";
 import { Reconciliation } from "../messaging/reconciliation.ts";
 import { NONE, PUBLISH } from "../own/program.ts";
+import { setsAsPublisher } from "../places/queue-places.ts";
+import { usualPlaces } from "../places/replica-places.ts";
 import { GrayFailures } from "../site/gray-failures.ts";
 import { SetCell } from "../site/set-cell.ts";
 import { Cache } from "../storage/cache.ts";
@@ -31,16 +33,19 @@ import { ReplicaGroup } from "../storage/replica-group.ts";
 import type { PlaceInLoad } from "../storage/shared-load.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import type { CallForConsumer } from "./consumer-calls.ts";
-import { placesOfCopies } from "./copy-places.ts";
 import { makeGrabEngine } from "./grab-engines.ts";
 import { rungParams } from "./ladder-look.ts";
 import { makeOwnData } from "./own-parts.ts";
 import { partnerOfQueue } from "./partners.ts";
 import type { PlannedSet } from "./plan.ts";
+import { FIRST_SET } from "./shared-queues.ts";
 import { makePriorities, type WorldParams } from "./world-params.ts";
 
 /** How long a finished packet is kept, so that a retry of its last opening gets the same answer [ms]. */
 const GRACE_MS = 60_000;
+
+/** A replica that is promoted when it rejoins must not have caught up in that same instant, from a primary that is gone [ms]. */
+const RECOVERY_MIN_MS = 0.001;
 
 interface CellOptions {
   params: WorldParams;
@@ -170,10 +175,10 @@ function makeReplicas({ params, set, staleness }: CellOptions): ReplicaGroup {
     read: storage.read,
     discipline: storage.mode === "leader" ? "log" : "independent",
     legsMs: params.laws,
-    places: placesOfCopies(params.plan.idcs[set.idc], params),
+    places: usualPlaces(params, homeOf(params, set)),
     asyncLag: params.laws.asyncLag,
     ackTimeout: storage.ackTimeout,
-    recovery: storage.recovery,
+    recovery: Math.max(storage.recovery, RECOVERY_MIN_MS),
     catchUpFactor: storage.catchUp,
     failover: {
       detectionMs: compileDistribution(storage.failover.detection),
@@ -187,8 +192,8 @@ function makeReplicas({ params, set, staleness }: CellOptions): ReplicaGroup {
   });
 }
 
-/** The set that has the queues of all sets. */
-export const FIRST_SET = 0;
+/** The location of a set's campus. */
+const homeOf = ({ scenario }: WorldParams, { idc }: PlannedSet): number => scenario.regions.length + idc;
 
 /** The books of one set: one for each queue in the scenario. */
 function makeBackOffice(options: CellOptions): BackOffice {
@@ -196,7 +201,7 @@ function makeBackOffice(options: CellOptions): BackOffice {
   return new BackOffice(`${set.name} back office`, sim, (simulation) =>
     [...queuesByName(params.scenario.queues)].flatMap(([name, spec], queue) => {
       if (spec.isShared && set.index !== FIRST_SET) return [];
-      const call = serviceCall(options, queue, spec);
+      const call = serviceCall(options, name, queue, spec);
       // Services are called now, so such a queue cannot wait until its state is needed.
       return [makeBook(params, set, call === undefined ? simulation : sim, name, spec, call)];
     }),
@@ -208,6 +213,7 @@ type ServiceCall = (hand: number, user: number, message: number) => void;
 /** The call of a service that the consumers of a queue make for each message; undefined if they call none. */
 function serviceCall(
   { params, set, callForConsumer }: CellOptions,
+  name: string,
   queue: number,
   { calls = "" }: QueueSpec,
 ): ServiceCall | undefined {
@@ -220,7 +226,8 @@ function serviceCall(
     (request, place) => request !== NONE && program.verb[place] === PUBLISH && program.which[place] === queue,
   );
   const step = FIRST_OWN + (publisher ?? 0);
-  return (hand, user, message) => callForConsumer(set.index, queue, hand, kind, user, step, message);
+  const places = params.queuePlaces(name, homeOf(params, set));
+  return (hand, user, message) => callForConsumer(places, set.index, queue, hand, kind, user, step, message);
 }
 
 function makeBook(
@@ -243,6 +250,8 @@ function makeBook(
   });
   const queue = makeQueue(params, set, simulation, name, spec, centre, call);
   const { further, enabled, ...first } = scenario.queues.reconciliation;
+  const home = homeOf(params, set);
+  const places = params.queuePlaces(name, home);
   const passes = (enabled ? [first, ...further] : []).map(
     (pass, i) =>
       new Reconciliation({
@@ -251,11 +260,14 @@ function makeBook(
         centre,
         queue,
         k,
+        reaches: (publisher, atMs) =>
+          places.pathFrom(spec.isShared ? publisher : setsAsPublisher(home)).works(atMs),
+        republishes: spec.calls !== undefined,
         name: `${set.name} ${name} reconciliation ${i}`,
       }),
   );
   const refusesWhenFull = spec.whenFull === "refuse" || spec.whenFull === "stop";
-  return new Book({ name, centre, queue, passes, refusesWhenFull, simulation });
+  return new Book({ name, centre, queue, passes, refusesWhenFull, consumers: spec.consumers, simulation });
 }
 
 /** The queue of a book. Its consumers record the messages in `centre`. */
@@ -283,7 +295,7 @@ function makeQueue(
     // The maximum limits the growth of pauses, not the first one.
     retryPauseMax: Math.max(spec.retryPause, spec.retryPauseMax),
     ordered: spec.order === "user",
-    brokers: brokersOf(params.scenario, name, spec),
+    brokers: brokersOf(params, set, name, spec),
     stream,
     partner: partnerOfQueue(params, set.index, name, spec, stream),
     begin: call && ((hand, claim) => call(hand, centre.userOf(claim), claim)),
@@ -292,8 +304,14 @@ function makeQueue(
 }
 
 /** The brokers of a queue; undefined if none ever fails, because tracking unflushed messages costs time. */
-function brokersOf(scenario: Scenario, name: string, spec: QueueSpec): BrokerOptions | undefined {
-  if (!activeFaults(scenario).some((fault) => fault.kind === "loseBroker" && fault.queue === name))
-    return undefined;
-  return spec.brokers;
+function brokersOf(
+  params: WorldParams,
+  set: PlannedSet,
+  name: string,
+  spec: QueueSpec,
+): BrokerOptions | undefined {
+  const fails =
+    activeFaults(params.scenario).some((fault) => fault.kind === "loseBroker" && fault.queue === name) ||
+    params.queuePlaces(name, homeOf(params, set)).brokerOutages.some(({ isConstant }) => !isConstant);
+  return fails ? spec.brokers : undefined;
 }

@@ -1,7 +1,7 @@
 import type { Scenario, TrafficCurve } from "../../scenario/scenario.ts";
+import type { Steps } from "../network/steps.ts";
 import { Curve, type RateFactor } from "../traffic/curve.ts";
 import { shakeGaps } from "./handsets.ts";
-import { pacesOfMoves } from "./moves.ts";
 
 /**
  * The traffic of one kind of request, as a curve of first attempts.
@@ -42,11 +42,19 @@ export function trafficCurve(
 
 type Region = Pick<Scenario["regions"][number], "id" | "users">;
 
-/** The curve for the users of one region. */
-export function curveIn(scenario: Scenario, curve: TrafficCurve, whole: Curve, region: Region): Curve {
+/** The curve for the users of one region. @param share the share of them that it is for, over time; default: all */
+export function curveIn(
+  scenario: Scenario,
+  curve: TrafficCurve,
+  whole: Curve,
+  region: Region,
+  share?: Steps,
+): Curve {
   const hasOwn = curve.measured?.some((interval) => interval.region !== undefined) ?? false;
-  const isPackets = curve === scenario.traffic.shake || curve === scenario.traffic.send;
-  const moves = isPackets ? [] : pacesOfMoves(scenario, region.id);
+  const moves =
+    share === undefined || share.isConstant
+      ? []
+      : Array.from(share.values, (factor, i) => ({ atMs: Math.max(-1, share.fromMs[i]), factor }));
   return hasOwn || moves.length > 0
     ? trafficCurve(scenario, curve, hasOwn ? region : undefined, moves)
     : whole;

@@ -5,8 +5,12 @@ import { remember } from "../../scenario/remember.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { priorityOf, stepNames } from "../../scenario/steps.ts";
 import { Priorities } from "../control/priorities.ts";
+import type { Paths } from "../network/paths.ts";
+import type { Steps } from "../network/steps.ts";
 import type { ItemPlan } from "../own/item-plan.ts";
 import type { Program } from "../own/program.ts";
+import type { LineTrouble } from "../places/line-troubles.ts";
+import type { QueuePlaces } from "../places/queue-places.ts";
 import type { Legs } from "../storage/replica-group.ts";
 import { TabulatedLaw } from "../storage/tabulated-law.ts";
 import type { Curve } from "../traffic/curve.ts";
@@ -17,6 +21,14 @@ import type { SitePlan } from "./plan.ts";
 export interface WorldParams {
   scenario: Scenario;
   plan: SitePlan;
+  paths: Paths;
+  lineTroubles: readonly LineTrouble[];
+  /** By the location of a campus: where its sets are served. */
+  setPlaces: readonly Steps[];
+  /** The places of a queue, given the location of its set's campus. */
+  queuePlaces: (name: string, home: number) => QueuePlaces;
+  /** The least time of any mail between the districts of two regions [ms]. */
+  regionsApartMs: number;
   /** Names of all steps by number: the built-in steps, then the scenario's own requests. */
   steps: ReturnType<typeof stepNames>;
   seed: string;

@@ -1,7 +1,6 @@
 import { Simulation } from "../../kernel/simulation.ts";
 import { QUEUES } from "../../scenario/parts/queues.ts";
 import type { Book } from "./book.ts";
-import type { MessageQueue } from "./queue.ts";
 
 /**
  * The books of a set, with their queues and reconciliation, on a clock of their own.
@@ -68,14 +67,14 @@ export class BackOffice {
     if (this.orders !== undefined) this.orders.owe(atMs, 0, user);
   }
 
-  /** Whether the set has the queue at this index: queues of all sets are at another one. */
-  has(book: number): boolean {
-    return book < this.allBooks.length;
+  /** The book at this index, which may be behind the set's clock. */
+  bookAt(book: number): Book {
+    return this.allBooks[book];
   }
 
-  /** The queue at this index of the books. */
-  queueAt(book: number): MessageQueue {
-    return this.allBooks[book].queue;
+  /** Like `refuses`, without counting a rejection. */
+  isRefusing(book: number): boolean {
+    return this.allBooks[book].refusesWhenFull && this.books[book].queue.isFull;
   }
 
   /** Whether the queue at this index of the books rejects a message now. */

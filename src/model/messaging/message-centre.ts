@@ -23,6 +23,8 @@ const PUBLISHED = 1;
 const FEN = 4;
 const USER = 5;
 const WRITTEN = 6;
+/** Twice the number of the claim's publisher, plus 1 once reconciliation has published it again. */
+const SOURCE = 7;
 
 /**
  * What a set owes its users: an opened share is a claim until its amount is in the wallet.
@@ -87,7 +89,7 @@ export class MessageCentre {
   /**
    * Adds a claim for a share that was opened at openedMs, with a message published at publishedMs. Returns its number.
    */
-  owe(openedMs: number, publishedMs: number, amountFen: number, user = 0): number {
+  owe(openedMs: number, publishedMs: number, amountFen: number, user = 0, publisher = 0): number {
     if (this.claims - this.oldestClaim > this.mask) this.enlarge();
     const claim = this.claims++;
     const at = claim & this.mask;
@@ -96,6 +98,7 @@ export class MessageCentre {
     this.words[at * 8 + FEN] = amountFen;
     this.words[at * 8 + USER] = user;
     this.words[at * 8 + WRITTEN] = OWED;
+    this.words[at * 8 + SOURCE] = 2 * publisher;
     this.owedFen += amountFen;
     return claim;
   }
@@ -112,7 +115,7 @@ export class MessageCentre {
     this.owedFen -= amountFen;
     this.creditedFen += amountFen;
     this.credits++;
-    if (repaired) this.repairs++;
+    if (repaired || (this.words[at * 8 + SOURCE] & 1) === 1) this.repairs++;
     const lagMs = atMs - this.times[at * 4];
     this.lagSumMs += lagMs;
     this.lags.add(lagMs);
@@ -183,6 +186,17 @@ export class MessageCentre {
 
   publishedAtMs(claim: number): number {
     return this.times[(claim & this.mask) * 4 + PUBLISHED];
+  }
+
+  publisherOf(claim: number): number {
+    return this.words[(claim & this.mask) * 8 + SOURCE] >> 1;
+  }
+
+  /** Notes that reconciliation publishes the message of a claim again at atMs. */
+  republish(claim: number, atMs: number): void {
+    const at = claim & this.mask;
+    this.times[at * 4 + PUBLISHED] = atMs;
+    this.words[at * 8 + SOURCE] |= 1;
   }
 
   /** The user of a claim: the messages of a user may have to stay in order. */

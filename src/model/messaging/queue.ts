@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { InvariantError } from "../../kernel/invariant.ts";
 import { power } from "../../kernel/power.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
@@ -82,6 +83,8 @@ export class MessageQueue extends QueueCounts {
   private readonly depthMax: number;
   /** Messages that were published while the queue was full; undefined if it has no limit. */
   readonly spill: Spill | undefined;
+  /** By publisher: messages that wait there for a path to the queue. They age, but the queue has not counted them yet. */
+  private readonly held = new Map<number, Spill>();
   readonly partner: Partner | undefined;
   private extraLossChance = 0;
   private extraAckLossChance = 0;
@@ -177,7 +180,9 @@ export class MessageQueue extends QueueCounts {
   /** When the oldest unfinished message was published [ms]; Infinity without messages. */
   private get oldestMs(): number {
     const { ring, spill } = this;
-    const waitingMs = ring.isEmpty ? Number.POSITIVE_INFINITY : ring.publishedMs(ring.first);
+    let waitingMs = ring.isEmpty ? Number.POSITIVE_INFINITY : ring.publishedMs(ring.first);
+    if (this.held.size > 0)
+      for (const { oldestMs } of this.held.values()) waitingMs = Math.min(waitingMs, oldestMs);
     return spill === undefined ? waitingMs : Math.min(waitingMs, spill.oldestMs);
   }
 
@@ -193,6 +198,25 @@ export class MessageQueue extends QueueCounts {
       this.onDisk++;
       spill.keep(nowMs, message, user);
     } else this.put(nowMs, message, user);
+  }
+
+  /** Notes a message that waits at its publisher until `arriveFrom`. */
+  holdAt(publisher: number, publishedMs: number, message: number, user: number): void {
+    if (!this.held.has(publisher)) this.held.set(publisher, new Spill());
+    this.held.get(publisher)?.keep(publishedMs, message, user);
+  }
+
+  /** The oldest message that waits at a publisher arrives. */
+  arriveFrom(publisher: number): void {
+    this.peakAgeMs = this.recentPeakAgeMs(this.simulation.now);
+    this.held
+      .get(publisher)
+      ?.giveBack((publishedMs, message, user) => this.publish(publishedMs, message, user));
+  }
+
+  /** Number of messages that wait at their publishers for a path. */
+  get atPublishers(): number {
+    return sum(this.held.values(), ({ size }) => size);
   }
 
   /** Loses the message that has waited longest, if any waits. */
@@ -648,7 +672,7 @@ class DeadLetters {
   }
 }
 
-/** Messages that publishers keep on their disks while the queue is full, in order. */
+/** Messages that publishers keep on their disks while the queue is full or out of reach, in order. */
 class Spill {
   /** Maximum number of messages kept at once. */
   peak = 0;

@@ -18,6 +18,10 @@ export interface ReconciliationOptions {
   rate: number;
   /** Claims per second that the real job reads; default: unlimited. */
   scan?: number | undefined;
+  /** Whether the job and the records of a publisher can reach each other; default: always. */
+  reaches?: (publisher: number, atMs: number) => boolean;
+  /** Whether a repair is the message again, because only its consumer can make the call that it needs. Default: the job writes the record. */
+  republishes?: boolean;
 }
 
 /**
@@ -29,13 +33,14 @@ export interface ReconciliationOptions {
  * claim was read.
  */
 export class Reconciliation {
-  /** Missing claims that were credited. */
+  /** Missing claims that the job credited itself. */
   repaired = 0;
 
   private readonly options: ReconciliationOptions;
   private readonly gapMs: number;
   private readonly readMs: number;
   private readonly scanHandler: number;
+  private readonly publishHandler: number;
   private repairsEndMs = 0;
   private untilMs = Number.NEGATIVE_INFINITY;
 
@@ -43,6 +48,11 @@ export class Reconciliation {
     this.options = options;
     this.gapMs = (1000 * options.k) / options.rate;
     this.readMs = options.scan === undefined ? 0 : (1000 * options.k) / options.scan;
+    const { simulation, queue, centre } = options;
+    this.publishHandler = simulation.register(
+      (claim) => queue.publish(simulation.now, claim, centre.userOf(claim)),
+      `${options.name} publishes`,
+    );
     this.scanHandler = options.simulation.register(() => this.scan(), options.name);
   }
 
@@ -65,13 +75,17 @@ export class Reconciliation {
       const excess = centre.excessOf(claim);
       if (excess === 0 && (!centre.isOwed(claim) || centre.publishedAtMs(claim) >= publishedBeforeMs))
         continue;
+      if (this.options.reaches?.(centre.publisherOf(claim), nowMs) === false) continue;
       const atMs = Math.max(readAtMs, this.repairsEndMs) + this.gapMs;
       // The next scan finds the repairs for which this interval is too short. One repair is always allowed: otherwise
       // slow repairs would never begin.
       if (atMs > Math.max(nowMs + every, readAtMs + this.gapMs) || atMs > this.untilMs) break;
       this.repairsEndMs = atMs;
       if (excess > 0) centre.takeBack(claim, atMs);
-      else if (centre.credit(claim, atMs, true)) this.repaired++;
+      else if (this.options.republishes) {
+        centre.republish(claim, atMs);
+        simulation.post(atMs, this.publishHandler, claim);
+      } else if (centre.credit(claim, atMs, true)) this.repaired++;
     }
     // A scan that takes longer than the interval delays the next scan.
     this.scheduleNext(Math.max(nowMs + every, readAtMs));

@@ -204,11 +204,19 @@ export class IncomingLine {
     return 1 - (1 - this.loss) * this.impairments.survival;
   }
 
-  impair(impairment: Impairment): void {
+  cut(nowMs: number): void {
+    this.cuts.cut(nowMs);
+  }
+
+  mend(nowMs: number): void {
+    this.cuts.mend(nowMs);
+  }
+
+  impair(_nowMs: number, impairment: Impairment): void {
     this.impairments.add(impairment);
   }
 
-  unimpair(impairment: Impairment): void {
+  unimpair(_nowMs: number, impairment: Impairment): void {
     this.impairments.remove(impairment);
   }
 }

@@ -1,3 +1,5 @@
+import { scattered } from "../service/scattered.ts";
+
 /** The user has no entry. */
 export const NOT_DONE = -1;
 
@@ -87,4 +89,14 @@ class Notes {
       this.results[at] = whats[i];
     }
   }
+}
+
+/** The golden ratio x 2^32, which spreads numbers. */
+const SPREAD = 0x9e3779b9;
+
+/** The key of one call that a request or a message of a user causes. */
+export function keyOfCall(user: number, step: number, call: number): number {
+  // Unique for a user's calls, and for a call's users. The other half of the number distinguishes nearly all other pairs.
+  const half = scattered(user ^ Math.imul(call, SPREAD));
+  return half + (scattered(call + step + Math.imul(user, 31)) >>> 11) * 2 ** 32;
 }

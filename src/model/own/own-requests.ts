@@ -1,8 +1,9 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { RandomStream } from "../../kernel/random.ts";
-import { DONE, FAILED_LAPSED, FAILED_PARTNER, SOLD_OUT } from "../measure/step-counts.ts";
+import { DONE, FAILED_LAPSED, FAILED_PARTNER, REFUSED_BY_SET, SOLD_OUT } from "../measure/step-counts.ts";
 import type { CarrierEntry } from "../network/carrier.ts";
 import { FAILED, OK } from "../service/link.ts";
+import { scattered } from "../service/scattered.ts";
 import type { Services } from "../service/services.ts";
 import { HOLD_EXPIRED, isFinal, NONE_LEFT } from "../service/tasks.ts";
 import type { AccessServer } from "../site/access-server.ts";
@@ -16,6 +17,7 @@ import type { VisitReply } from "../workflow/set-calls.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import type { StepWorkflow } from "../workflow/step-workflow.ts";
 import { type ClientGroup, ClosedClients } from "./closed-clients.ts";
+import type { DirectPublishing } from "./direct-publishing.ts";
 import type { ItemPlan } from "./item-plan.ts";
 import type { Program } from "./program.ts";
 import { CALL, END, NONE } from "./program.ts";
@@ -35,6 +37,8 @@ interface UserGroup {
   batch: number;
   /** Users of the group who wait for an answer before they send another request. */
   closed: ClientGroup | undefined;
+  /** For users who have moved here and keep their data: the sets of their own region. */
+  homeSets?: readonly number[] | undefined;
   stream: RandomStream;
 }
 
@@ -46,6 +50,9 @@ export interface OwnRequestsOptions extends StepParts {
   direct: CarrierEntry | undefined;
   items: readonly ItemPlan[];
   services: Services | undefined;
+  /** Only if a queue has places of its own. */
+  publishing: DirectPublishing | undefined;
+  region: number;
   /** Sets with the data of this region's users, and the ring that chooses a user's set. */
   ownSets: readonly number[];
   homes: Ring;
@@ -78,12 +85,15 @@ export class OwnRequests implements StepWorkflow {
   private users: number;
   /** By slot: the row or order of the request's first attempt. */
   private about = new Float64Array(1024);
+  /** By slot: the group of its user. Only if some groups have `homeSets`. */
+  private readonly groups: UserGroup[] | undefined;
 
   constructor(options: OwnRequestsOptions) {
     this.options = options;
     this.requests = options.requests;
     this.program = options.program;
     this.users = options.firstUser;
+    if (options.askers.some(({ homeSets }) => homeSets !== undefined)) this.groups = [];
     this.nextMs = new Float64Array(options.askers.length);
     const { sim, calls, journey } = options;
     this.askHandler = sim.register((asker) => this.arrive(asker), "ask");
@@ -137,6 +147,7 @@ export class OwnRequests implements StepWorkflow {
     const slot = this.requests.take(FIRST_OWN + request, entry, way.draw(stream));
     this.users = (this.users + this.options.userStep) | 0;
     this.requests.setMember(slot, this.users);
+    if (this.groups !== undefined) this.groups[slot] = this.options.askers[asker];
     this.address(slot, request, NONE, NO_ORDER);
     return slot;
   }
@@ -156,7 +167,13 @@ export class OwnRequests implements StepWorkflow {
       this.restart(slot, previous?.item === request.item ? orderBefore : this.drawRow(number, request.item));
     else if (request.isNew || options.ownSets.length === 0) this.restart(slot, NO_ORDER);
     else if (previous?.isNew === true) this.restart(slot, orderBefore);
-    else this.restart(slot, orderNumber(options.ownSets[options.homes.lookup(user)], 0));
+    else this.restart(slot, orderNumber(this.homeSet(slot, user), 0));
+  }
+
+  private homeSet(slot: number, user: number): number {
+    const { ownSets, homes } = this.options;
+    const sets = this.groups?.[slot]?.homeSets;
+    return sets === undefined ? ownSets[homes.lookup(user)] : sets[scattered(user) % sets.length];
   }
 
   /** Begins an attempt at the start of the program. */
@@ -175,6 +192,7 @@ export class OwnRequests implements StepWorkflow {
 
   left(slot: number, next: number): void {
     this.closed?.continueInSlot(slot, next);
+    if (this.groups !== undefined) this.groups[next] = this.groups[slot];
     this.restart(next, this.about[slot]);
   }
 
@@ -213,8 +231,19 @@ export class OwnRequests implements StepWorkflow {
     else if (verb === CALL) {
       if (doneMs > options.sim.now) options.sim.post(doneMs, this.callHandler, slot);
       else this.call(slot);
-    } else if (requests.order(slot) >= 0) options.calls.call(slot, setOfOrder(requests.order(slot)), doneMs);
+    } else if (options.publishing?.replaces(place)) this.publish(slot, options.publishing, nowMs, doneMs);
+    else if (requests.order(slot) >= 0) options.calls.call(slot, setOfOrder(requests.order(slot)), doneMs);
     else options.sim.post(Math.max(doneMs, options.sim.now), this.createHandler, slot);
+  }
+
+  private publish(slot: number, publishing: DirectPublishing, nowMs: number, doneMs: number): void {
+    const { program, requests, options } = this;
+    const place = requests.place(slot);
+    const atMs = Math.max(doneMs, options.sim.now);
+    if (publishing.publish(place, options.region, atMs, requests.member(slot), requests.step(slot), 0)) {
+      requests.setPlace(slot, program.next[place]);
+      this.goOn(slot, nowMs, doneMs);
+    } else options.journey.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
   }
 
   private call(slot: number): void {
@@ -256,7 +285,21 @@ export class OwnRequests implements StepWorkflow {
   visit(task: number, place: number, user: number, about: number, step: number, call: number): void {
     const { requests, options } = this;
     // A health check belongs to no request. Its work is done as for the first one.
-    const slot = requests.take(Math.max(FIRST_OWN, step), 0, 0);
+    const ownStep = Math.max(FIRST_OWN, step);
+    const { publishing, services } = options;
+    if (publishing?.replaces(place)) {
+      const isTaken = publishing.publish(
+        place,
+        services?.locationOf(task) ?? options.region,
+        options.sim.now,
+        user,
+        ownStep,
+        call,
+      );
+      services?.visited(task, isTaken ? OK : FAILED, false, about);
+      return;
+    }
+    const slot = requests.take(ownStep, 0, 0);
     requests.setTask(slot, task, call);
     requests.attempt(slot, options.sim.now);
     requests.setMember(slot, user);
@@ -320,6 +363,7 @@ export class OwnRequests implements StepWorkflow {
       const { request, share, after } = then[i];
       if (share < 1 && !stream.chance(share)) continue;
       const next = requests.takeNext(FIRST_OWN + request, slot);
+      if (this.groups !== undefined) this.groups[next] = this.groups[slot];
       this.address(next, request, number, requests.order(slot));
       const delayMs = after.sample(stream);
       options.journey.begin(next, Math.max(options.sim.now, atMs + delayMs), delayMs);

@@ -1,7 +1,7 @@
 import { ConstantLaw } from "../../kernel/laws.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import { scattered } from "../service/scattered.ts";
+import type { Outbox } from "../messaging/outbox.ts";
 import type { SetCell } from "../site/set-cell.ts";
 import { READ_SOURCE } from "../storage/read-path.ts";
 import {
@@ -16,15 +16,13 @@ import {
 } from "../workflow/mail.ts";
 import { orderNumber, packetOfOrder } from "../workflow/order-number.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
-import { NOT_DONE } from "./idempotency-store.ts";
+import { keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { OwnData } from "./own-data.ts";
 import type { CustomRequest, Program } from "./program.ts";
 import { CALL, END, KEEP, LOGIC, NONE, PART, PUBLISH, READ, READ_ROW, TAKE, WRITE } from "./program.ts";
 import type { Rows } from "./rows.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
-/** The golden ratio x 2^32, which spreads numbers. */
-const GOLDEN = 0x9e3779b9;
 const NO_TIME = new ConstantLaw(0);
 
 /** A call that a set works on. Its record is reused after the answer. */
@@ -52,13 +50,6 @@ export class Visit {
 }
 
 /**
- * Publishes a user's message at `atMs` to a queue of all sets that is in another campus.
- *
- * @param isAgain whether it was published before, but the retry was not recognised
- */
-export type PublishAfar = (queue: number, atMs: number, user: number, isAgain: boolean) => void;
-
-/**
  * Work that a campus' sets do for the requests that a scenario defines. A visit begins when a call arrives, and goes from verb to
  * verb, each at its own time. It ends with the program, or where the access layer has to call a service.
  */
@@ -68,7 +59,8 @@ export class SetWork {
   private readonly cells: readonly (SetCell | undefined)[];
   private readonly isLost: () => boolean;
   private readonly answer: (visit: Visit) => void;
-  private readonly publishAfar: PublishAfar;
+  private readonly outbox: Outbox;
+  private readonly publisher: number;
   private readonly stream: RandomStream;
   private readonly handler: number;
   private readonly visits: Visit[] = [];
@@ -85,7 +77,9 @@ export class SetWork {
     isLost: () => boolean;
     /** Sends the answer to a visit. */
     answer: (visit: Visit) => void;
-    publishAfar: PublishAfar;
+    outbox: Outbox;
+    /** The number of these sets among publishers. */
+    publisher: number;
     stream: RandomStream;
   }) {
     this.sim = options.sim;
@@ -93,7 +87,8 @@ export class SetWork {
     this.cells = options.cells;
     this.isLost = options.isLost;
     this.answer = options.answer;
-    this.publishAfar = options.publishAfar;
+    this.outbox = options.outbox;
+    this.publisher = options.publisher;
     this.stream = options.stream;
     this.handler = this.sim.register((number) => this.goOn(number), "own request");
   }
@@ -334,9 +329,9 @@ export class SetWork {
 
   private publish(visit: Visit, cell: SetCell, queue: number, place: number): void {
     if (this.earlierResult(visit, cell, place) !== NOT_DONE) return;
-    // The queue of all sets may be in another campus.
-    const office = cell.parts.office.has(queue) ? cell.parts.office : this.cells[0]?.parts.office;
-    if (office?.refuses(queue)) {
+    const { outbox, publisher } = this;
+    const office = outbox.isShared(queue) ? undefined : cell.parts.office;
+    if (office?.refuses(queue) ?? outbox.refuses(queue, publisher)) {
       cell.turnsBack();
       visit.status = SET_BUSY;
       return;
@@ -344,7 +339,7 @@ export class SetWork {
     const law = this.program.law[place];
     const messages = law === undefined ? 1 : Math.round(law.sample(this.stream));
     for (let i = 0; i < messages; i++)
-      if (office === undefined) this.publishAfar(queue, visit.doneMs, visit.user, this.isTwice);
+      if (office === undefined) outbox.publish(queue, publisher, visit.doneMs, visit.user, this.isTwice);
       else office.publish(queue, visit.doneMs, visit.user);
     if (this.isTwice) office?.publishedAgain(queue, messages);
     this.note(visit, cell, place, 0);
@@ -383,10 +378,7 @@ export class SetWork {
 
   /** Key of the result: the user or, for work of services, one call that a request or message of the user causes. */
   private resultKey({ user, step, call }: Visit, place: number): number {
-    if (this.program.request[place] !== NONE) return user;
-    // Unique for a user's calls, and for a call's users. The other half of the number distinguishes nearly all other pairs.
-    const half = scattered(user ^ Math.imul(call, GOLDEN));
-    return half + (scattered(call + step + Math.imul(user, 31)) >>> 11) * 2 ** 32;
+    return this.program.request[place] === NONE ? keyOfCall(user, step, call) : user;
   }
 
   /** Fails because the database is down, without an answer if it hangs. A new order can go to another set; other requests must come back later. */

@@ -12,6 +12,7 @@ import type { Partner } from "./partner.ts";
 import { PartnerCalls } from "./partner-calls.ts";
 import { callNumber, scattered } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
+import { ANY_CAMPUS } from "./servers.ts";
 import {
   CANCELS,
   CHECK,
@@ -40,6 +41,8 @@ interface CallsOptions {
   partners: readonly Partner[];
   /** Called when a task reaches its service. */
   arrive: (task: number) => void;
+  /** Takes an answer over its path, to `deliver`; default: no path delays or loses it. */
+  sendBack: ((task: number, ending: number) => void) | undefined;
   /** Called when a task's caller gives up and tells the server. */
   cancel: (task: number) => void;
   /** Called when a call made by a task ends. */
@@ -98,7 +101,7 @@ export class Calls {
         plan,
         name: from === undefined ? to.name : `${from.name} > ${to.name}`,
         shards,
-        calledShare: to.madeShare,
+        calledShare: plan.isFromAfar ? 1 : to.madeShare,
         callers: from === undefined ? 1 : from.servers.reduce((sum, servers) => sum + servers, 0),
         callerSize: from?.size ?? 1,
         pool:
@@ -181,6 +184,7 @@ export class Calls {
     tasks.call[task] = callNumber(tasks.call[caller], place);
     tasks.dueMs[task] = Number.POSITIVE_INFINITY;
     tasks.entry[task] = place;
+    tasks.origin[task] = this.options.servers.location[tasks.server[caller]];
     this.begin(task, graph.which[place], graph.link[place], graph.shard[place]);
   }
 
@@ -308,8 +312,14 @@ export class Calls {
     const nowMs = this.sim.now;
     const group = tasks.group[task];
     const shard = this.shard(task);
-    const { choose } = graph.services[graph.serviceOf[tasks.kind[task]]];
-    const chosen = servers.choose(group, choose, balancing);
+    const { choose, routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
+    const chosen = servers.choose(
+      group,
+      choose,
+      balancing,
+      NOBODY,
+      routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS,
+    );
     if (chosen !== NOBODY && pool.takeTo(from, shard, chosen, nowMs)) return chosen;
     for (const server of servers.open[group]) if (pool.takeTo(from, shard, server, nowMs)) return server;
     for (const server of servers.members[group]) if (pool.takeTo(from, shard, server, nowMs)) return server;
@@ -370,13 +380,20 @@ export class Calls {
 
   /** Sends the service's answer, good or bad. */
   reply(task: number, ending: number): void {
+    const { sendBack } = this.options;
+    if (sendBack === undefined) this.deliver(task, ending, 0);
+    else sendBack(task, ending);
+  }
+
+  /** Ends a try when its answer has come over the link's network, and a path of `pathMs`. */
+  deliver(task: number, ending: number, pathMs: number): void {
     const { networkMs } = this.links[this.tasks.link[task]];
-    if (networkMs === 0) {
+    if (networkMs === 0 && pathMs === 0) {
       this.over(task, ending);
       return;
     }
     this.tasks.status[task] = ending;
-    this.sim.post(this.sim.now + networkMs / 2, this.answerHandler, task);
+    this.sim.post(this.sim.now + networkMs / 2 + pathMs, this.answerHandler, task);
   }
 
   /** Ends a try whose server has finished with it. The next try reuses its record. */

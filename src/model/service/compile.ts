@@ -21,8 +21,12 @@ interface CompileOptions {
   partners?: Readonly<Record<string, Pick<PartnerSpec, "made">>>;
   /** By the first step of a visit to a set: where the visit starts in the program of the sets. */
   visits?: ReadonlyMap<object, number>;
-  /** Servers of each shard at the run's scale, and how many real servers each represents. */
-  serversOf: (name: string, spec: ServiceSpec) => ServersAtScale;
+  /** Servers of each shard at the run's scale, and how many real servers each represents. `total`: a new number for all regions together. */
+  serversOf: (name: string, spec: ServiceSpec, total?: number) => ServersAtScale;
+  /** If the region has no servers of a service: those of a shard in the region that it calls instead, at the run's scale. */
+  serversAfar?: (name: string) => number | undefined;
+  /** Whether some region has no servers of a service. */
+  isCalledFromAfar?: (spec: ServiceSpec) => boolean;
   overloadOf?: (spec: ServiceSpec) => OverloadParams | undefined;
 }
 
@@ -47,6 +51,8 @@ export function compileServices({
   partners = {},
   visits = new Map(),
   serversOf,
+  serversAfar,
+  isCalledFromAfar,
   overloadOf,
 }: CompileOptions): ServiceGraph {
   const names = Object.keys({ ...services, ...partners });
@@ -59,7 +65,7 @@ export function compileServices({
     const existing = linkNumbers.get(key);
     if (existing !== undefined) return existing;
     const terms = services[names[from]]?.calls[name];
-    const plan = linkPlan(terms);
+    const plan = withPoolAfar(linkPlan(terms), serversAfar?.(name));
     // The number of a partner's servers is unknown, so its pool is for the partner as a whole.
     const poolToEachServer = plan.poolToEachServer && services[name] !== undefined;
     const number = links.push({ ...plan, poolToEachServer, from, to: names.indexOf(name) }) - 1;
@@ -105,11 +111,11 @@ export function compileServices({
       if (needs !== undefined) places.push(callBy(service)(needs), { verb: verbs.END });
       links.push({ ...linkPlan(), timeoutMs: health.timeout, from: -1, to: service });
     }
-    const serversFor = (servers: number) => serversOf(name, { ...spec, servers }).servers;
+    const serversFor = (servers: number) => serversOf(name, spec, servers).servers;
+    const plan = { ...planOf(name, spec), ...serversOf(name, spec), serversFor };
+    if (serversAfar?.(name) !== undefined) return { ...plan, maxConnections: undefined };
     return {
-      ...planOf(name, spec),
-      ...serversOf(name, spec),
-      serversFor,
+      ...plan,
       scaling: spec.scaling && scalingOf(spec.scaling, serversFor),
       overload: overloadOf?.(spec),
       health:
@@ -130,6 +136,12 @@ export function compileServices({
             },
     };
   });
+  for (const [to, spec] of Object.values(services).entries())
+    if (isCalledFromAfar?.(spec))
+      plans[to] = {
+        ...plans[to],
+        linkFromAfar: links.push({ ...linkPlan(), from: -1, to, isFromAfar: true }) - 1,
+      };
   for (const { link, place } of fallbacks) links[link] = { ...links[link], fallback: places.push(place) - 1 };
   places.push({ verb: verbs.LOCKED });
   return {
@@ -146,6 +158,15 @@ export function compileServices({
     hit: places.map(({ hit }) => hit),
     part: places.map(({ part = "" }) => part),
   };
+}
+
+/** A caller does not choose among the servers of another region, so its pools to each of them work as one. */
+function withPoolAfar(
+  plan: ReturnType<typeof linkPlan>,
+  servers: number | undefined,
+): ReturnType<typeof linkPlan> {
+  if (servers === undefined || !plan.poolToEachServer) return plan;
+  return { ...plan, poolToEachServer: false, pool: plan.pool * servers, poolMin: plan.poolMin * servers };
 }
 
 /** The scenario's limits count the servers of all regions together. */
@@ -196,6 +217,7 @@ function planOf(name: string, spec: ServiceSpec): Omit<ServicePlan, keyof Server
     queueMax: queue,
     drops: whenFull === "drop",
     choose,
+    routing: spec.routing,
     madeShare: made,
     start: { takesMs: start.takes, spreadMs: start.spread ?? 0, slower: start.slower, coldMs: start.for },
   };
@@ -252,6 +274,7 @@ function linkPlan(terms?: CallSpec): Omit<LinkPlan, "from" | "to"> {
       lostByErrors: terms.cache.lostByErrors,
       isInServers: terms.cache.location === "server",
     },
+    bytes: terms?.bytes,
     networkMs: terms?.network ?? 0,
     cancels: terms?.cancel ?? false,
     isOptional: terms?.whenFailed === "goOn",

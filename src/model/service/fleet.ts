@@ -24,6 +24,8 @@ interface FleetOptions {
   stream: RandomStream;
   /** Builds another server, which gets no requests yet. */
   build: () => number;
+  /** Whether a removed server can be added again, which it cannot while its campus is gone. */
+  isReusable: (server: number) => boolean;
   /** Called when a server has started. */
   started: (server: number) => void;
   /** Tells the balancer that the group's servers have changed. */
@@ -64,10 +66,20 @@ export class Fleet {
     return this.members.length;
   }
 
+  /** Servers that serve, start, or wait for their restart. */
+  get all(): number[] {
+    return [...this.members, ...this.starting.keys(), ...this.stopped];
+  }
+
+  private another(): number {
+    const at = this.spare.findLastIndex(this.options.isReusable);
+    return at < 0 ? this.options.build() : this.spare.splice(at, 1)[0];
+  }
+
   /** Sets the wanted number of servers, at least 1. */
   resize(count: number): void {
     const target = Math.max(1, count);
-    for (; this.size < target; this.size++) this.enter(this.spare.pop() ?? this.options.build());
+    for (; this.size < target; this.size++) this.enter(this.another());
     for (; this.size > target; this.size--) {
       const youngest = [...this.starting.keys()].at(-1) ?? this.members.at(-1);
       if (youngest === undefined) return;

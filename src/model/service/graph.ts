@@ -93,6 +93,10 @@ export interface ServicePlan {
   readonly scaling?: ScalingTerms | undefined;
   /** Number of the partner, if the service is a partner's. */
   readonly partner?: number | undefined;
+  /** Which servers of the region get a call; undefined: all, and no call takes the delay between campuses. */
+  readonly routing?: "anyZone" | "sameZone" | undefined;
+  /** The link by which calls of other regions arrive; undefined if all regions have servers. */
+  readonly linkFromAfar?: number | undefined;
 }
 
 /** How a balancer detects failed servers. */
@@ -152,6 +156,10 @@ export interface LinkPlan {
         readonly isInServers: boolean;
       }
     | undefined;
+  /** Sizes of a call and of its answer on a line between regions [bytes]. */
+  readonly bytes?: { readonly up?: number | undefined; readonly down?: number | undefined } | undefined;
+  /** Whether the link only continues calls of another region, where they are counted. */
+  readonly isFromAfar?: boolean;
   /** Round trip between the two services [ms]. */
   readonly networkMs: number;
   /** Whether the called service knows the caller's deadline, and stops at its next step after it. */

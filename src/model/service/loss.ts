@@ -4,7 +4,7 @@ import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
 import { LOST, STOPPED } from "./link.ts";
 import type { Servers } from "./servers.ts";
-import { CONNECTED, DEAD, GONE, HOLDS, SILENT, type Tasks } from "./tasks.ts";
+import { ADRIFT, CONNECTED, DEAD, GONE, HOLDS, SILENT, type Tasks } from "./tasks.ts";
 
 interface ServiceParts {
   sim: Simulation;
@@ -44,6 +44,7 @@ export function loseServer(
     const caller = tasks.caller[task];
     const isSilent = (tasks.flags[task] & SILENT) !== 0 && tasks.server[task] === server && caller !== GONE;
     if (isSilent) calls.leave(task, LOST);
-    else if ((tasks.flags[task] & CONNECTED) !== 0 && tasks.isDead(caller)) calls.leave(task, STOPPED);
+    else if ((tasks.flags[task] & (CONNECTED | ADRIFT)) !== 0 && tasks.isDead(caller))
+      calls.leave(task, STOPPED);
   }
 }

@@ -28,11 +28,21 @@ interface PeerTerms {
 /** How a balancer chooses a server of a shard. */
 export type ServerChoice = "random" | "inTurn" | "twoChoices" | "leastBusy";
 
+/** In place of the campus whose servers a balancer prefers. */
+export const ANY_CAMPUS = -1;
+
+/** Whose turn it is among some servers. */
+interface Rotation {
+  turn: number;
+}
+
 /** Columns, by server. */
 class ServerTable extends Table {
   /** The server's group, and its number within the service. */
   group = new Int32Array(this.room);
   index = new Int32Array(this.room);
+  /** Its campus, as `Paths` numbers it. */
+  location = new Int32Array(this.room);
   threads = new Int32Array(this.room);
   busy = new Int32Array(this.room);
   /** Busy threads that are reserved for other servers of the group. */
@@ -92,7 +102,9 @@ export class Servers extends ServerTable {
 
   /** By server: tasks that wait for a thread. */
   readonly queue = new WaitingLines();
-  private readonly turns: Int32Array;
+  private readonly rotations: readonly Rotation[];
+  /** By group and campus: the servers there that get tasks, once a balancer has asked for them. */
+  private readonly zones: (Rotation & { open: readonly number[] })[][];
   private readonly troubles = new Map<number, readonly FaultEffect[]>();
   private readonly frozen = new Set<number>();
   private readonly peers: readonly PeerTerms[];
@@ -110,7 +122,8 @@ export class Servers extends ServerTable {
     this.peers = peers;
     this.members = Array.from({ length: groups }, () => []);
     this.open = Array.from({ length: groups }, () => []);
-    this.turns = new Int32Array(groups);
+    this.rotations = Array.from({ length: groups }, () => ({ turn: 0 }));
+    this.zones = Array.from({ length: groups }, () => []);
     this.came = new Float64Array(groups);
     this.refused = new Float64Array(groups);
     this.turnedAway = new Float64Array(groups);
@@ -160,6 +173,7 @@ export class Servers extends ServerTable {
     const group = this.group[server];
     this.members[group]?.push(server);
     this.open[group]?.push(server);
+    this.zones[group] = [];
     if (this.away[server] === 0) this.serving.change(group, 1, nowMs);
     this.updatePeerThreads(group, nowMs);
     this.changes(group);
@@ -195,6 +209,7 @@ export class Servers extends ServerTable {
   /** Sets the servers of a group that get tasks. */
   openTo(group: number, servers: number[], nowMs: number): void {
     this.open[group] = servers;
+    this.zones[group] = [];
     const leftOut = this.members[group].length - servers.length;
     this.leftOut.change(group, leftOut - this.leftOut.value[group], nowMs);
     this.countSpare(group, nowMs);
@@ -211,24 +226,45 @@ export class Servers extends ServerTable {
     return this.serving.sumMs(group, nowMs) - this.spare.sumMs(group, nowMs);
   }
 
-  /** Chooses the server for a task, another one than `except` if possible; `NOBODY` if none is available. */
-  choose(group: number, how: ServerChoice, stream: RandomStream, except = NOBODY): number {
-    const server = this.chooseAny(group, how, stream);
+  /** Chooses the server for a task, one in `campus` and another one than `except` if possible; `NOBODY` if none is available. */
+  choose(
+    group: number,
+    how: ServerChoice,
+    stream: RandomStream,
+    except = NOBODY,
+    campus = ANY_CAMPUS,
+  ): number {
+    const near = campus === ANY_CAMPUS ? NOBODY : this.chooseIn(campus, group, how, stream);
+    const server =
+      near === NOBODY ? this.chooseAmong(this.open[group], this.rotations[group], how, stream) : near;
     if (server !== except || server === NOBODY) return server;
     const open = this.open[group];
     return open[(open.indexOf(server) + 1) % open.length];
   }
 
-  private chooseAny(group: number, how: ServerChoice, stream: RandomStream): number {
-    const open = this.open[group];
+  private chooseIn(campus: number, group: number, how: ServerChoice, stream: RandomStream): number {
+    const zones = this.zones[group];
+    zones[campus] ??= {
+      turn: 0,
+      open: this.open[group].filter((server) => this.location[server] === campus),
+    };
+    return this.chooseAmong(zones[campus].open, zones[campus], how, stream);
+  }
+
+  private chooseAmong(
+    open: readonly number[],
+    rotation: Rotation,
+    how: ServerChoice,
+    stream: RandomStream,
+  ): number {
     const { length } = open;
     if (length <= 1) return length === 1 ? open[0] : NOBODY;
     if (how === "inTurn") {
-      const turn = this.turns[group] % length;
-      this.turns[group] = turn + 1;
+      const turn = rotation.turn % length;
+      rotation.turn = turn + 1;
       return open[turn];
     }
-    if (how === "leastBusy") return this.leastBusy(group, open);
+    if (how === "leastBusy") return this.leastBusy(rotation, open);
     const first = stream.integer(length);
     const candidate = open[first];
     if (how === "random") return candidate;
@@ -238,15 +274,15 @@ export class Servers extends ServerTable {
   }
 
   /** The server with the fewest tasks. Servers with equally many take turns. */
-  private leastBusy(group: number, open: readonly number[]): number {
+  private leastBusy(rotation: Rotation, open: readonly number[]): number {
     const { length } = open;
-    const turn = this.turns[group] % length;
+    const turn = rotation.turn % length;
     let place = turn;
     for (let i = 1; i < length; i++) {
       const other = (turn + i) % length;
       if (this.present(open[other]) < this.present(open[place])) place = other;
     }
-    this.turns[group] = place + 1;
+    rotation.turn = place + 1;
     return open[place];
   }
 

@@ -10,6 +10,7 @@ import type { CallCache } from "./call-cache.ts";
 import { Calls } from "./calls.ts";
 import { Cores } from "./cores.ts";
 import { LimitedCores } from "./cpu-limit.ts";
+import { Crossings, callsCrossPaths } from "./crossings.ts";
 import type { FaultEffect } from "./fault-effect.ts";
 import { Fleet } from "./fleet.ts";
 import { FrozenServers } from "./frozen.ts";
@@ -18,6 +19,8 @@ import { HealthChecks } from "./health-checks.ts";
 import { FAILED, OK, type ServiceLink } from "./link.ts";
 import { loseServer } from "./loss.ts";
 import type { Partner } from "./partner.ts";
+import type { Placement } from "./placement.ts";
+import { CampusChoice } from "./placement.ts";
 import { ServerConnections } from "./server-connections.ts";
 import { Servers } from "./servers.ts";
 import { CANCELS, CHECK, NO_ORDER, OUTSIDE, Tasks } from "./tasks.ts";
@@ -26,6 +29,8 @@ import { Work } from "./work.ts";
 export interface ServicesOptions {
   sim: Simulation;
   graph: ServiceGraph;
+  /** Default: all servers and callers are in one location. */
+  placement?: Placement;
   /** By service: random stream for durations and chances of its tasks. */
   streams: readonly RandomStream[];
   /** Random stream for the choice of servers and for pauses before retries. */
@@ -56,6 +61,12 @@ export class Services {
   readonly cores: Cores;
   readonly frozen: FrozenServers;
   readonly calls: Calls;
+  /** Only if a path can lose or delay calls. */
+  readonly crossings: Crossings | undefined;
+  private readonly placement: Placement | undefined;
+  private readonly campuses: CampusChoice | undefined;
+  /** By lost campus: its servers. */
+  private readonly lostWithCampus = new Map<number, number[]>();
   /** Health checks, by service. */
   readonly checks: (HealthChecks | undefined)[] = [];
   private readonly connections: ServerConnections;
@@ -78,6 +89,10 @@ export class Services {
     this.sim = sim;
     this.graph = graph;
     this.streams = streams;
+    const { placement } = options;
+    this.placement = placement;
+    this.campuses = placement && new CampusChoice(placement);
+    const crosses = placement !== undefined && callsCrossPaths(placement, graph);
     const { services } = graph;
     let groups = 0;
     this.firstGroup = services.map(({ servers }) => {
@@ -116,7 +131,8 @@ export class Services {
       streams,
       balancing,
       partners: options.partners ?? [],
-      arrive: (task) => this.work.arrive(task),
+      arrive: crosses ? (task) => this.crossings?.send(task) : (task) => this.work.arrive(task),
+      sendBack: crosses ? (task, ending) => this.crossings?.sendBack(task, ending) : undefined,
       cancel: (task) => this.work.cancel(task),
       heard: (caller, ending, isOptional, degraded, about) =>
         this.work.heard(caller, ending, isOptional, degraded, about),
@@ -138,6 +154,16 @@ export class Services {
       priorities: options.priorities ?? [],
       visit: visit ?? ((task) => this.visited(task, FAILED, false, NO_ORDER)),
     });
+    if (crosses)
+      this.crossings = new Crossings({
+        sim,
+        graph,
+        tasks,
+        servers,
+        calls: this.calls,
+        work: this.work,
+        placement,
+      });
     for (const [service, plan] of services.entries()) checks.push(this.healthChecks(service, plan, sink));
     this.connections = new ServerConnections({
       sim,
@@ -170,11 +196,12 @@ export class Services {
 
   private addServers(service: number, plan: ServicePlan): void {
     for (const [shard, servers] of plan.servers.entries())
-      for (let i = 0; i < servers; i++) this.servers.enter(this.addServer(service, shard), this.sim.now);
+      for (let i = 0; i < servers; i++)
+        this.servers.enter(this.addServer(service, shard, Number.NEGATIVE_INFINITY), this.sim.now);
   }
 
   /** Builds another server of a service, which gets no requests yet. */
-  private addServer(service: number, shard: number): number {
+  private addServer(service: number, shard: number, builtMs = this.sim.now): number {
     const plan = this.graph.services[service];
     const { size, threadsSize, overload } = plan;
     const index = this.built[service];
@@ -186,6 +213,10 @@ export class Services {
     const control = overload && createOverloadControl(overload);
     const group = this.firstGroup[service] + shard;
     const server = this.servers.add(group, index, terms, control);
+    const location = this.campuses?.next(service, group, builtMs) ?? 0;
+    this.servers.location[server] = location;
+    this.lostWithCampus.get(location)?.push(server);
+    if (this.lostWithCampus.has(location)) this.servers.lose(server, 1, this.sim.now);
     for (const { groups, trouble } of this.troubles)
       if (groups.includes(group)) this.servers.impair(server, trouble);
     for (const groups of this.lost) if (groups.includes(group)) this.servers.lose(server, 1, this.sim.now);
@@ -201,6 +232,8 @@ export class Services {
       terms: plan.start,
       stream: this.streams[service],
       build: () => this.addServer(service, shard),
+      isReusable: (server) =>
+        this.placement?.paths.isPresent(this.servers.location[server], this.sim.now) ?? true,
       started: (server) => {
         for (const cache of this.cachesOf(service)) cache.serverStarts(this.servers.index[server]);
       },
@@ -251,6 +284,8 @@ export class Services {
    * @param about the order or stock that the request is about, as sets number it
    * @param step number of the request's step
    * @param number distinguishes this call from others of the same user and step, but not from its own retries
+   * @param origin location of the caller; default: an access server
+   * @param shard for a call of another region: the shard that it has chosen
    */
   call(
     kind: number,
@@ -262,6 +297,8 @@ export class Services {
     about = NO_ORDER,
     step = 0,
     number = 0,
+    origin = -1,
+    shard = -1,
   ): void {
     const { tasks, calls, graph } = this;
     const task = tasks.take();
@@ -274,8 +311,11 @@ export class Services {
     tasks.user[task] = user;
     calls.setEnd(task, untilMs);
     if (cancels) tasks.flags[task] = CANCELS;
+    if (this.crossings !== undefined)
+      tasks.origin[task] = origin < 0 ? (this.placement as Placement).accessAt(this.sim.now) : origin;
+    const service = graph.serviceOf[kind];
     // The first links are those of the access layer, one for each service.
-    calls.begin(task, kind, graph.serviceOf[kind], -1);
+    calls.begin(task, kind, shard < 0 ? service : (graph.services[service].linkFromAfar as number), shard);
   }
 
   /** Continues a task after its visit to a set. See `Work.visited`. */
@@ -299,6 +339,10 @@ export class Services {
   /** Sends a health check to a server. It is answered at once, or waits for a thread like a request. */
   private check(service: number, server: number, { kind, link }: HealthTerms): void {
     const { tasks, servers } = this;
+    if (this.crossings?.reaches(server) === false) {
+      this.checks[service]?.answered(server, FAILED);
+      return;
+    }
     if (kind === undefined || link === undefined) {
       const { away, failShare, silentShare } = servers;
       const badShare = Math.max(away[server], failShare[server] + silentShare[server]);
@@ -353,7 +397,7 @@ export class Services {
     const { servers, serversFor } = this.graph.services[service];
     const first = this.firstGroup[service];
     for (const [shard, count] of (all === undefined ? servers : serversFor(all)).entries())
-      this.fleets[first + shard]?.resize(count);
+      if (count > 0) this.fleets[first + shard]?.resize(count);
   }
 
   /** Locks or unlocks a table that some of a service's kinds of work need. Each kind has its own waiting tasks. */
@@ -371,7 +415,8 @@ export class Services {
   /** Sets the share of all calls to a service that is made. */
   make(name: string, share: number): void {
     const { services } = this.graph;
-    for (const link of this.links) if (services[link.plan.to]?.name === name) link.make(share);
+    for (const link of this.links)
+      if (services[link.plan.to]?.name === name && !link.plan.isFromAfar) link.make(share);
   }
 
   /** Caches in which a service keeps answers of others. */
@@ -482,11 +527,23 @@ export class Services {
       .map(({ server }) => server);
   }
 
-  /** Servers in one of a region's campuses. Each shard's servers are distributed over the campuses in turn. */
-  serversIn(campus: number, campuses: number): number[] {
-    if (campus < 0) return [];
-    return this.servers.members.flatMap((members, group) =>
-      members.filter((_, i) => (group + i) % campuses === campus),
-    );
+  /** Takes down the servers in a campus, including those that are added later. */
+  loseCampus(location: number): void {
+    const lost = this.fleets
+      .flatMap(({ all }) => all)
+      .filter((server) => this.servers.location[server] === location);
+    this.lostWithCampus.set(location, [...lost]);
+    for (const server of lost) this.loseServer(server);
+  }
+
+  restoreCampus(location: number): void {
+    const lost = this.lostWithCampus.get(location) ?? [];
+    this.lostWithCampus.delete(location);
+    for (const server of lost) this.restoreServer(server);
+  }
+
+  /** The location of the server that works on a task; undefined if it has none. */
+  locationOf(task: number): number | undefined {
+    return this.servers.location[this.tasks.server[task]];
   }
 }

@@ -34,6 +34,8 @@ export const ACTIVE = 128;
 export const FROZEN = 256;
 /** The caller has given up, but the server keeps the connection until the task ends. */
 export const LINGERS = 512;
+/** The task's call or answer was lost on its path, or is with another region. */
+export const ADRIFT = 1024;
 
 /**
  * Tasks under way. A task is one try of a call, with the work that it causes; its number is the index of its record. If its
@@ -54,6 +56,9 @@ export class Tasks extends Table {
   kind = new Int32Array(this.room);
   group = new Int32Array(this.room);
   server = new Int32Array(this.room);
+  /** The location of its caller, and that of its server or of the region that it is sent to. */
+  origin = new Int32Array(this.room);
+  target = new Int32Array(this.room);
   /** What the task's request is about, as sets number it, or -1, and the number of its step. */
   about = new Float64Array(this.room);
   step = new Uint8Array(this.room);
@@ -118,6 +123,7 @@ export class Tasks extends Table {
     this.link[next] = this.link[task];
     this.kind[next] = this.kind[task];
     this.group[next] = this.group[task];
+    this.origin[next] = this.origin[task];
     this.entry[next] = this.entry[task];
     this.tries[next] = this.tries[task];
     return next;

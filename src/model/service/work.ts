@@ -11,6 +11,7 @@ import { ALL, CALL, LOCKED, LOGIC, PART, VISIT, WAIT } from "./graph.ts";
 import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "./link.ts";
 import { callNumber } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
+import { ANY_CAMPUS } from "./servers.ts";
 import {
   ACTIVE,
   CANCELS,
@@ -81,18 +82,23 @@ export class Work {
 
   /** Gives a task that reaches its service to a server. */
   arrive(task: number): void {
+    const service = this.graph.serviceOf[this.tasks.kind[task]];
+    const server = this.serverFor(task, service);
+    if (server === NOBODY) this.calls.reply(task, LOST);
+    else this.arriveAt(task, server, service);
+  }
+
+  /** The server that the balancer chooses for a task, or `NOBODY`. */
+  serverFor(task: number, service: number): number {
     const { tasks, servers, graph } = this;
-    const service = graph.serviceOf[tasks.kind[task]];
-    const how = graph.services[service].choose;
     // A pool with connections to each server has already chosen the server.
-    const chosen = tasks.server[task];
+    if (tasks.server[task] !== NOBODY) return tasks.server[task];
     // The second try of a hedged call goes to another server.
     const first = tasks.twinOf(task);
     const busy = first === NOBODY ? NOBODY : tasks.server[first];
-    const server =
-      chosen === NOBODY ? servers.choose(tasks.group[task], how, this.options.balancing, busy) : chosen;
-    if (server === NOBODY) this.calls.reply(task, LOST);
-    else this.arriveAt(task, server, service);
+    const { choose, routing } = graph.services[service];
+    const campus = routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS;
+    return servers.choose(tasks.group[task], choose, this.options.balancing, busy, campus);
   }
 
   arriveAt(task: number, server: number, service: number): void {

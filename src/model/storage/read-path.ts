@@ -61,6 +61,9 @@ export class ReadPath {
 
   /** When the last cache had missed [ms]. */
   private askedAtMs = 0;
+  /** What the limit was last set for: the factor of faults, and the replicas that get reads. */
+  private slowness = 1;
+  private readers: number;
   private readonly cache: Cache;
   private readonly backupCache: Cache | undefined;
   private readonly group: ReplicaGroup;
@@ -75,6 +78,7 @@ export class ReadPath {
     this.cache = options.cache;
     this.backupCache = options.backupCache;
     this.group = options.group;
+    this.readers = options.group.replicas;
     this.limit = options.limit;
     this.workers = options.workers;
     this.singleFlight = options.singleFlight ?? false;
@@ -115,9 +119,11 @@ export class ReadPath {
     return source;
   }
 
-  /** From `nowMs` on, the limit on reads a second is divided by `factor`. */
+  /** From `nowMs` on, the limit on reads a second is divided by `factor`. A replica that gets no reads takes its share of the limit along. */
   slow(nowMs: number, factor: number): void {
-    this.limit?.slow(nowMs, factor);
+    this.slowness = factor;
+    this.readers = this.group.readers(nowMs);
+    this.limit?.slow(nowMs, factor * (this.group.replicas / this.readers));
   }
 
   /** Reads only from the caches, for example while the database is down. See `read`. */
@@ -188,6 +194,7 @@ export class ReadPath {
   private turnMs(nowMs: number, atMs: number): number {
     const { limit, workers } = this;
     if (limit === undefined && workers === undefined) return atMs;
+    if (limit !== undefined && this.group.readers(nowMs) !== this.readers) this.slow(nowMs, this.slowness);
     const turnMs = limit === undefined ? atMs : limit.arrive(nowMs, atMs);
     const startMs = workers === undefined ? turnMs : workers.read(nowMs, turnMs) + workers.tookMs;
     const waitMs = turnMs - atMs + (workers?.waitMs ?? 0);

@@ -1,26 +1,46 @@
-/** One-way times between a group's copies and its callers, if the legs do not include them [ms]. */
-export interface CopyPlaces {
-  /** From the callers to each copy. */
+/** A time for each path of a group [ms]. */
+interface ByPath {
+  /** From the callers to each replica. */
   fromCallersMs: readonly number[];
-  /** From each copy to each other copy. */
+  /** From each replica to each other one. */
   betweenMs: readonly (readonly number[])[];
 }
 
-/** Network delay added to each leg, by copy: for callers that contact the copies directly, or through a primary. */
+/** One-way times between a group's replicas and its callers, if the legs do not include them [ms]. */
+export interface CopyPlaces extends ByPath {
+  /** Until when messages wait for a path that does not work; default: all work. */
+  held?: ByPath;
+}
+
+/** What the network adds to each leg, by replica: for callers that contact the replicas directly, or through a primary. */
 export class ReplicaDelays {
   readonly directMs: Float64Array;
+  /** The earliest time at which a message leaves [ms]. */
+  readonly heldMs: Float64Array;
   private readonly throughMs: readonly Float64Array[];
+  private readonly heldThroughMs: readonly Float64Array[];
 
   /** @param places undefined: the legs include the delays */
   constructor(copies: number, places?: CopyPlaces) {
     this.directMs = Float64Array.from(places?.fromCallersMs ?? new Float64Array(copies));
+    this.heldMs = Float64Array.from(places?.held?.fromCallersMs ?? new Float64Array(copies));
     this.throughMs = Array.from({ length: copies }, (_, primary) =>
       this.directMs.map((_, copy) => this.directMs[primary] + (places?.betweenMs[primary]?.[copy] ?? 0)),
     );
+    this.heldThroughMs = Array.from({ length: copies }, (_, primary) =>
+      this.heldMs.map((_, copy) =>
+        Math.max(this.heldMs[primary], places?.held?.betweenMs[primary]?.[copy] ?? 0),
+      ),
+    );
   }
 
-  /** By copy: delay of messages that a primary forwards. */
+  /** By replica: delay of messages that a primary forwards. */
   through(primary: number): Float64Array {
     return this.throughMs[primary];
+  }
+
+  /** By replica: the earliest time at which a primary forwards a message [ms]. */
+  heldThrough(primary: number): Float64Array {
+    return this.heldThroughMs[primary];
   }
 }

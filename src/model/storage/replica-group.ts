@@ -92,7 +92,7 @@ export class ReplicaGroup {
   private readonly ordered: boolean;
   private readonly primaryOnly: boolean;
   private readonly legsMs: Legs;
-  private readonly ways: ReplicaDelays;
+  private ways: ReplicaDelays;
   private readonly legOrder: LegOrder;
   private readonly asyncLags: AsyncLags | undefined;
   private readonly semiSync: SemiSync | undefined;
@@ -104,7 +104,11 @@ export class ReplicaGroup {
   private cutOffShare = 0;
   private side = 0;
 
+  /** By replica: the time that faults add until a write reaches it [ms]. */
+  private readonly addedLagMs: Float64Array;
+
   /** Buffers for one operation, by replica. */
+  private readonly leftMs: Float64Array;
   private readonly thereMs: Float64Array;
   private readonly backAgainMs: Float64Array;
   private readonly sorted: Float64Array;
@@ -130,6 +134,8 @@ export class ReplicaGroup {
     const { recovery, catchUpFactor, failover, versionsMax = ENTRIES_MAX } = options;
     const { ordered } = this;
     this.state = new Replicas({ count: n, write, ordered, recovery, catchUpFactor, failover, versionsMax });
+    this.addedLagMs = new Float64Array(n);
+    this.leftMs = new Float64Array(n);
     this.thereMs = new Float64Array(n);
     this.backAgainMs = new Float64Array(n);
     this.sorted = new Float64Array(n);
@@ -212,8 +218,26 @@ export class ReplicaGroup {
    * @param callersShare share of the reads and writes that come from their side, 0..1
    */
   part(cutOff: readonly number[], callersShare: number, nowMs: number): void {
-    this.state.part(cutOff, nowMs);
+    this.state.part(cutOff, nowMs, callersShare > 0);
     this.cutOffShare = callersShare;
+  }
+
+  /** Changes the paths to the replicas. */
+  reroute(places: CopyPlaces): void {
+    this.ways = new ReplicaDelays(this.replicas, places);
+  }
+
+  /** The number of replicas that get reads at `nowMs`; at least 1. */
+  readers(nowMs: number): number {
+    const { state } = this;
+    const asksAll = this.r > 1 || !this.ordered;
+    let readers = 0;
+    for (let i = 0; i < this.replicas; i++) {
+      const hasCallers = state.sides.sideOf[i] === 0 ? this.cutOffShare < 1 : this.cutOffShare > 0;
+      if (hasCallers && (asksAll || state.sides.isApart(i) ? state.serves(i, nowMs) : state.inStep(i, nowMs)))
+        readers++;
+    }
+    return Math.max(1, readers);
   }
 
   /** Ends the division. Each side catches up on the writes that it missed. */
@@ -247,9 +271,22 @@ export class ReplicaGroup {
     return this.state.lostOfItem.get(item) ?? 0;
   }
 
-  /** From now on a replica's legs take `factor` times as long; 1 is normal. */
-  slow(replica: number, factor: number): void {
-    this.state.slowness[replica] = factor;
+  /**
+   * From `nowMs` on a replica's legs take `factor` times as long, and writes reach it `lagMs` later. If that is sooner than before, it
+   * applies its backlog.
+   */
+  slow(replica: number, factor: number, lagMs = 0, nowMs = 0): void {
+    const { state, addedLagMs } = this;
+    const [pace, lagBeforeMs] = [factor / state.slowness[replica], addedLagMs[replica]];
+    state.slowness[replica] = factor;
+    addedLagMs[replica] = lagMs;
+    if (pace >= 1 && lagMs >= lagBeforeMs) return;
+    const [wayMs, heldMs] = [this.ways.directMs[replica], this.ways.heldMs[replica]];
+    this.asyncLags?.forget(replica);
+    state.applyBacklog(replica, nowMs, (beganMs, arrivalMs) => {
+      const leftMs = Math.max(beganMs, heldMs > nowMs ? heldMs : 0) + wayMs;
+      return leftMs + Math.max(0, arrivalMs - leftMs - lagBeforeMs) * pace + lagMs;
+    });
   }
 
   isUp(replica: number): boolean {
@@ -278,7 +315,7 @@ export class ReplicaGroup {
   /** Turns the drawn legs into arrival times (`thereMs`), and returns the time of the W-th answer. */
   private acknowledge(nowMs: number): number {
     const { thereMs, backAgainMs, sorted, state } = this;
-    const { directMs: wayMs } = this.ways;
+    const { directMs: wayMs, heldMs } = this.ways;
     for (let i = 0; i < this.replicas; i++) {
       if (!state.servesTo(i, this.side, nowMs)) {
         // Replicas that are cut off miss only what is written on the other side.
@@ -287,10 +324,17 @@ export class ReplicaGroup {
         continue;
       }
       const slowness = state.slowness[i];
-      thereMs[i] = nowMs + thereMs[i] * slowness + wayMs[i];
+      thereMs[i] = this.leaveMs(i, nowMs, heldMs[i]) + thereMs[i] * slowness + wayMs[i];
       sorted[i] = thereMs[i] + backAgainMs[i] * slowness + wayMs[i];
     }
     return smallest(sorted, this.w);
+  }
+
+  /** When a write at `nowMs` sets out for a replica: after the wait for its path, its added lag, and its backlog [ms]. */
+  private leaveMs(replica: number, nowMs: number, heldMs: number): number {
+    const freeMs = heldMs > nowMs ? heldMs : nowMs;
+    if (this.ordered && replica === this.primary) return freeMs;
+    return Math.max(freeMs + this.addedLagMs[replica], this.state.turnMs(replica, nowMs));
   }
 
   /** Like `acknowledge`, but the primary's answer is always one of the W, and copies beyond the W-th are late. */
@@ -300,9 +344,11 @@ export class ReplicaGroup {
     if (primary < 0) return NEVER;
     this.legOrder.handOut(primary, nowMs, thereMs, backAgainMs);
     const wayMs = this.ways.through(primary);
+    const heldMs = this.ways.heldThrough(primary);
     for (let i = 0; i < this.replicas; i++) {
       const legsMs = (thereMs[i] + backAgainMs[i]) * state.slowness[i];
-      const answerMs = nowMs + legsMs + 2 * wayMs[i];
+      this.leftMs[i] = this.leaveMs(i, nowMs, heldMs[i]);
+      const answerMs = this.leftMs[i] + legsMs + 2 * wayMs[i];
       sorted[i] = backAgainMs[i] = state.inStep(i, nowMs) ? answerMs : NEVER;
     }
     const primaryMs = backAgainMs[primary];
@@ -322,7 +368,7 @@ export class ReplicaGroup {
       const slowness = state.slowness[i];
       const legMs = thereMs[i] * slowness;
       const tookMs = inTime || asyncLags === undefined ? legMs : asyncLags.delayMs(i, nowMs, legMs, slowness);
-      thereMs[i] = nowMs + tookMs + wayMs[i];
+      thereMs[i] = this.leftMs[i] + tookMs + wayMs[i];
       state.lastArrivalMs[i] = thereMs[i];
     }
     return Math.max(lastSyncMs, backAgainMs[primary]);
@@ -336,9 +382,10 @@ export class ReplicaGroup {
     if (replica < 0) return this.refuseRead();
     const slowness = state.slowness[replica];
     const wayMs = this.ways.directMs[replica];
-    const seen = state.newestSeen(version, replica, nowMs + readMs * slowness + wayMs);
+    const leftMs = Math.max(nowMs, this.ways.heldMs[replica]);
+    const seen = state.newestSeen(version, replica, leftMs + readMs * slowness + wayMs);
     this.staleness.note(state.log, nowMs, version, seen);
-    return nowMs + (readMs + replyMs) * slowness + 2 * wayMs;
+    return leftMs + (readMs + replyMs) * slowness + 2 * wayMs;
   }
 
   /** Reads all replicas that are up. The R fastest answers count. */
@@ -349,8 +396,8 @@ export class ReplicaGroup {
       const wayMs = this.ways.directMs[i];
       const readMs = legsMs.read.sample(stream) * state.slowness[i] + wayMs;
       const replyMs = legsMs.reply.sample(stream) * state.slowness[i] + wayMs;
-      thereMs[i] = nowMs + readMs;
-      sorted[i] = backAgainMs[i] = !state.servesTo(i, this.side, nowMs) ? NEVER : nowMs + readMs + replyMs;
+      thereMs[i] = Math.max(nowMs, this.ways.heldMs[i]) + readMs;
+      sorted[i] = backAgainMs[i] = !state.servesTo(i, this.side, nowMs) ? NEVER : thereMs[i] + replyMs;
     }
     const doneMs = smallest(sorted, this.r);
     if (doneMs === NEVER) return this.refuseRead();
@@ -393,6 +440,12 @@ class AsyncLags {
     this.lateMs = new Float64Array(replicas);
     this.untilMs = new Float64Array(replicas).fill(Number.NEGATIVE_INFINITY);
     this.behindMs = new Float64Array(replicas);
+  }
+
+  /** Drops a replica's draws, because the fault under which they were made has ended. */
+  forget(replica: number): void {
+    this.untilMs[replica] = Number.NEGATIVE_INFINITY;
+    this.behindMs[replica] = 0;
   }
 
   /**

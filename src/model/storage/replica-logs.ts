@@ -43,6 +43,9 @@ export class ReplicaLogs {
   protected readonly goneMs: Float64Array;
   protected readonly backMs: Float64Array;
   protected readonly inStepMs: Float64Array;
+  /** By replica: when it began to apply its last backlog, and when the oldest write of that was made [ms]. */
+  private readonly applyingMs: Float64Array;
+  private readonly backlogFromMs: Float64Array;
   /** By replica: all versions before this one have arrived. */
   private readonly arrivedTo: Float64Array;
 
@@ -60,6 +63,8 @@ export class ReplicaLogs {
     this.backMs = new Float64Array(count).fill(-NEVER);
     this.inStepMs = new Float64Array(count).fill(-NEVER);
     this.lastArrivalMs = new Float64Array(count).fill(-NEVER);
+    this.applyingMs = new Float64Array(count).fill(-NEVER);
+    this.backlogFromMs = new Float64Array(count);
     this.arrivedTo = new Float64Array(count);
   }
 
@@ -120,6 +125,38 @@ export class ReplicaLogs {
     while (version < log.head && this.arrivalMs(version, replica) <= nowMs) version++;
     this.arrivedTo[replica] = version;
     return version === log.head ? 0 : Math.max(0, nowMs - log.acknowledgedMs[log.at(version)]);
+  }
+
+  /**
+   * A replica that was slow applies the writes that are still on their way, at the speed of `catchUpFactor`, or else at once.
+   *
+   * @param soonestMs when a write would have arrived at the replica's new pace
+   */
+  applyBacklog(
+    replica: number,
+    nowMs: number,
+    soonestMs: (beganMs: number, arrivalMs: number) => number,
+  ): void {
+    const { log, count } = this;
+    if (!this.inStep(replica, nowMs)) return;
+    this.applyingMs[replica] = nowMs;
+    this.backlogFromMs[replica] = nowMs - this.lagMs(replica, nowMs);
+    for (let version = log.tail; version < log.head; version++) {
+      const at = log.at(version) * count + replica;
+      const [beganMs, arrivalMs] = [log.beganMs[log.at(version)], log.arrivalMs[at]];
+      if (arrivalMs === MISSED || arrivalMs === APART || arrivalMs <= nowMs || arrivalMs === NEVER) continue;
+      const appliedMs = Math.max(nowMs, this.turnMs(replica, beganMs), soonestMs(beganMs, arrivalMs));
+      this.lastArrivalMs[replica] = log.arrivalMs[at] = Math.min(arrivalMs, appliedMs);
+    }
+  }
+
+  /** When a replica has applied its backlog up to a write of `beganMs` [ms]. */
+  turnMs(replica: number, beganMs: number): number {
+    const { catchUpFactor } = this;
+    const applyingMs = this.applyingMs[replica];
+    return catchUpFactor === undefined
+      ? applyingMs
+      : applyingMs + (beganMs - this.backlogFromMs[replica]) / catchUpFactor;
   }
 
   /** Number of disks with a version at `nowMs`. */

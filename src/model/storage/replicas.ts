@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
@@ -58,26 +59,37 @@ export class Replicas extends ReplicaLogs {
     this.moreInReach(nowMs);
   }
 
-  /** Divides the group: the named replicas reach only each other. */
-  part(cutOff: readonly number[], nowMs: number): void {
+  /** Divides the group, or moves its division: the named replicas reach only each other. */
+  part(cutOff: readonly number[], nowMs: number, hasCallers: boolean): void {
     const { sides, leader } = this;
-    sides.part(cutOff, nowMs);
-    for (let i = 0; i < this.count; i++) if (sides.isApart(i) && this.isUp(i)) this.halt(i, nowMs);
-    if (!this.ordered || leader.replica < 0) return;
-    if (!sides.isApart(leader.replica) && (sides.hasMajority || !this.needsMajority)) return;
-    leader.lose(nowMs);
-    this.elect(nowMs);
+    const apart = this.apart;
+    sides.part(cutOff, nowMs, this.needsMajority || hasCallers);
+    for (const i of this.apart) if (this.isUp(i) && !apart.includes(i)) this.halt(i, nowMs);
+    const mayLead = !sides.isApart(leader.replica) && (sides.hasMajority || !this.needsMajority);
+    if (this.ordered && leader.replica >= 0 && !mayLead) leader.lose(nowMs);
+    this.rejoin(
+      apart.filter((i) => !sides.isApart(i)),
+      nowMs,
+    );
+  }
+
+  private get apart(): number[] {
+    return range(this.count).filter((i) => this.sides.isApart(i));
+  }
+
+  private rejoin(replicas: readonly number[], nowMs: number): void {
+    for (const i of replicas) if (this.isUp(i) && this.wiped[i] === 0) this.catchUp(i, nowMs);
+    this.moreInReach(nowMs);
   }
 
   /** Ends the division. Replicas of the stopped side catch up, and writes that only they have are sent to the others. */
   heal(nowMs: number): void {
     const { sides } = this;
     const { partedMs } = sides;
-    const apart = Array.from({ length: this.count }, (_, i) => i).filter((i) => sides.isApart(i));
+    const { apart } = this;
     sides.heal();
     this.spread(partedMs, nowMs);
-    for (const i of apart) if (this.isUp(i) && this.wiped[i] === 0) this.catchUp(i, nowMs);
-    this.moreInReach(nowMs);
+    this.rejoin(apart, nowMs);
   }
 
   /** Rebuilds waiting replicas and elects a leader, if enough replicas can be reached now. */
@@ -204,14 +216,15 @@ class Sides {
     return this.sideOf[replica] !== this.main;
   }
 
-  part(cutOff: readonly number[], nowMs: number): void {
+  /** @param mayTakeOver false if a separate system chooses the leader, and no caller reaches the replicas that are cut off */
+  part(cutOff: readonly number[], nowMs: number, mayTakeOver: boolean): void {
     this.sideOf.fill(0);
     for (const replica of cutOff) this.sideOf[replica] = 1;
     const size = new Set(cutOff).size;
     const half = this.sideOf.length / 2;
-    this.main = size > half ? 1 : 0;
+    this.main = size > half && mayTakeOver ? 1 : 0;
     this.hasMajority = size !== half;
-    this.partedMs = nowMs;
+    if (!this.areParted) this.partedMs = nowMs;
   }
 
   heal(): void {

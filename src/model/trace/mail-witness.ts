@@ -180,18 +180,18 @@ export class MailWitness {
 
   /** Records messages between this region's edge and its campuses, which a fault may lose. */
   private watchCampuses(): void {
-    const { mail, reach } = this.edge;
+    const { mail, gate } = this.edge;
     around(mail, "call", (go, slot, tag) => this.carry(this.of(this.region, slot, tag), go));
-    if (reach === undefined) return;
+    if (gate === undefined) return;
     const recordLoss = (campus: number, lost: boolean, what: string): boolean => {
       const draft = this.current;
-      const { id } = this.world.idcs[campus].idc;
+      const { id } = this.world.idcs[campus - this.world.edges.length].idc;
       if (lost && draft !== undefined)
         addTraceEvent(draft, Math.max(draft.atMs, this.edge.sim.now), id, what);
       return lost;
     };
-    around(reach, "losesCall", (go, campus) => recordLoss(campus, go(), "is cut off: calls are lost"));
-    around(reach, "losesAnswer", (go, campus) => recordLoss(campus, go(), "is cut off: answers are lost"));
+    around(gate, "losesCall", (go, campus) => recordLoss(campus, go(), "is cut off: calls are lost"));
+    around(gate, "losesAnswer", (go, campus) => recordLoss(campus, go(), "is cut off: answers are lost"));
   }
 
   private byKind(kind: number, from: number, to: number, slot: number, tag: number): Draft | undefined {

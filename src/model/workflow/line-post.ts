@@ -16,8 +16,25 @@ import {
   USE_TRANSIT,
 } from "../network/line.ts";
 import type { Route } from "../network/route.ts";
+import { NO_PATH } from "../network/route.ts";
 import type { Directory } from "./mail.ts";
-import { address, CALL, ECHO, FAN_OUT, HANDSHAKE, PROBE } from "./mail.ts";
+import {
+  address,
+  CALL,
+  ECHO,
+  FAN_OUT,
+  fromRegion,
+  HANDSHAKE,
+  kindOf,
+  lineOf,
+  M_BYTES,
+  M_ON_LINE,
+  M_PATH,
+  M_PROBE,
+  PROBE,
+  SERVICE_CALL,
+  toRegion,
+} from "./mail.ts";
 
 /** The paths from this region to another: the route, its lines, and their opposite directions. */
 export interface WayTo {
@@ -30,6 +47,9 @@ export interface WayTo {
   /** Regions through which the route's indirect paths lead. These paths follow the lines. */
   via: readonly number[];
 }
+
+/** Receives the echo of a probe, or of a `HELLO`, for a path to a region. */
+type EchoSink = (region: number, path: number, probe: number) => void;
 
 /** Number of a hello among the probes. */
 export const HELLO = -1;
@@ -46,6 +66,8 @@ const USE_OF: readonly number[] = [
   USE_CALLS,
   USE_ANSWERS,
   USE_COPIES,
+  USE_ANSWERS,
+  USE_CALLS,
   USE_ANSWERS,
 ];
 
@@ -75,7 +97,9 @@ export class LinePost {
   private readonly blasts: readonly BlastCounts[];
   private readonly chain: ChainCounts;
   private readonly stream: RandomStream;
+  private readonly probeStream: RandomStream;
   private readonly showsAgain: boolean;
+  private echoSink: EchoSink = () => {};
 
   constructor(options: {
     federation: Federation;
@@ -95,6 +119,8 @@ export class LinePost {
     /** Counts of round trips and messages. */
     chain: ChainCounts;
     stream: RandomStream;
+    /** Draws the losses of probes. They do not depend on the traffic, so a rehearsal of the routes has the same. */
+    probeStream: RandomStream;
     /** Whether a message that shows a packet is sent again after a loss. */
     showsAgain: boolean;
   }) {
@@ -111,6 +137,7 @@ export class LinePost {
     this.blasts = options.blasts;
     this.chain = options.chain;
     this.stream = options.stream;
+    this.probeStream = options.probeStream;
     this.showsAgain = options.showsAgain;
   }
 
@@ -189,18 +216,35 @@ export class LinePost {
     this.over(line, hop, USE_PROBES, nowMs, PROBE, this.region, to, 0, path, probe, bytes);
   }
 
-  /** Returns another region's probe over the same path. */
-  echo(
-    nowMs: number,
-    to: number,
-    hop: number,
-    line: number,
-    path: number,
-    probe: number,
-    bytes: number,
-  ): void {
-    const back = this.lineOn(line, hop, to);
-    this.over(back, hop, USE_PROBES, nowMs, ECHO, this.region, to, 0, path, probe, bytes);
+  /** Sets the receiver of echoes, during set-up. */
+  echoesTo(sink: EchoSink): void {
+    this.echoSink = sink;
+  }
+
+  /** Handles a probe or an echo in the inbox. Another region's probe returns over the same path. */
+  probeArrived(slot: number): void {
+    const inbox = this.federation.inbox(this.district);
+    const nowMs = this.sim.now;
+    const arg = inbox.arg[slot];
+    const hop = inbox.from[slot];
+    const kind = kindOf(arg);
+    if (this.died(hop, lineOf(arg), inbox.get(slot, M_ON_LINE), nowMs, kind, 0)) return;
+    const from = fromRegion(arg);
+    const path = inbox.get(slot, M_PATH);
+    const probe = inbox.get(slot, M_PROBE);
+    const bytes = inbox.get(slot, M_BYTES);
+    if (toRegion(arg) !== this.region)
+      this.relay(nowMs, kind, from, toRegion(arg), 0, path, probe, bytes, 0, 0, 0, 0);
+    else if (kind === ECHO) this.echoSink(from, path, probe);
+    else {
+      const back = this.lineOn(lineOf(arg), hop, from);
+      this.over(back, hop, USE_PROBES, nowMs, ECHO, this.region, from, 0, path, probe, bytes);
+    }
+  }
+
+  /** Whether the route to a region has a path that this end believes to work. */
+  hasPathTo(region: number): boolean {
+    return (this.ways[region]?.route.current ?? NO_PATH) !== NO_PATH;
   }
 
   /** Whether a message from a region was lost because its line was cut meanwhile. */
@@ -246,7 +290,7 @@ export class LinePost {
     const nowMs = this.sim.now;
     const line = (this.ways[hop] as WayTo).lines[index];
     const { batches } = this;
-    let bytes = kind >= HANDSHAKE ? HEADER_BYTES : this.serviceBytes;
+    let bytes = kind < HANDSHAKE ? this.serviceBytes : kind < SERVICE_CALL ? HEADER_BYTES : f2;
     let heldMs = 0;
     if (batches !== undefined && use !== USE_PROBES) {
       batches.join(line, leaveMs, bytes);
@@ -254,7 +298,9 @@ export class LinePost {
     }
     if (use !== USE_PROBES) this.chain.line(step, bytes);
     const dueMs =
-      use === USE_PROBES ? line.probe(nowMs, f2, this.stream) : line.send(nowMs, bytes, this.stream, use);
+      use === USE_PROBES
+        ? line.probe(nowMs, f2, this.probeStream)
+        : line.send(nowMs, bytes, this.stream, use);
     if (dueMs === Number.POSITIVE_INFINITY) {
       this.swallowed(kind, f1, to);
       return;

@@ -27,6 +27,10 @@ export const COPY = 9;
 /** Confirms to the sending edge that a packet has been shown in another region. */
 export const RECEIPT = 10;
 
+/** A call to a service in another region, and its answer. Their size is `M_BYTES`; `RemoteCalls` has the other fields. */
+export const SERVICE_CALL = 11;
+export const SERVICE_REPLY = 12;
+
 /** CALL, REPLY and trips: request slot at the edge that called, the call's tag, the set. */
 export const M_SLOT = 0;
 export const M_TAG = 1;
@@ -128,7 +132,7 @@ export interface Directory {
   /** By region: district and mail handler of its edge. */
   edgeDistrict: readonly number[];
   edgeHandler: readonly number[];
-  /** By set: its region, its IDC's district and mail handler. */
+  /** By set: the region that serves it now, and its IDC's district and mail handler. */
   setRegion: readonly number[];
   setDistrict: readonly number[];
   setHandler: readonly number[];

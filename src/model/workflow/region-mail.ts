@@ -3,10 +3,10 @@ import type { PrefetchReads } from "../../kernel/foresight.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { ChainCounts } from "../measure/chain-counts.ts";
-import { ANYWHERE, type CampusReach } from "../network/campus-reach.ts";
 import type { RequestTable } from "../site/request-table.ts";
 import type { Crowd } from "../traffic/crowd.ts";
 import { CallChain, type CallChainParams, CallTrips } from "./call-trips.ts";
+import type { CampusGate } from "./campus-gate.ts";
 import type { IdleConnections } from "./idle-connections.ts";
 import type { LinePost } from "./line-post.ts";
 import type { Directory } from "./mail.ts";
@@ -21,7 +21,6 @@ import {
   HANDSHAKE_BACK,
   kindOf,
   lineOf,
-  M_BYTES,
   M_DEGRADED,
   M_FIRST,
   M_LEFT,
@@ -30,8 +29,6 @@ import {
   M_OLDEST,
   M_ON_LINE,
   M_PACKET,
-  M_PATH,
-  M_PROBE,
   M_RECEIVED,
   M_SET,
   M_SLOT,
@@ -42,18 +39,17 @@ import {
   PROBE,
   RECEIPT,
   REPLY,
+  SERVICE_CALL,
   stepOf,
   TOO_LATE,
   TRIP,
   TRIP_BACK,
   toRegion,
 } from "./mail.ts";
+import type { RemoteCalls } from "./remote-calls.ts";
 import type { SetCalls } from "./set-calls.ts";
 import type { Showings } from "./showings.ts";
 import { FIRST_OWN, SEND, SHARE } from "./step.ts";
-
-/** Receives the echo of a probe, or of a `HELLO`, for a path to a region. */
-type EchoSink = (region: number, path: number, probe: number) => void;
 
 /**
  * A region's edge as a post office. Calls and answers between the region's access servers and sets are delivered directly.
@@ -76,14 +72,14 @@ export class RegionMail {
   private readonly trips: CallTrips;
   private readonly requests: RequestTable;
   private readonly counts: ChainCounts;
-  private readonly gate: CampusGate;
+  private readonly gate: CampusGate | undefined;
   /** Only if packets shown in other regions are sent until they are received. */
   readonly showings: Showings | undefined;
   private readonly idcGone: (set: number, leftMs: number) => boolean;
   private readonly untilMs: ((slot: number, leaveMs: number) => number) | undefined;
   private calls: SetCalls | undefined;
   private crowd: Crowd | undefined;
-  private echoSink: EchoSink | undefined;
+  private remoteCalls: RemoteCalls | undefined;
 
   constructor(options: {
     federation: Federation;
@@ -101,8 +97,8 @@ export class RegionMail {
     counts: ChainCounts;
     /** Only if packets shown in other regions are sent until they are received. */
     showings?: Showings | undefined;
-    /** Only if faults cut off campuses: which of them can be reached. */
-    reach?: CampusReach | undefined;
+    /** Only if faults cut off campuses. */
+    gate?: CampusGate | undefined;
     /** Whether a set's IDC was lost at `leftMs`. */
     idcGone: (set: number, leftMs: number) => boolean;
     /** The deadline of a request's call that leaves at `leaveMs`, if sets know deadlines [ms]. */
@@ -118,12 +114,12 @@ export class RegionMail {
     this.campusDelayMs = options.campusDelayMs;
     this.requests = options.requests;
     this.counts = options.counts;
-    this.gate = new CampusGate(options);
+    this.gate = options.gate;
     this.trips = new CallTrips({
       ...options,
       chain: new CallChain(options.chain, options.requests),
       call: (slot, tag, set, leaveMs) => this.callNow(slot, tag, set, leaveMs),
-      losesCall: (set, from) => this.gate.losesCallFrom(from, set),
+      losesCall: (set, from) => this.gate?.losesCall(this.directory.setDistrict[set], from) === true,
     });
     this.idcGone = options.idcGone;
     this.showings = options.showings;
@@ -132,15 +128,11 @@ export class RegionMail {
     this.handler = this.federation.onMessage(this.district, (slot) => this.arrived(slot), "mail", look);
   }
 
-  /** Sets the receivers of answers and of shown packets, during set-up. */
-  deliverTo(calls: SetCalls, crowd: Crowd | undefined): void {
+  /** Sets the receivers of answers, of shown packets, and of calls between services, during set-up. */
+  deliverTo(calls: SetCalls, crowd: Crowd | undefined, remoteCalls: RemoteCalls | undefined): void {
     this.calls = calls;
     this.crowd = crowd;
-  }
-
-  /** Sets the receiver of probe echoes, during set-up. */
-  echoesTo(sink: EchoSink): void {
-    this.echoSink = sink;
+    this.remoteCalls = remoteCalls;
   }
 
   /** Makes a call to a set, from leaveMs on. */
@@ -166,7 +158,7 @@ export class RegionMail {
     const untilMs = this.untilMs === undefined ? Number.POSITIVE_INFINITY : this.untilMs(slot, leaveMs);
     if (to === this.region) {
       this.counts.hop(step);
-      if (this.gate.losesCall(slot, set)) return;
+      if (this.gate?.losesCall(directory.setDistrict[set], this.gate.callerOf(slot))) return;
       federation.send(
         this.district,
         directory.setDistrict[set],
@@ -204,17 +196,21 @@ export class RegionMail {
     const arg = addresses[slot];
     const kind = kindOf(arg);
     const nowMs = this.sim.now;
-    // Edges are the first districts, so a message from an edge has come over a line.
     if (kind === COPY) {
       this.post.copy(nowMs, toRegion(arg));
       return;
     }
+    if (kind === PROBE || kind === ECHO) {
+      this.post.probeArrived(slot);
+      return;
+    }
     const hop = from[slot];
     const line = lineOf(arg);
+    // Edges are the first districts, so a message from an edge has come over a line.
     const fromIdc = hop >= this.directory.edgeDistrict.length;
     if (fromIdc) {
       this.counts.hop(stepOf(arg));
-      if (this.gate.losesAnswer(hop, arg, fields[slot * 8 + M_SLOT])) {
+      if (this.gate?.losesAnswer(hop, this.receiverOf(slot, this.gate))) {
         this.post.lost(kind, fields[slot * 8 + M_MEMBERS], hop);
         return;
       }
@@ -227,15 +223,16 @@ export class RegionMail {
     else if (kind === REPLY) this.answer(slot, nowMs);
     else if (kind === TRIP || kind === HANDSHAKE) this.trips.turnBack(slot, kind, nowMs);
     else if (kind === TRIP_BACK || kind === HANDSHAKE_BACK) this.trips.back(slot, nowMs);
-    else if (kind === PROBE) {
-      const path = fields[slot * 8 + M_PATH];
-      const probe = fields[slot * 8 + M_PROBE];
-      this.post.echo(nowMs, fromRegion(arg), hop, line, path, probe, fields[slot * 8 + M_BYTES]);
-    } else if (kind === ECHO) {
-      const at = slot * 8;
-      this.echoSink?.(fromRegion(arg), fields[at + M_PATH], fields[at + M_PROBE]);
-    } else if (kind === RECEIPT) this.showings?.received(fields[slot * 8 + M_RECEIVED]);
+    else if (kind >= SERVICE_CALL) this.remoteCalls?.arrived(slot);
+    else if (kind === RECEIPT) this.showings?.received(fields[slot * 8 + M_RECEIVED]);
     else this.show(slot, nowMs);
+  }
+
+  /** The location that a message from a set goes to. */
+  private receiverOf(slot: number, gate: CampusGate): number {
+    const arg = this.inbox.arg[slot];
+    const isForRequest = kindOf(arg) === REPLY && toRegion(arg) === this.region;
+    return isForRequest ? gate.callerOf(this.inbox.get(slot, M_SLOT)) : toRegion(arg);
   }
 
   /** Forwards a message to another region, from an IDC of this region or on a detour through it. */
@@ -265,7 +262,7 @@ export class RegionMail {
     const at = slot * 8;
     const set = fields[at + M_SET];
     this.counts.hop(stepOf(arg[slot]));
-    if (this.gate.losesCallFrom(fromRegion(arg[slot]), set)) return;
+    if (this.gate?.losesCall(this.directory.setDistrict[set], fromRegion(arg[slot]))) return;
     this.federation.send(
       this.district,
       this.directory.setDistrict[set],
@@ -324,56 +321,4 @@ function answersAhead(inbox: Inbox, region: number, requests: RequestTable): Pre
     }
     requests.lookAhead(slots, answered);
   };
-}
-
-/** Decides which messages between a region's edge and its campuses are lost while campuses are cut off. */
-class CampusGate {
-  private readonly region: number;
-  private readonly directory: Directory;
-  private readonly requests: RequestTable;
-  private readonly reach: CampusReach | undefined;
-
-  constructor(options: {
-    region: number;
-    directory: Directory;
-    requests: RequestTable;
-    reach?: CampusReach | undefined;
-  }) {
-    this.region = options.region;
-    this.directory = options.directory;
-    this.requests = options.requests;
-    this.reach = options.reach;
-  }
-
-  /** Whether a call of this region's request to a set is lost before its campus. */
-  losesCall(slot: number, set: number): boolean {
-    if (this.reach === undefined) return false;
-    return this.reach.losesCall(this.campusOf(set), this.region, this.serverAt(this.reach, slot));
-  }
-
-  /** Whether a call from another region to a set is lost before its campus. */
-  losesCallFrom(region: number, set: number): boolean {
-    return this.reach?.losesCall(this.campusOf(set), region) === true;
-  }
-
-  /** Whether a message from an IDC's district is lost on its way out. For an answer, `slot` is the request. */
-  losesAnswer(district: number, arg: number, slot: number): boolean {
-    if (this.reach === undefined) return false;
-    const isForThisRegion = kindOf(arg) === REPLY && toRegion(arg) === this.region;
-    const to = isForThisRegion ? this.serverAt(this.reach, slot) : ANYWHERE;
-    return this.reach.losesAnswer(this.campusAt(district), toRegion(arg), to);
-  }
-
-  private serverAt(reach: CampusReach, slot: number): number {
-    return reach.campusOf(this.requests.entry(slot), this.requests.enteredMs(slot));
-  }
-
-  private campusOf(set: number): number {
-    return this.campusAt(this.directory.setDistrict[set]);
-  }
-
-  /** Campuses are the districts after the edges. */
-  private campusAt(district: number): number {
-    return district - this.directory.edgeDistrict.length;
-  }
 }

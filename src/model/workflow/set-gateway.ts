@@ -42,13 +42,13 @@ interface Waiting {
 export class SetGateway {
   /** Whether the whole IDC is lost. Then no call is answered. */
   lost = false;
+  /** The region that serves these sets now, which is also the district of its edge. */
+  region: number;
 
   private readonly federation: Federation;
   private readonly inbox: Inbox;
   private readonly district: number;
-  private readonly region: number;
-  private readonly edgeDistrict: number;
-  private readonly edgeHandler: () => number;
+  private readonly edgeHandler: (region: number) => number;
   private readonly cells: readonly (SetCell | undefined)[];
   readonly service: SetService;
   /** The sets' work for requests that the scenario defines, if any. */
@@ -61,12 +61,11 @@ export class SetGateway {
 
   constructor(options: {
     federation: Federation;
-    /** This IDC's district, its region, and the district of the region's edge. */
+    /** This IDC's district and its region. */
     district: number;
     region: number;
-    edgeDistrict: number;
-    /** Handler of the edge's mail, which is known once the edge is built. */
-    edgeHandler: () => number;
+    /** Handler of an edge's mail, which is known once the edge is built. */
+    edgeHandler: (region: number) => number;
     /** Sets by number; undefined for sets of other IDCs. */
     cells: readonly (SetCell | undefined)[];
     service: SetService;
@@ -79,7 +78,6 @@ export class SetGateway {
     this.inbox = options.federation.inbox(options.district);
     this.district = options.district;
     this.region = options.region;
-    this.edgeDistrict = options.edgeDistrict;
     this.edgeHandler = options.edgeHandler;
     this.cells = options.cells;
     this.service = options.service;
@@ -185,9 +183,9 @@ export class SetGateway {
   ): void {
     this.federation.send(
       this.district,
-      this.edgeDistrict,
+      this.region,
       doneMs + this.campusDelayMs,
-      this.edgeHandler(),
+      this.edgeHandler(this.region),
       address(REPLY, this.region, from, step),
       caller,
       tag,
@@ -214,9 +212,9 @@ export class SetGateway {
       if (count > 0) {
         this.federation.send(
           this.district,
-          this.edgeDistrict,
+          this.region,
           atMs + this.campusDelayMs,
-          this.edgeHandler(),
+          this.edgeHandler(this.region),
           address(FAN_OUT, this.region, region, SHARE),
           order,
           count,

@@ -79,6 +79,8 @@ export const figureSchema = z.strictObject({
   parts: z.array(z.strictObject({ part: z.string(), slices: z.array(observation) })),
   /** Set if a queue grows without limit, so that a longer run would give another value. */
   unsettled: unsettled.optional(),
+  /** Why a good value proves nothing: a fault in this period acts on no part, or the figure cannot move in this scenario. */
+  untested: z.string().optional(),
   /** The kind of request that misses the limit by far, although all kinds together meet it, and its value. */
   alone: z.strictObject({ step: z.string(), value: z.number() }).optional(),
   /** Growth of the waits that the figure depends on, over the last steady stretch of the run, and the number of arrivals. */

@@ -1,3 +1,4 @@
+import { takesCampuses } from "../lost-places.ts";
 import { PART_KINDS } from "../parts/kinds.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Incident, Result } from "../result.ts";
@@ -176,7 +177,7 @@ function isSetSilent(result: Result, set: string, window: number, threshold: num
     const lostMs =
       Math.min(untilMs ?? Number.POSITIVE_INFINITY, startMs + partWindowMs) - Math.max(atMs, startMs);
     return (
-      (kind === "loseIdc" || (kind === "cutOffCampus" && !isUnnoticed(result, incident))) &&
+      (takesCampuses(kind) || (kind === "cutOffCampus" && !isUnnoticed(result, incident))) &&
       lostMs > threshold * partWindowMs &&
       result.topology?.nodes.some((node) => node.id === set && node.in === part) === true
     );

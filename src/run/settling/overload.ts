@@ -1,6 +1,5 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
-import { serversIn } from "../../model/assembly/services.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -16,8 +15,10 @@ import {
   utilisationOf,
 } from "../../scenario/flow/flow.ts";
 import { callsOf, messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
+import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
+import { serversIn } from "../../scenario/places/service-places.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { callGraphOf, maxWaiting } from "../../scenario/services/notes-on-waiting.ts";
 import {
@@ -190,6 +191,7 @@ const sharedBy = (asked: readonly OfferedLoad[], share: number): OfferedLoad[] =
 
 /** The load of services, as long as all parts respond. */
 function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
+  const inRegions = regionShares(scenario, flow);
   return Object.entries(scenario.services ?? {}).flatMap(([id, service]) => {
     const { cores, queue, scaling, overload } = service;
     // An overload control keeps queues short.
@@ -199,7 +201,7 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
     const isFixed =
       scaling === undefined ||
       (load && serversWanted(scenario, service, busyCores(load)) <= serverCount(service, scenario));
-    const most = isFixed ? service : { ...service, servers: scaling.max };
+    const most = isFixed ? undefined : scaling.max;
     const threads = service.threads === "none" ? Number.POSITIVE_INFINITY : service.threads;
     const serviceLoad = load?.loads ?? [];
     const shares = shardShares(service);
@@ -208,10 +210,14 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
     const isFedByQueue = Array.from(queuesByName(scenario.queues).values()).some(
       ({ calls }) => calls !== undefined && serviceOf(calls) === id,
     );
-    // Users call the servers of their region, and of the shard with their data.
-    return scenario.regions.flatMap(({ users, id: regionId }, region) =>
-      serversIn({ scenario }, region, most).flatMap((servers, shard) => {
-        const asked = askedOf(sharedBy(serviceLoad, users * (shares[shard] ?? 0)), { ...places, servers });
+    // Calls go to the nearest region with servers, and to the shard with their user's data.
+    return scenario.regions.flatMap(({ id: regionId }, region) =>
+      serversIn(scenario, region, service, most).flatMap((servers, shard) => {
+        if (servers === 0) return [];
+        const here = serviceLoad.flatMap((load) =>
+          sharedBy([load], (inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0)),
+        );
+        const asked = askedOf(here, { ...places, servers });
         const label = `${shares.length > 1 ? "a shard of " : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
         return asked
           .filter(({ leastRps, capacityRps }) => !isFedByQueue || leastRps > CERTAINLY_MORE * capacityRps)

@@ -7,6 +7,7 @@ import { checkFaults } from "./faults.ts";
 import { contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkLimits, checkOverload, checkPrices } from "./limits.ts";
 import { checkLines } from "./lines.ts";
+import { checkQueuePlaces } from "./queue-places.ts";
 import { checkDefaults, checkRequests } from "./requests.ts";
 import { checkServers } from "./servers.ts";
 import { checkServices } from "./services.ts";
@@ -32,6 +33,7 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkTraffic(scenario),
     ...checkRequests(scenario),
     ...checkServices(scenario),
+    ...checkQueuePlaces(scenario),
     ...checkStepCalls(scenario),
     ...checkFaults(scenario),
     ...checkActions(scenario),

@@ -142,7 +142,7 @@ function checkCampuses(fault: Fault, path: KeyPath, { regions }: Scenario): Find
   return [contradiction([...path, "between"], "two different campuses of one region", [["regions"]])];
 }
 
-/** Partitions of a set must not overlap in time, because the model supports only two sides. */
+/** A partition of named replicas must not overlap another partition of their set, because a replica group has at most two sides. */
 function checkSides(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] {
   const sets = partitionedSets(fault, scenario);
   if (sets.length === 0) return [];
@@ -150,7 +150,10 @@ function checkSides(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] 
     .slice(0, Number(path[1]))
     .findIndex(
       (other) =>
-        other.off !== true && overlap(other, fault) && shareSet(partitionedSets(other, scenario), sets),
+        [fault.kind, other.kind].includes("partitionReplicas") &&
+        other.off !== true &&
+        overlap(other, fault) &&
+        shareSet(partitionedSets(other, scenario), sets),
     );
   if (clash < 0) return [];
   return [contradiction([...path, "at"], "a time without another partition of the set", [["faults", clash]])];

@@ -2,7 +2,9 @@ import { sum } from "d3-array";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf } from "../flow/operations.ts";
 import { quoted } from "../located.ts";
+import { idcIds } from "../names.ts";
 import type { ServiceWork } from "../parts/services.ts";
+import { namedCampuses, namedServers } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import {
   callsOfKinds,
@@ -156,8 +158,10 @@ const checkShards = (name: string, { shards, largest }: ServiceSpec): Finding[] 
     ? [contradiction(["services", name, "largest"], "shards above 1")]
     : [];
 
-/** Every shard needs a server in every region. */
-function checkServersOf(name: string, { servers, shards }: ServiceSpec, { regions }: Scenario): Finding[] {
+/** Every shard needs a server in every region that runs the service. */
+function checkServersOf(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
+  const { servers, shards } = service;
+  const { regions } = scenario;
   const path = ["services", name, "servers"];
   if (servers === undefined) return [];
   const ids = regions.map(({ id }) => id);
@@ -168,29 +172,28 @@ function checkServersOf(name: string, { servers, shards }: ServiceSpec, { region
     if (servers > SERVERS_MAX) return [contradiction(path, `at most ${SERVERS_MAX} servers`)];
     return servers >= least ? [] : [contradiction(path, `at least ${least}: ${each} in each region`, uses)];
   }
-  const unknown = Object.keys(servers).filter((id) => !ids.includes(id));
+  const places = [...ids, ...idcIds(scenario)];
+  const unknown = Object.keys(servers).filter((id) => !places.includes(id));
   if (unknown.length > 0)
-    return unknown.map((id) => badReference([...path, id], id, "id of a region", ids, [["regions"]]));
-  return ids.flatMap((id) =>
-    (servers[id] ?? 0) >= shards
+    return unknown.map((id) =>
+      badReference([...path, id], id, "id of a region or a campus", places, [["regions"]]),
+    );
+  const named = namedServers(scenario, service) ?? [];
+  if (sum(named) === 0) return [contradiction(path, "servers in a region or a campus", uses, "none")];
+  if (sum(named) > SERVERS_MAX) return [contradiction(path, `at most ${SERVERS_MAX} servers`)];
+  return ids.flatMap((id, region) => {
+    const here = named[region] ?? 0;
+    if (Object.hasOwn(servers, id) && namedCampuses(scenario, region, service).length > 0)
+      return [contradiction([...path, id], `servers either for ${id} or for its campuses`, uses, "both")];
+    return here === 0 || here >= shards
       ? []
-      : [
-          contradiction(
-            path,
-            `servers in every region, at least ${each}`,
-            uses,
-            `${servers[id] ?? "none"} in ${id}`,
-          ),
-        ],
-  );
+      : [contradiction(path, `no servers in a region, or at least ${each}`, uses, `${here} in ${id}`)];
+  });
 }
 
 /** Autoscaling needs a utilisation to measure, and a service without shards, so that no data has to move. */
-function checkScaling(
-  name: string,
-  { scaling, shards, threads, cores }: ServiceSpec,
-  { regions }: Scenario,
-): Finding[] {
+function checkScaling(name: string, service: ServiceSpec, { regions }: Scenario): Finding[] {
+  const { scaling, shards, threads, cores } = service;
   if (scaling === undefined) return [];
   const path = ["services", name, "scaling"];
   const uses = (key: string): KeyPath[] => [["services", name, key]];
@@ -207,8 +210,9 @@ function checkScaling(
     return [contradiction([...path, "target"], "at most 100%, or request, too")];
   if (scaling.by === "threads" && threads === "none")
     return [contradiction([...path, "by"], "a limit for threads, or by: cores", uses("threads"))];
-  if (scaling.min < regions.length)
-    return [contradiction([...path, "min"], `at least ${regions.length}: one in each region`, [["regions"]])];
+  const hosts = (namedServers({ regions }, service)?.filter((servers) => servers > 0) ?? regions).length;
+  if (scaling.min < hosts)
+    return [contradiction([...path, "min"], `at least ${hosts}: one in each region`, [["regions"]])];
   if (scaling.max > SERVERS_MAX) return [contradiction([...path, "max"], `at most ${SERVERS_MAX} servers`)];
   return scaling.max >= scaling.min
     ? []

@@ -1,7 +1,7 @@
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
-import { notesOnFaults, notesOnFlushed, notesOnIdleDatabase, notesOnPlacement } from "../fault-notes.ts";
+import { notesOnFaults, notesOnFlushed } from "../fault-notes.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { notesOnIdle } from "../idle-keys.ts";
 import { notesOnDefaults } from "../inherited.ts";
@@ -24,10 +24,12 @@ import {
   notesOnUpdates,
 } from "../services/notes-on-connections.ts";
 import { notesOnWaiting, notesOnWorkers } from "../services/notes-on-waiting.ts";
+import { notesOnUntested } from "../tested/untested.ts";
 import { type KindOfNote, lineFor } from "./kind-of-note.ts";
 import { notesOnClosedClients } from "./notes-on-clients.ts";
 import { notesOnFailover } from "./notes-on-failover.ts";
 import { notesOnQuotas } from "./notes-on-partners.ts";
+import { notesOnPlaces } from "./notes-on-places.ts";
 import {
   notesOnBreakers,
   notesOnBursts,
@@ -93,8 +95,8 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnBursts) },
   { notes: oneKind(notesOnFlushed), alsoIn: ["run", "check"] },
   { notes: notesOnFaults },
-  { notes: oneKind(notesOnIdleDatabase), alsoIn: ["summary", "check"] },
-  { notes: oneKind(notesOnPlacement), alsoIn: ["summary", "check"] },
+  { notes: ownKinds(notesOnUntested), alsoIn: ["summary"] },
+  { notes: (scenario, _flow, source) => notesOnPlaces(scenario, source), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnOpenLimits) },
   { notes: oneKind(notesOnWalletBudgets), alsoIn: ["summary", "check"] },

@@ -85,7 +85,7 @@ export const accessSchema = z
     }).prefault("10s"),
     elsewhere: quantity(durationOrNone, {
       description:
-        "Time until the users of a completely lost region are served by the other regions, which have copies of its data; none: never",
+        "Time until the users of a completely lost region are served by the other regions; none: never. If `sets.storage.regions` places replicas there, these users also wait for the failover of their sets. Otherwise the other regions are assumed to have replicas of their data",
       assumed: "a failover has to be prepared",
     }).prefault("none"),
   })

@@ -28,11 +28,11 @@ import { someRegions } from "./regions.ts";
  * (`faultTarget`). `model/assembly/faults.ts` applies the fault.
  */
 const KINDS = {
-  cutLine: kind(["cutsWays"], "line cut", OLDER.cutLine, {
+  cutLine: kind([], "line cut", OLDER.cutLine, {
     line: reference("line", whatIf("The line that is cut")),
     direction: direction(),
   }),
-  flapLine: kind(["cutsWays"], "line flaps", OLDER.flapLine, {
+  flapLine: kind([], "line flaps", OLDER.flapLine, {
     line: reference("line", whatIf("The line that flaps: cut, mended, cut again, ...")),
     direction: direction(),
     down: quantity(duration, whatIf("Duration of each cut"), { min: 1 }),
@@ -51,7 +51,7 @@ const KINDS = {
     },
     ["loss", "extraDelay", "bandwidth"],
   ),
-  partitionRegions: kind(["cutsWays"], "regions apart", OLDER.partitionRegions, {
+  partitionRegions: kind([], "regions apart", OLDER.partitionRegions, {
     between: z.tuple([
       reference("region", whatIf("A region that cannot reach another region, although both work")),
       reference("region", whatIf("The region that cannot be reached")),
@@ -61,7 +61,7 @@ const KINDS = {
       whatIf("Direction in which nothing gets through, seen from the first region"),
     ).prefault("both"),
   }),
-  cutOffCampus: kind(["cutsWays", "failsCalls"], "campus cut off", OLDER.cutOffCampus, {
+  cutOffCampus: kind(["failsCalls"], "campus cut off", OLDER.cutOffCampus, {
     idc: reference("campus", whatIf("The campus that works, but is cut off from access servers")),
     regions: someRegions(
       whatIf("A region whose access servers cannot reach the campus"),
@@ -72,7 +72,7 @@ const KINDS = {
       whatIf("Which messages are lost: calls into the campus (in), answers from it (out), or both"),
     ).prefault("both"),
   }),
-  cutCampuses: kind(["cutsWays"], "campuses apart", OLDER.cutCampuses, {
+  cutCampuses: kind([], "campuses apart", OLDER.cutCampuses, {
     between: z.tuple([
       reference("campus", whatIf("A campus that works, but cannot reach another campus of its region")),
       reference("campus", whatIf("The campus that cannot be reached")),
@@ -265,14 +265,27 @@ const KINDS = {
       ).prefault("100%"),
     },
   ),
-  slowReplicas: kind([], (fault) => `replicas ${fault.factor} times as slow`, OLDER.slowReplicas, {
-    sets: someSets(),
-    replica: replica().optional(),
-    factor: positive(
-      factor,
-      whatIf("Factor by which messages between copies and the replication lag take longer"),
-    ),
-  }),
+  slowReplicas: kind(
+    [],
+    ({ factor, lag = 0 }) =>
+      factor === undefined ? `replicas ${durationText(lag)} behind` : `replicas ${factor} times as slow`,
+    OLDER.slowReplicas,
+    {
+      sets: someSets(),
+      replica: replica().optional(),
+      factor: positive(
+        factor,
+        whatIf("Factor by which messages between replicas and the replication lag take longer"),
+      ).optional(),
+      lag: quantity(
+        duration,
+        whatIf(
+          "Additional time until a write reaches a replica other than the primary; a commit that needs the replica waits as long",
+        ),
+      ).optional(),
+    },
+    ["factor", "lag"],
+  ),
   partitionReplicas: kind(
     [],
     ({ replicas }) => `${replicas.length === 1 ? "replica" : "replicas"} ${replicas.join(", ")} cut off`,
@@ -340,6 +353,25 @@ const KINDS = {
   loseIdc: kind(["failsCalls"], "data centre lost", OLDER.loseIdc, {
     idc: reference("campus", whatIf("The campus that is lost")),
   }),
+  isolateCampus: kind(
+    ["failsCalls"],
+    "data centre isolated",
+    { one: "isolated data centre", many: "isolated data centres", happens: "the data centre * is isolated" },
+    {
+      idc: reference(
+        "campus",
+        whatIf("The campus that works, but reaches neither users nor any other campus"),
+      ),
+    },
+  ),
+  loseRegion: kind(
+    ["failsCalls"],
+    "region lost",
+    { one: "lost region", many: "lost regions", happens: "the region * is lost" },
+    {
+      region: reference("region", whatIf("The region that is lost, with its campuses and its ends of lines")),
+    },
+  ),
 };
 
 type Kinds = typeof KINDS;
@@ -387,6 +419,7 @@ const NO_EFFECT: Readonly<Record<string, number>> = {
   silent: 0,
   loss: 0,
   delay: 0,
+  lag: 0,
   extraDelay: 0,
   extraRtt: 0,
 };
@@ -435,10 +468,10 @@ export function faultTarget(fault: Fault): FaultTarget {
 }
 
 /**
- * Effects of a kind that the simulator has to know before the run. `cutsWays`: calls between access servers and sets may be lost.
+ * Effects of a kind that the simulator has to know before the run.
  * `failsCalls`: calls to the affected part fail, all of them or each with the same probability.
  */
-type Mark = "cutsWays" | "failsCalls";
+type Mark = "failsCalls";
 
 /** Whether a fault's kind has this mark. */
 export function isMarked({ kind }: Pick<Fault, "kind">, mark: Mark): boolean {

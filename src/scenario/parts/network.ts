@@ -99,6 +99,12 @@ export const bytesSchema = z
       mark: "derived",
       source: "derived: 3 Tb/s of downloads were expected for the planned 10 M shakes/s",
     }).prefault("37.5kB"),
-    service: quantity(size, assumed("Size of a message between two services", WHY)).prefault("500B"),
+    service: quantity(
+      size,
+      assumed(
+        "Size of a message on a line between two regions: a call, a read or a write, its answer, or a write to a replica",
+        WHY,
+      ),
+    ).prefault("500B"),
   })
   .prefault({});

@@ -6,11 +6,13 @@ import {
   enumLeaf,
   flag,
   type LeafMeta,
+  leaf,
   type Meta,
   parsed,
   positive,
   quantity,
   quantityJsonSchema,
+  reference,
   role,
 } from "../leaf.ts";
 import {
@@ -121,6 +123,11 @@ function ownQueue(custom: CustomNames | undefined) {
         "Consumers of each set's queue; {all: 4}: one queue for all sets, with 4 consumers, next to the first set",
       ),
     ).prefault(64),
+    in: leaf(
+      z.array(reference("campus", "A campus with brokers and consumers of the queue")).min(1),
+      "Campuses of one region, to which the brokers and the consumers go in turn. Then all sets have one queue, with `consumers` in total. By default each queue stands in the campus of its set",
+      { unit: "names", example: ["main-1", "main-2"], expected: "a list of campuses" },
+    ).optional(),
     batch: batch(
       "Largest number of messages that a consumer takes at a time; one without `batch`, `fetch` and `prefetch`",
     )
@@ -165,6 +172,7 @@ export type QueueSpec = Queues["wallet"] & {
   visibilityTimeout?: number | undefined;
   readBy?: OwnQueue["readBy"];
   largest?: number | undefined;
+  in?: readonly string[] | undefined;
   /** Maximum number of consumers that can work at a time. */
   consumersMax?: number;
   /** Whether all sets have one queue together. */
@@ -225,8 +233,8 @@ export function withBatches(queues: Queues): Queues {
 /** The queue that an own queue's keys describe. */
 function simulated(queue: OwnQueue): QueueSpec {
   const { partitions, batch = ONE_MESSAGE, consumers: written, ...spec } = queue;
-  const isShared = typeof written === "object";
-  const consumers = isShared ? written.all : written;
+  const isShared = typeof written === "object" || spec.in !== undefined;
+  const consumers = typeof written === "object" ? written.all : written;
   return {
     ...spec,
     ...(isShared ? { isShared } : {}),

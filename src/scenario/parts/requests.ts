@@ -71,7 +71,7 @@ function request(custom: CustomNames | undefined) {
       .strictObject({
         up: quantity(
           size,
-          "Size of the request. It fills lines, but its upload takes no time and no thread: add a `wait` to the service that reads it",
+          "Size of the request. It fills the carriers' links, and the line to a service in another region that the request calls itself. But its upload takes no time and no thread: add a `wait` to the service that reads it",
         ),
         down: quantity(size, "Size of the answer"),
       })

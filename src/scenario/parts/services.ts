@@ -29,6 +29,7 @@ import {
   type NotAQuantity,
   quantityOfMany,
   share,
+  size,
   utilisation,
 } from "../units/unit.ts";
 import { serverCounts } from "./access.ts";
@@ -69,8 +70,12 @@ function membersOf(custom: CustomNames | undefined) {
     servers: serverCounts(
       role(
         "size",
-        "Number of servers: in total, or in each region; by default `scaling.min`, or one per shard",
+        "Number of servers: in total, or in each region or campus, as in {us: 4, eu-a: 2}. A region without servers calls the nearest region that has some. By default `scaling.min`, or one per shard",
       ),
+    ).optional(),
+    routing: enumLeaf(
+      ["anyZone", "sameZone"],
+      "Which servers of a region get a call. anyZone: all; sameZone: those in the caller's campus, while any of them is healthy. With either, a call to another campus takes `network.campusDelay` each way. By default all servers, without that delay",
     ).optional(),
     shards: positive(
       count,
@@ -444,6 +449,18 @@ const callTerms = z.strictObject({
     duration,
     assumed("Network round-trip time", "in one campus, far below a service time"),
   ).prefault("0ms"),
+  bytes: z
+    .strictObject({
+      up: quantity(
+        size,
+        "Size of the call on a line between two regions; `bytes.service` by default",
+      ).optional(),
+      down: quantity(
+        size,
+        "Size of the answer on a line between two regions; `bytes.service` by default",
+      ).optional(),
+    })
+    .optional(),
   cancel: flag(
     "Whether the service knows its caller's deadline, and stops working and waiting after it",
   ).prefault(false),

@@ -3,17 +3,17 @@ import type { Fault } from "../scenario.ts";
 /** What each kind of fault does, and which parts it reaches, for `hongbao keys` and the manual. */
 export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   cutLine:
-    "Cuts a line between two regions. Calls and messages on the line are lost until the route switches to a backup. Requests that stay within a region are not affected",
+    "Cuts a line between two regions. Calls on it are lost until the route switches to a backup, while replication and published messages wait. Requests that need only their own region are not affected",
   flapLine:
     "Cuts and restores a line between two regions, again and again. It reaches the same calls and messages as `cutLine`",
   degradeLine:
-    "Makes a line between two regions lossy, slow or narrow. It reaches the calls and messages on the line; a route only measures this with `quality`",
+    "Makes a line between two regions lossy, slow or narrow. Calls feel all three; the replicas of sets and published messages feel loss and delay. A route only measures this with `quality`",
   partitionRegions:
-    "Cuts all lines between two regions, and separates sets from their replicas in the other region. A detour through a third region still carries calls",
+    "Cuts all lines between two regions, as `cutLine` does. A detour through a third region still carries calls, replication and messages",
   cutOffCampus:
-    "Cuts the sets of a campus off from access servers. The sets keep working, but calls to them time out. The campus's own access servers and its servers of services are not affected",
+    "Cuts a campus off from the access servers and balancers of some regions. Their calls to its sets and to its servers of services time out, and health checks fail. Its replicas, consumers and own access servers keep working: to cut these off, too, use `isolateCampus`",
   cutCampuses:
-    "Cuts two campuses of a region off from each other. Access servers in one cannot reach sets in the other, and sets lose contact with their replicas there. Calls between services are not affected",
+    "Cuts two campuses of a region off from each other. Calls from one to the other are lost, sets lose contact with their replicas there, and published messages wait. Health checks still pass",
   crashReplica:
     "Stops one replica of a set's database. If it is the primary, writes need a failover. After the fault, the replica has to catch up",
   setDatabaseDown:
@@ -37,7 +37,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   loseCallCache:
     "Takes down the caches in which a service keeps the answers to its calls. The calls then reach the services behind the caches, which come back empty",
   slowReplicas:
-    "Slows replication in the databases of sets. Replicas lag, more reads are stale, and writes that wait for a slow replica take longer",
+    "Slows replication in the databases of sets, by a factor or by a lag. More reads are stale, and writes that wait for a slow replica take longer. After the fault the replica applies its backlog",
   partitionReplicas:
     "Splits the replicas of a set's database into two sides. The majority continues. Callers on the other side cannot write, and may read stale data",
   loseCache:
@@ -55,5 +55,9 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   loseBroker:
     "Stops one broker of a message queue. Its partitions stand still until `brokers.failover` has passed, and messages that were not on its disk are lost or published again",
   loseIdc:
-    "Takes down a whole campus (a data centre, or zone): its access servers, its sets, the replicas that other sets keep there, and its share of every service's servers",
+    "Takes down a whole campus (a data centre, or zone), with its access servers, sets, replicas, servers of services, brokers and consumers. With its last campus, a region also loses its ends of lines",
+  isolateCampus:
+    "Cuts every path into and out of a campus. It reaches the same parts as `loseIdc`, but these keep running, so callers wait for their timeouts",
+  loseRegion:
+    "Takes down all campuses of a region, and its ends of lines, so that no detour leads through it. Its users move after `access.elsewhere`, its sets after `sets.elsewhere`",
 };

@@ -85,14 +85,21 @@ export function needsSets(scenario: Scenario): boolean {
   );
 }
 
-/** Splits work into visits: successive work of a set is one visit, all other work stands alone. */
+/** Splits a service's work into visits. Each query is a round trip to the set, and takes the messages beside it along. All other work stands alone. */
 export function splitIntoVisits<T extends Pick<ServiceWork, (typeof SET_VERBS)[number]>>(
   work: readonly T[],
 ): T[][] {
   const visits: T[][] = [];
+  const isMessage = ({ publish }: T) => publish !== undefined;
   for (const step of work) {
     const last = visits.at(-1);
-    if (last !== undefined && isOfSet(step) && isOfSet(last[0] as T)) last.push(step);
+    if (
+      last !== undefined &&
+      isOfSet(step) &&
+      isOfSet(last[0] as T) &&
+      (isMessage(step) || last.every(isMessage))
+    )
+      last.push(step);
     else visits.push([step]);
   }
   return visits;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { distributeByShares } from "../../../src/model/assembly/own-parts.ts";
+import { distributeByShares } from "../../../src/scenario/places/distribute.ts";
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { ReplicaFaults } from "../../../src/model/assembly/faults.ts";
+import { ReplicaFaults } from "../../../src/model/assembly/replica-faults.ts";
 import { ReplicaGroup } from "../../../src/model/storage/replica-group.ts";
 
 function made(): { group: ReplicaGroup; faults: ReplicaFaults } {
@@ -31,11 +31,15 @@ test("a copy with two overlapping faults is down until both have ended", () => {
 
 test("delays of overlapping faults of a copy add up, and each ends with its fault", () => {
   const { group, faults } = made();
-  faults.slow(2, 10);
-  faults.slow(2, 3);
+  const [tenfold, threefold] = [
+    { factor: 10, lagMs: 0 },
+    { factor: 3, lagMs: 0 },
+  ];
+  faults.slow(2, tenfold, 0);
+  faults.slow(2, threefold, 0);
   expect(group.write(0, -1)).toBe(60);
-  faults.quicken(2, 10);
+  faults.quicken(2, tenfold, 100);
   expect(group.write(100, -1)).toBe(106);
-  faults.quicken(2, 3);
+  faults.quicken(2, threefold, 200);
   expect(group.write(200, -1)).toBe(202);
 });

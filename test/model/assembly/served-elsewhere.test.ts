@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { makeSitePlan } from "../../../src/model/assembly/plan.ts";
-import { spansWithoutSets } from "../../../src/model/assembly/served-elsewhere.ts";
+import { NOWHERE } from "../../../src/model/network/paths.ts";
+import { makePlaces } from "../../../src/model/places/make-places.ts";
+import { locationOfCampus } from "../../../src/scenario/places/locations.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 
 const lost = (idc: string, at: string, lasts?: string) =>
@@ -18,13 +19,10 @@ requests: {play: {does: [read: 1]}}
 sets: {elsewhere: 1min}
 faults: [${faults.join(", ")}]
 `);
-  const [fault] = scenario.faults;
-  if (fault === undefined) return [];
-  const minutes = (ms: number | undefined) => ms && ms / 60_000;
-  return spansWithoutSets(fault, 0, { scenario, plan: makeSitePlan(scenario) }).map(({ atMs, untilMs }) => [
-    minutes(atMs),
-    minutes(untilMs),
-  ]);
+  const { setPlaces } = makePlaces({ scenario, seed: "1", k: 1, endMs: scenario.run.to });
+  const minutes = (ms: number) => (Number.isFinite(ms) ? ms / 60_000 : undefined);
+  const away = setPlaces[locationOfCampus(scenario, "a")]?.periodsOf(NOWHERE) ?? [];
+  return away.map(({ fromMs, toMs }) => [minutes(fromMs), minutes(toMs)]);
 }
 
 test("The sets of a lost campus are down until another campus with copies serves them, and while no such campus is up.", () => {

@@ -189,7 +189,7 @@ describe("Route", () => {
   it("detects losses on the way back", () => {
     const { sim, route, lines } = world();
     const deaf = { capacityShare: 1, extraRttMs: 0, extraLoss: 1 };
-    sim.callAt(10_000, () => lines[0]?.back.impair(deaf));
+    sim.callAt(10_000, () => lines[0]?.back.impair(10_000, deaf));
     sim.runUntil(16_000);
     expect(route.current).toBe(1);
   });

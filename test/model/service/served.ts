@@ -61,9 +61,9 @@ export function served(text: string, seed = "1", k = 1): Served {
   const sim = new Simulation();
   const graph = compileServices({
     services: specs,
-    serversOf: (_, { servers, shards, does }) =>
+    serversOf: (_, { servers, shards, does }, total = typeof servers === "number" ? servers : shards) =>
       serversAtScale(
-        Array.from({ length: shards }, () => (typeof servers === "number" ? servers / shards : 1)),
+        Array.from({ length: shards }, () => total / shards),
         k,
         // At a scale, the tests' services either work or wait.
         JSON.stringify(does).includes('"logic"') ? 1 : 0,

@@ -1,6 +1,7 @@
 import { groups } from "d3-array";
 import { hasLateCredits, lateText } from "../../../result/late-messages.ts";
 import type { Window } from "../../../result/loss-windows.ts";
+import { takesCampuses } from "../../../result/lost-places.ts";
 import { countAt, joined, minus, msg, sumAt, withText } from "../../../result/message.ts";
 import { countText, durationText } from "../../../result/number-text.ts";
 import { connectionRefusers } from "../../../result/parts/bottlenecks.ts";
@@ -62,7 +63,7 @@ export function failedChecks(result: Result): Moment[] {
   const isNews = ({ part }: Event) =>
     scenarioValue(result, "services", part) !== undefined &&
     incidents
-      .filter((fault) => fault.kind === "loseIdc" || endsOf(fault.part).at(-1) === part)
+      .filter((fault) => takesCampuses(fault.kind) || endsOf(fault.part).at(-1) === part)
       .every(({ kind }) => kind === "grayService" && isOneOut(result, part));
   return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
     moment(result, at, "broke", failedChecksText(result, part), [], part),

@@ -1,0 +1,142 @@
+import type { Federation } from "../../kernel/federation.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import type { BackOffice } from "../messaging/back-office.ts";
+import type { Outbox } from "../messaging/outbox.ts";
+import type { QueuePlaces } from "../places/queue-places.ts";
+import type { WorldParams } from "./world-params.ts";
+
+/** The set whose books include the queues that all sets share. */
+export const FIRST_SET = 0;
+
+/** How often a full queue looks whether it can tell publishers that it has room again [ms]. */
+const ROOM_CHECK_MS = 10;
+
+/** What a publisher's mail says. */
+const MESSAGE = 0;
+const MESSAGE_AGAIN = 1;
+const REFUSAL = 2;
+
+/**
+ * Connects publishers with the queues that all sets share. These are simulated in the district of the first set, wherever their places are.
+ *
+ * A publisher tries until its message is there. The book owes the message from its publication, so one that never arrives is missing. For
+ * this the mail to the book takes the usual delay even while the path is cut, and carries the true time of arrival.
+ */
+export class SharedQueues {
+  private readonly params: WorldParams;
+  private readonly federation: Federation;
+  private readonly home: number;
+  /** By queue; undefined if each set has its own. */
+  private readonly places: readonly (QueuePlaces | undefined)[];
+  private readonly office: () => BackOffice;
+  private readonly handler: number;
+  /** Other districts with publishers, and by queue whether they were told that it is full. */
+  private readonly listeners: { district: number; handler: number }[] = [];
+  private readonly toldFull: boolean[] = [];
+
+  /** @param office the books of the first set, which is built later */
+  constructor(params: WorldParams, federation: Federation, office: () => BackOffice) {
+    const { scenario, plan } = params;
+    this.params = params;
+    this.federation = federation;
+    this.office = office;
+    this.home = scenario.regions.length + (plan.sets[FIRST_SET]?.idc ?? 0);
+    this.places = Array.from(queuesByName(scenario.queues), ([name, { isShared }]) =>
+      isShared ? params.queuePlaces(name, this.home) : undefined,
+    );
+    const [inbox, sim] = [federation.inbox(this.home), federation.district(this.home)];
+    const receive = (slot: number) =>
+      this.receive(
+        inbox.arg[slot],
+        inbox.get(slot, 0),
+        inbox.get(slot, 1),
+        inbox.get(slot, 2),
+        inbox.get(slot, 3),
+        sim.now,
+        inbox.get(slot, 4),
+      );
+    this.handler = federation.onMessage(this.home, receive, "message from another campus");
+  }
+
+  /** The end of the publishers in a district. */
+  outboxOf(district: number): Outbox {
+    const { federation, home, places } = this;
+    const [inbox, sim] = [federation.inbox(district), federation.district(district)];
+    const isFull = new Uint8Array(places.length);
+    if (district !== home) {
+      const hear = (slot: number) => {
+        isFull[inbox.arg[slot]] = inbox.get(slot, 0);
+      };
+      this.listeners.push({ district, handler: federation.onMessage(district, hear, "queue is full") });
+    }
+    const send = (what: number, queue: number, publisher: number, atMs: number, user: number) => {
+      const path = (places[queue] as QueuePlaces).pathFrom(publisher);
+      const arrivalMs = path.arrivalMs(atMs);
+      const dueMs = Math.min(arrivalMs, atMs + Math.max(0, path.usualMs));
+      if (district === home) this.receive(what, queue, publisher, user, atMs, dueMs, arrivalMs);
+      else
+        federation.send(
+          district,
+          home,
+          Math.max(dueMs, sim.now + this.soonestMs(district)),
+          this.handler,
+          what,
+          queue,
+          publisher,
+          user,
+          atMs,
+          arrivalMs,
+        );
+    };
+    return {
+      isShared: (queue) => places[queue] !== undefined,
+      refuses: (queue, publisher) => {
+        const refuses = district === home ? this.office().isRefusing(queue) : isFull[queue] === 1;
+        if (!refuses || !places[queue]?.pathFrom(publisher).works(sim.now)) return false;
+        send(REFUSAL, queue, publisher, sim.now, 0);
+        return true;
+      },
+      publish: (queue, publisher, atMs, user, isAgain) =>
+        send(isAgain ? MESSAGE_AGAIN : MESSAGE, queue, publisher, atMs, user),
+    };
+  }
+
+  /** The least time that mail between the queues' district and another may take [ms]. */
+  private soonestMs(district: number): number {
+    const { paths, regionsApartMs } = this.params;
+    return paths.regionOf[district] === paths.regionOf[this.home] ? paths.campusDelayMs : regionsApartMs;
+  }
+
+  private receive(
+    what: number,
+    queue: number,
+    publisher: number,
+    user: number,
+    sentMs: number,
+    dueMs: number,
+    arrivalMs: number,
+  ): void {
+    const book = this.office().bookAt(queue);
+    if (what === REFUSAL) {
+      book.refused++;
+      return;
+    }
+    book.receive(publisher, user, sentMs, dueMs, arrivalMs);
+    if (what === MESSAGE_AGAIN) book.publishedTwice++;
+    if (book.refusesWhenFull && this.listeners.length > 0 && this.toldFull[queue] !== true)
+      this.announce(queue);
+  }
+
+  /** Tells publishers elsewhere when a queue has become full, and when it has room again. */
+  private announce(queue: number): void {
+    const { federation, home } = this;
+    const sim = federation.district(home);
+    const isFull = this.office().isRefusing(queue);
+    if (isFull !== (this.toldFull[queue] ?? false))
+      for (const { district, handler } of this.listeners)
+        federation.send(home, district, sim.now + this.soonestMs(district), handler, queue, Number(isFull));
+    this.toldFull[queue] = isFull;
+    if (isFull && sim.now < this.params.endMs)
+      sim.callAt(sim.now + ROOM_CHECK_MS, () => this.announce(queue));
+  }
+}

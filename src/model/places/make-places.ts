@@ -1,0 +1,35 @@
+import { min } from "d3-array";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import { campusesOfSets, regionOfCampus } from "../../scenario/places/locations.ts";
+import type { WorldParams } from "../assembly/world-params.ts";
+import { NOWHERE } from "../network/paths.ts";
+import { makePaths } from "./make-paths.ts";
+import { placesOfQueues } from "./queue-places.ts";
+import { placesOfSets } from "./set-places.ts";
+
+type Places = Pick<WorldParams, "paths" | "lineTroubles" | "setPlaces" | "queuePlaces" | "regionsApartMs">;
+
+/** The paths of a world, and the places of the parts that can move. */
+export function makePlaces(params: Pick<WorldParams, "scenario" | "seed" | "k" | "endMs">): Places {
+  const { scenario } = params;
+  const { paths, lineTroubles } = makePaths(params);
+  const { regionOf, campusDelayMs } = paths;
+  const setPlaces = placesOfSets(scenario, paths);
+  const [firstCampus = ""] = campusesOfSets(scenario);
+  // A part stays in the district where it was built. If its place is in another region, mail from there crosses no line.
+  const isAnyAbroad =
+    setPlaces.some(({ values }, home) =>
+      values.some((place) => place !== NOWHERE && regionOf[place] !== regionOf[home]),
+    ) ||
+    [...queuesByName(scenario.queues).values()].some((queue) =>
+      queue.in?.some((campus) => regionOfCampus(scenario, campus) !== regionOfCampus(scenario, firstCampus)),
+    );
+  const lineMs = min(scenario.lines, ({ delay }) => delay) ?? campusDelayMs;
+  return {
+    paths,
+    lineTroubles,
+    setPlaces,
+    queuePlaces: placesOfQueues({ scenario, paths, setPlaces }),
+    regionsApartMs: isAnyAbroad ? Math.min(lineMs, campusDelayMs) : lineMs,
+  };
+}

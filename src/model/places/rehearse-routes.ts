@@ -1,0 +1,63 @@
+import { min } from "d3-array";
+import { Federation } from "../../kernel/federation.ts";
+import { openStream } from "../../kernel/random.ts";
+import { followActions } from "../assembly/actions-in-force.ts";
+import { TimelineLog } from "../control/timeline.ts";
+import { ChainCounts } from "../measure/chain-counts.ts";
+import type { WayTo } from "../workflow/line-post.ts";
+import { LinePost } from "../workflow/line-post.ts";
+import { breakLines } from "./line-troubles.ts";
+import type { NetworkParams } from "./route-ends.ts";
+import { makeRouteEnds, preferLine, probePaths } from "./route-ends.ts";
+
+/**
+ * Runs the routes of all regions without traffic, to learn when each will switch. They have the hellos, probes, random streams and operators
+ * of the real run. Not foreseen: a switch because traffic fills a line.
+ *
+ * @returns by region: its ends of the routes, as they are after the run
+ */
+export function rehearseRoutes(params: NetworkParams): (WayTo | undefined)[][] {
+  const { scenario, seed, endMs, lineTroubles } = params;
+  const { regions, network, lines } = scenario;
+  const federation = new Federation({
+    districts: regions.length,
+    lookaheadMs: min(lines, ({ delay }) => delay) ?? network.campusDelay,
+    seed,
+  });
+  const edgeHandler: number[] = [];
+  const directory = {
+    edgeDistrict: [...regions.keys()],
+    edgeHandler,
+    setRegion: [],
+    setDistrict: [],
+    setHandler: [],
+    callsGoStraight: false,
+  };
+  const ends = regions.map(({ id: name }, region) => {
+    const sim = federation.district(region);
+    const ways = makeRouteEnds(params, region, sim, new TimelineLog());
+    const post = new LinePost({
+      federation,
+      region,
+      district: region,
+      directory,
+      ways,
+      campusDelayMs: network.campusDelay,
+      serviceBytes: 0,
+      blasts: [],
+      chain: new ChainCounts(0),
+      stream: openStream(seed, `lines/${name}`),
+      probeStream: openStream(seed, `lost probes/${name}`),
+      showsAgain: false,
+    });
+    edgeHandler.push(federation.onMessage(region, (slot) => post.probeArrived(slot), "probe"));
+    probePaths(params, region, sim, ways, post);
+    breakLines(lineTroubles, { name, sim, ways });
+    followActions(scenario, sim, undefined, (now, last) => {
+      if (last.set === "routes.lines") preferLine(ways, last.to, now?.to as string | undefined);
+    });
+    return ways;
+  });
+  federation.run(endMs);
+  return ends;
+}

@@ -1,0 +1,81 @@
+import { range } from "d3-array";
+import type { WorldParams } from "../assembly/world-params.ts";
+import { CUT } from "../network/paths.ts";
+import { during, turnsOf } from "../network/steps.ts";
+import type { CopyPlaces } from "../storage/replica-delays.ts";
+import { locationsOfReplicas } from "./set-places.ts";
+
+type Params = Pick<WorldParams, "scenario" | "paths" | "setPlaces" | "endMs">;
+
+/** What the paths mean for the replicas of a set, from some time on. */
+export interface ReplicaReach {
+  readonly atMs: number;
+  /** Replicas in lost campuses, and running replicas that the set's callers cannot reach. */
+  readonly lost: readonly number[];
+  readonly unreachable: readonly number[];
+  readonly places: CopyPlaces;
+}
+
+/** The delays between the replicas of the sets in `home`, before any fault. */
+export const usualPlaces = (params: Params, home: number): CopyPlaces =>
+  placesAt(params, home, locationsOfReplicas(params.scenario, home), Number.NEGATIVE_INFINITY);
+
+/** Each change for the replicas of the sets in the campus at `home`, in order. */
+export function reachOfReplicas(params: Params, home: number): ReplicaReach[] {
+  const { scenario, paths, setPlaces } = params;
+  const replicas = locationsOfReplicas(scenario, home);
+  const all = [...new Set([home, ...replicas])];
+  // Replicas fail over if their set moves, or if its campus never returns. Otherwise the set only pauses, and loses no write.
+  const givenUp = during(
+    paths.gone[home]
+      .periodsOf(1)
+      .filter(
+        ({ fromMs, toMs }) =>
+          toMs === Number.POSITIVE_INFINITY ||
+          all.some(
+            (other) =>
+              other !== home &&
+              setPlaces[home].periodsOf(other).some((moved) => fromMs <= moved.fromMs && moved.fromMs < toMs),
+          ),
+      ),
+  );
+  const inputs = all.flatMap((from) => [
+    paths.lost[from],
+    paths.gone[from],
+    ...all.map((to) => paths.between(from, to)),
+  ]);
+  let unreachable: readonly number[] = [];
+  return turnsOf(inputs).map((atMs) => {
+    const isGivenUp = givenUp.at(atMs) === 1;
+    const isPaused = !isGivenUp && !paths.isUp(home, atMs);
+    const callers = (isGivenUp ? replicas.find((at) => paths.isPresent(at, atMs)) : home) ?? home;
+    const where = (test: (location: number) => boolean) =>
+      range(replicas.length).filter((i) => test(replicas[i]));
+    if (!isPaused)
+      unreachable = where((at) => paths.isUp(at, atMs) && paths.between(callers, at).at(atMs) === CUT);
+    const lost = where((at) => !paths.isUp(at, atMs) && !(isPaused && at === home));
+    return { atMs, lost, unreachable, places: placesAt(params, callers, replicas, atMs) };
+  });
+}
+
+function placesAt(
+  { scenario, paths, endMs }: Params,
+  callers: number,
+  replicas: readonly number[],
+  atMs: number,
+): CopyPlaces {
+  // Without a placement the legs include the delays.
+  const isPlaced = scenario.sets.storage.placement !== undefined;
+  const delaysMs = (from: number) =>
+    replicas.map((to) => {
+      const path = paths.between(from, to);
+      return isPlaced ? Math.max(0, path.at(path.leaveMs(atMs))) : 0;
+    });
+  const heldMs = (from: number) =>
+    replicas.map((to) => Math.min(paths.between(from, to).leaveMs(atMs), 2 * endMs));
+  return {
+    fromCallersMs: delaysMs(callers),
+    betweenMs: replicas.map(delaysMs),
+    held: { fromCallersMs: heldMs(callers), betweenMs: replicas.map(heldMs) },
+  };
+}

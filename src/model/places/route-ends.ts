@@ -1,0 +1,127 @@
+import { openStream } from "../../kernel/random.ts";
+import type { Simulation } from "../../kernel/simulation.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { WorldParams } from "../assembly/world-params.ts";
+import type { TimelineLog } from "../control/timeline.ts";
+import { IncomingLine, Line } from "../network/line.ts";
+import { PathProbes } from "../network/path-probes.ts";
+import { Route } from "../network/route.ts";
+import type { WayTo } from "../workflow/line-post.ts";
+import { HELLO, type LinePost } from "../workflow/line-post.ts";
+
+/** What the network of a world is built from. */
+export type NetworkParams = Pick<WorldParams, "scenario" | "seed" | "k" | "endMs" | "lineTroubles">;
+
+/** The ends of a region's routes to other regions, by region. */
+export function makeRouteEnds(
+  params: NetworkParams,
+  region: number,
+  sim: Simulation,
+  timeline: TimelineLog,
+): (WayTo | undefined)[] {
+  const { scenario } = params;
+  const here = (scenario.regions[region] as { id: string }).id;
+  // There may be thousands of routes and lines, of which few end in this region.
+  const routes = scenario.routes.filter(({ between }) => between.includes(here));
+  const own = scenario.lines.filter(({ between }) => between.includes(here));
+  return scenario.regions.map(({ id: there }) => {
+    const route = routes.find(({ between }) => between.includes(there));
+    if (there === here || route === undefined) return undefined;
+    const lines = route.lines.map((id) => makeLine(params, lineOf(own, id), here));
+    const back = route.lines.map((id) => new IncomingLine(lineOf(own, id)));
+    return {
+      lines,
+      back,
+      names: route.lines,
+      via: route.via.map((id) => scenario.regions.findIndex((region) => region.id === id)),
+      route: new Route(
+        sim,
+        {
+          ...route,
+          name: route.id,
+          lines: route.lines.map((name, i) => ({
+            name,
+            out: lines[i],
+            back: back[i],
+          })),
+          via: route.via.map((id) => `via ${id}`),
+          untilMs: params.endMs,
+        },
+        openStream(params.seed, `hello/${route.id}/${here}`),
+        timeline.seenFrom(here),
+      ),
+    };
+  });
+}
+
+function makeLine(params: NetworkParams, line: LineSpec, from: string): Line {
+  return new Line({ ...line, name: `${line.id} from ${from}`, scaleK: params.k });
+}
+
+type LineSpec = Scenario["lines"][number];
+
+function lineOf(lines: readonly LineSpec[], id: string): LineSpec {
+  const line = lines.find((line) => line.id === id);
+  if (line === undefined) throw new RangeError(`there is no line ${id}`);
+  return line;
+}
+
+/**
+ * Tests the paths of a region's routes with real messages: hellos on paths through a third region, and quality probes
+ * if the scenario uses them.
+ */
+export function probePaths(
+  params: NetworkParams,
+  region: number,
+  sim: Simulation,
+  ways: readonly (WayTo | undefined)[],
+  post: LinePost,
+): void {
+  const probes = ways.map((way, to) => {
+    if (way === undefined) return undefined;
+    way.route.sendHellosBy((path) => post.probe(sim.now, to, path, HELLO, 0));
+    return makeProbes(params, region, sim, way, (path, probe, bytes) =>
+      post.probe(sim.now, to, path, probe, bytes),
+    );
+  });
+  post.echoesTo((from, path, probe) => {
+    if (probe === HELLO) ways[from]?.route.receiveEcho(path);
+    else probes[from]?.receiveEcho(path, probe);
+  });
+}
+
+function makeProbes(
+  params: NetworkParams,
+  region: number,
+  sim: Simulation,
+  { route, lines, via }: WayTo,
+  send: (path: number, probe: number, bytes: number) => void,
+): PathProbes | undefined {
+  const { scenario, seed, endMs, k } = params;
+  const quality = scenario.routes.find(({ id }) => id === route.name)?.quality;
+  if (quality?.kind !== "probes") return undefined;
+  const here = (scenario.regions[region] as { id: string }).id;
+  return new PathProbes(
+    sim,
+    {
+      ...quality,
+      name: route.name,
+      paths: lines.length + via.length,
+      untilMs: endMs,
+      // A simulated probe stands for one real probe, so its size is divided by k.
+      send: (path, probe) => send(path, probe, quality.size / k),
+      judge: (path, brown, why) => route.setBrown(path, brown, why),
+    },
+    openStream(seed, `probes/${route.name}/${here}`),
+  );
+}
+
+/** Makes the route that has `line` prefer the line that operators have chosen; without one, its usual order. */
+export function preferLine(
+  ways: readonly (WayTo | undefined)[],
+  line: string,
+  chosen: string | undefined,
+): void {
+  const way = ways.find((way) => way?.names.includes(line));
+  way?.route.prefer(chosen === undefined ? undefined : way.names.indexOf(chosen));
+}

@@ -1,0 +1,155 @@
+import { pairs, sort } from "d3-array";
+import type { Simulation } from "../../kernel/simulation.ts";
+import { NOBODY } from "../../kernel/waiting-lines.ts";
+import { turnsOf } from "../network/steps.ts";
+import type { Calls } from "./calls.ts";
+import type { ServiceGraph } from "./graph.ts";
+import { LOST } from "./link.ts";
+import type { Placement } from "./placement.ts";
+import type { Servers } from "./servers.ts";
+import { ADRIFT, CHECK, SILENT, type Tasks } from "./tasks.ts";
+import type { Work } from "./work.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** The lines to other regions, as calls use them. */
+export interface WayAbroad {
+  hasPathTo(region: number): boolean;
+  /** Sends a task's call to the services of a region. Its answer comes as `Crossings.answered`, or never. */
+  send(task: number, region: number): void;
+}
+
+interface CrossingsOptions {
+  sim: Simulation;
+  graph: ServiceGraph;
+  tasks: Tasks;
+  servers: Servers;
+  calls: Calls;
+  work: Work;
+  placement: Placement;
+}
+
+/** Whether a path can lose or delay any call of a region. Otherwise calls need not ask. */
+export const callsCrossPaths = ({ paths, services }: Placement, graph: ServiceGraph): boolean =>
+  paths.campusTurnsMs.length > 0 ||
+  services.some(({ hosts }, service) => hosts.length > 0 || graph.services[service].routing !== undefined);
+
+/**
+ * Takes calls, answers and health checks over the paths between callers and servers. A caller learns of a loss by its timeout. Without one,
+ * it waits until the path works again and its connection is reset.
+ */
+export class Crossings {
+  private readonly options: CrossingsOptions;
+  private readonly arriveHandler: number;
+  private abroad: WayAbroad | undefined;
+
+  constructor(options: CrossingsOptions) {
+    const { sim, graph, tasks, work, placement } = options;
+    const { paths, region, services } = placement;
+    this.options = options;
+    this.arriveHandler = sim.register(
+      (task) => work.arriveAt(task, tasks.server[task], graph.serviceOf[tasks.kind[task]]),
+      "call reaches another campus",
+    );
+    const routes = services.flatMap(({ hosts }) => hosts.map((host) => paths.between(region, host)));
+    const turnsMs = sort(new Set([...paths.campusTurnsMs, ...turnsOf(routes)]));
+    // The second event comes after those of the same instant in which lines and routes change.
+    for (const [beforeMs, atMs] of pairs([-NEVER, ...turnsMs]))
+      sim.callAt(atMs, () => sim.callAt(atMs, () => this.reset(beforeMs)));
+  }
+
+  /** Sets the lines, during set-up. */
+  leaveBy(abroad: WayAbroad): void {
+    this.abroad = abroad;
+  }
+
+  /** Sends a task to a server of this region, or to the nearest region that has servers. */
+  send(task: number): void {
+    const { sim, graph, tasks, servers, calls, work, placement } = this.options;
+    const service = graph.serviceOf[tasks.kind[task]];
+    const { hosts } = placement.services[service];
+    if (hosts.length > 0) {
+      this.sendAbroad(task, hosts, this.abroad as WayAbroad);
+      return;
+    }
+    const server = work.serverFor(task, service);
+    if (server === NOBODY) {
+      calls.reply(task, LOST);
+      return;
+    }
+    tasks.server[task] = server;
+    tasks.target[task] = servers.location[server];
+    const delayMs = this.delayMs(task);
+    if (!placement.paths.carriesCall(tasks.origin[task], tasks.target[task], sim.now)) this.setAdrift(task);
+    else if (delayMs > 0) sim.post(sim.now + delayMs, this.arriveHandler, task);
+    else work.arriveAt(task, server, service);
+  }
+
+  /** Sends the answer of a server in this region. */
+  sendBack(task: number, ending: number): void {
+    const { sim, tasks, calls, placement } = this.options;
+    if (tasks.server[task] === NOBODY || tasks.caller[task] === CHECK) calls.deliver(task, ending, 0);
+    else if (placement.paths.carriesAnswer(tasks.origin[task], tasks.target[task], sim.now))
+      calls.deliver(task, ending, this.delayMs(task));
+    else this.setAdrift(task);
+  }
+
+  /** Passes the answer of another region to its caller. */
+  answered(task: number, ending: number, flags: number, about: number): void {
+    const { sim, tasks, calls, placement } = this.options;
+    if (!placement.paths.isPresent(tasks.origin[task], sim.now)) return;
+    tasks.flags[task] = (tasks.flags[task] & ~(SILENT | ADRIFT)) | flags;
+    tasks.about[task] = about;
+    // Both ways between the caller's campus and the line.
+    calls.deliver(task, ending, 2 * this.delayMs(task));
+  }
+
+  /** Whether a health check gets from the region's balancer to a server, and back. */
+  reaches(server: number): boolean {
+    const { sim, servers, placement } = this.options;
+    return this.connects(placement.region, servers.location[server], sim.now);
+  }
+
+  private sendAbroad(task: number, hosts: readonly number[], abroad: WayAbroad): void {
+    const { sim, tasks, placement } = this.options;
+    let nearest = 0;
+    while (nearest < hosts.length && !abroad.hasPathTo(hosts[nearest])) nearest++;
+    const host = hosts[nearest % hosts.length];
+    tasks.target[task] = host;
+    if (placement.paths.isPresent(tasks.origin[task], sim.now)) abroad.send(task, host);
+    this.setAdrift(task);
+  }
+
+  private delayMs(task: number): number {
+    const { graph, tasks, placement } = this.options;
+    const { routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
+    return routing === undefined || tasks.origin[task] === tasks.target[task]
+      ? 0
+      : placement.paths.campusDelayMs;
+  }
+
+  private setAdrift(task: number): void {
+    const { tasks } = this.options;
+    tasks.flags[task] |= ADRIFT;
+    tasks.rest(task);
+  }
+
+  private connects(origin: number, target: number, atMs: number): boolean {
+    const { paths, region } = this.options.placement;
+    return paths.regionOf[target] === region
+      ? paths.carriesCall(origin, target, atMs) && paths.carriesAnswer(origin, target, atMs)
+      : paths.isPresent(origin, atMs) && paths.between(region, target).works(atMs);
+  }
+
+  /** Ends the calls without a timeout whose path works again. */
+  private reset(beforeMs: number): void {
+    const { sim, tasks, calls } = this.options;
+    const isReset = (task: number) =>
+      (tasks.flags[task] & ADRIFT) !== 0 &&
+      tasks.dueMs[task] === NEVER &&
+      tasks.calledMs[task] < sim.now &&
+      !this.connects(tasks.origin[task], tasks.target[task], beforeMs) &&
+      this.connects(tasks.origin[task], tasks.target[task], sim.now);
+    for (let task = 0; task < tasks.used; task++) if (isReset(task)) calls.leave(task, LOST);
+  }
+}

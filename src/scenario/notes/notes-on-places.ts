@@ -1,0 +1,151 @@
+import { listText } from "../../result/listed.ts";
+import type { ScenarioSource } from "../load.ts";
+import { childOf, isWritten } from "../located.ts";
+import { activeFaults, isActiveFault } from "../names.ts";
+import { isBuiltIn, queuesByName } from "../parts/queues.ts";
+import { customTraffic } from "../parts/traffic.ts";
+import {
+  campusesOfQueue,
+  campusesOfReplicas,
+  campusesOfSets,
+  campusesTakenBy,
+  hasReplicasAbroad,
+  regionOfCampus,
+} from "../places/locations.ts";
+import { namedCampuses, serversIn } from "../places/service-places.ts";
+import type { Scenario } from "../scenario.ts";
+import type { PartsInUse } from "../tested/parts-in-use.ts";
+import { crossingsInUse, partsInUse } from "../tested/parts-in-use.ts";
+import { NO_LIMIT, size } from "../units/unit.ts";
+import type { KindOfNote } from "./kind-of-note.ts";
+
+/** Notes on what a file leaves open about places and paths, by kind. */
+export function notesOnPlaces(scenario: Scenario, source: ScenarioSource | undefined): KindOfNote[] {
+  const use = partsInUse(scenario);
+  const writes = (section: string, key: string) => {
+    const node = childOf(childOf(source?.tree, section), key);
+    return node !== undefined && isWritten(node);
+  };
+  return [
+    onSingleServers(scenario),
+    onQueues(use),
+    onWrapping(scenario),
+    onMovedUsers(use),
+    writes("network", "campusDelay") ? onRouting(scenario) : [],
+    writes("bytes", "service") ? [] : onBytes(use),
+  ];
+}
+
+/** The faults that strike one of several campuses of a region. */
+const faultsOfCampuses = (scenario: Scenario) =>
+  scenario.faults.flatMap((fault, place) => {
+    if (!("idc" in fault) || !isActiveFault(fault)) return [];
+    const region = regionOfCampus(scenario, fault.idc);
+    const campuses = scenario.regions[region]?.campuses ?? [];
+    return campuses.length < 2 ? [] : [{ place, region, campuses }];
+  });
+
+/** Servers go to the campuses in turn, so a service with few of them survives the loss of some campuses only. */
+function onSingleServers(scenario: Scenario): string[] {
+  return faultsOfCampuses(scenario).flatMap(({ place, region, campuses }) => {
+    const single = Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
+      service.scaling === undefined &&
+      namedCampuses(scenario, region, service).length === 0 &&
+      serversIn(scenario, region, service).every((servers) => servers === 1)
+        ? [name]
+        : [],
+    );
+    return single.length === 0
+      ? []
+      : [
+          `faults.${place}.idc: only one campus has the server of ${listText(single)}, so the result depends on which campus is lost. Try each: ${campuses.join(", ")}`,
+        ];
+  });
+}
+
+function onQueues({ scenario, queues }: PartsInUse): string[] {
+  const struck = faultsOfCampuses(scenario);
+  return [...queuesByName(scenario.queues)].flatMap(([name, queue]) => {
+    if (!queues.has(name) || isBuiltIn(name, queue) || queue.in !== undefined) return [];
+    const all = campusesOfQueue(scenario, queue);
+    return struck.slice(0, 1).flatMap(({ campuses }) => {
+      const here = campuses.filter((campus) => all.includes(campus));
+      return here.length === 1
+        ? [
+            `queues.${name}.in: all brokers and consumers of this queue stand in ${here[0]}, beside their set. If they are spread, set in: [${campuses.join(", ")}]`,
+          ]
+        : [];
+    });
+  });
+}
+
+/** Places of replicas are distances, which wrap around. */
+function onWrapping(scenario: Scenario): string[] {
+  const { placement = [], regions = [] } = scenario.sets.storage;
+  const homes = scenario.regions.filter(({ orders }) => orders === undefined);
+  return [...new Set(campusesOfSets(scenario))].flatMap((home) =>
+    campusesOfReplicas(scenario, home).flatMap((campus, replica) => {
+      const { id = "", campuses = [] } = scenario.regions[regionOfCampus(scenario, campus)] ?? {};
+      const effect = `wraps around, so replica ${replica} of the sets in ${home} stands in ${campus}`;
+      if ((regions[replica] ?? 0) >= homes.length)
+        return [
+          `sets.storage.regions.${replica}: ${regions[replica]} ${effect}. Regions with sets: ${homes.map((region) => region.id).join(", ")}`,
+        ];
+      return (placement[replica] ?? 0) >= campuses.length
+        ? [
+            `sets.storage.placement.${replica}: ${placement[replica]} ${effect}. Campuses of ${id}: ${campuses.join(", ")}`,
+          ]
+        : [];
+    }),
+  );
+}
+
+function onMovedUsers({ scenario, reads, writes, hasPackets }: PartsInUse): string[] {
+  const { access, sets, regions, requests = {}, traffic } = scenario;
+  const taken = activeFaults(scenario).flatMap((fault) => campusesTakenBy(fault, scenario));
+  const lost = regions.find(
+    ({ campuses, users }) => users > 0 && campuses.every((campus) => taken.includes(campus)),
+  );
+  if (access.elsewhere === NO_LIMIT || lost === undefined || regions.length === 1) return [];
+  if (hasPackets || Object.keys(requests).some((name) => customTraffic(traffic, name)?.closed !== undefined))
+    return [
+      `access.elsewhere: only own requests with a rate move. Closed clients, and users who shake or send packets, stay in ${lost.id}`,
+    ];
+  if (!reads && !writes) return [];
+  if (!hasReplicasAbroad(scenario))
+    return [
+      `access.elsewhere: this assumes that the other regions have replicas of the data of ${lost.id}, without lag and writable at once. To simulate their failover, place them with sets.storage.regions, and set sets.elsewhere`,
+    ];
+  return sets.elsewhere === NO_LIMIT
+    ? [`sets.elsewhere: the users of ${lost.id} move, but without this key no other campus serves their sets`]
+    : [];
+}
+
+function onRouting({ services = {}, regions }: Scenario): string[] {
+  const names = Object.keys(services);
+  if (
+    regions.every(({ campuses }) => campuses.length === 1) ||
+    Object.values(services).some(({ routing }) => routing !== undefined)
+  )
+    return [];
+  return names
+    .slice(-1)
+    .map(
+      (name) =>
+        `network.campusDelay: calls of services do not take this delay, unless the called service has routing, as in services.${name}.routing=anyZone`,
+    );
+}
+
+/** The size of a request is not that of the calls and queries that it causes. */
+function onBytes(use: PartsInUse): string[] {
+  const { requests = {}, services = {}, bytes } = use.scenario;
+  const [name] = Object.entries(requests).find(([, request]) => request.bytes !== undefined) ?? [];
+  const isGiven = Object.values(services).some(({ calls }) =>
+    Object.values(calls).some((terms) => terms?.bytes !== undefined),
+  );
+  return name === undefined || isGiven || crossingsInUse(use).calls.length === 0
+    ? []
+    : [
+        `requests.${name}.bytes: lines between regions carry ${size.print(bytes.service)} for each read, write or call between services, not this size. Set bytes.service, or services.NAME.calls.NAME.bytes`,
+      ];
+}

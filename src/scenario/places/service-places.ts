@@ -1,0 +1,79 @@
+import { range, sort, sum } from "d3-array";
+import type { Scenario } from "../scenario.ts";
+import type { ServiceSpec } from "../services/work.ts";
+import { firstServers } from "../services/work.ts";
+import { distributeByShares } from "./distribute.ts";
+import { mainDelayMs, regionOfPlace } from "./locations.ts";
+
+type Regions = Pick<Scenario, "regions">;
+
+/** By region: the servers that a service names for it and for its campuses; undefined if the service names no places. */
+export function namedServers(scenario: Regions, { servers }: ServiceSpec): number[] | undefined {
+  if (typeof servers !== "object") return undefined;
+  return scenario.regions.map((_, region) =>
+    sum(Object.entries(servers), ([place, count]) => (regionOfPlace(scenario, place) === region ? count : 0)),
+  );
+}
+
+/**
+ * Number of real servers of each shard in a region.
+ *
+ * @param total servers of all regions together, as a scaling rule or an action sets them; by default as the service begins
+ */
+export function serversIn(
+  scenario: Scenario,
+  region: number,
+  service: ServiceSpec,
+  total?: number,
+): number[] {
+  const { shards } = service;
+  const all = total ?? firstServers(service);
+  const named = namedServers(scenario, service)?.[region];
+  const own =
+    typeof all === "number" && named !== 0
+      ? Math.max(shards, distributeByShares(all, usersServed(scenario, service), shards)[region] ?? 0)
+      : (named ?? shards);
+  return range(shards).map((i) => Math.floor(((i + 1) * own) / shards) - Math.floor((i * own) / shards));
+}
+
+/** By region: the share of all users who are nearest to its servers of a service. */
+function usersServed(scenario: Scenario, service: ServiceSpec): number[] {
+  const shares = scenario.regions.map(() => 0);
+  scenario.regions.forEach(({ users }, region) => {
+    const host = hostOf(scenario, region, service);
+    shares[host] = (shares[host] ?? 0) + users;
+  });
+  return shares;
+}
+
+/** The regions that take a region's calls to a service, the nearest first; empty if the region has servers of its own. */
+export function hostsAfar(scenario: Scenario, region: number, service: ServiceSpec): number[] {
+  const named = namedServers(scenario, service);
+  if (named === undefined || named[region] !== 0) return [];
+  const hosts = range(named.length).filter((other) => named[other] !== 0);
+  return sort(hosts, (host) => mainDelayMs(scenario, region, host));
+}
+
+/** The region whose servers take a region's calls to a service, while all lines work. */
+export const hostOf = (scenario: Scenario, region: number, service: ServiceSpec): number =>
+  hostsAfar(scenario, region, service)[0] ?? region;
+
+/** The campuses of a region that a service names, with their servers; empty if its servers go to all campuses in turn. */
+export function namedCampuses(
+  { regions }: Regions,
+  region: number,
+  { servers }: ServiceSpec,
+): [string, number][] {
+  return Object.entries(typeof servers === "object" ? servers : {}).filter(
+    ([place, count]) =>
+      count > 0 && regions[region]?.campuses.includes(place) && !regions.some(({ id }) => id === place),
+  );
+}
+
+/** The campuses that may have servers of a service. */
+export const campusesOfService = (scenario: Scenario, service: ServiceSpec): string[] =>
+  scenario.regions.flatMap(({ campuses }, region) => {
+    if (namedServers(scenario, service)?.[region] === 0) return [];
+    const named = namedCampuses(scenario, region, service);
+    return named.length === 0 ? campuses : named.map(([campus]) => campus);
+  });

@@ -1,0 +1,254 @@
+import { operationsOf } from "../flow/operations.ts";
+import { activeFaults, setNames } from "../names.ts";
+import { faultTarget } from "../parts/faults.ts";
+import { queuesByName } from "../parts/queues.ts";
+import { campusesOfSets, campusesTakenBy, regionOfCampus, regionOfPlace } from "../places/locations.ts";
+import { hostOf } from "../places/service-places.ts";
+import type { Fault } from "../scenario.ts";
+import { kindsOfWork } from "../services/work.ts";
+import { isBuiltInBank } from "../steps.ts";
+import { NO_LIMIT } from "../units/unit.ts";
+import type { Gap } from "./gaps.ts";
+import {
+  gapUnless,
+  KEYS_OF_CALLS_ABROAD,
+  withoutCalls,
+  withoutCrossing,
+  withoutDatabase,
+  withoutMessages,
+  withoutReplication,
+} from "./gaps.ts";
+import type { PartsInUse, RegionPair } from "./parts-in-use.ts";
+import { campusesInUse, crossingsInUse, homesInUse, regionsAtWork } from "./parts-in-use.ts";
+
+type FaultOf<Kind extends Fault["kind"]> = Extract<Fault, { kind: Kind }>;
+
+/**
+ * What each kind of fault acts on: a row returns what the file lacks of that. A part that is only a spare, such as a backup line, is in use.
+ * The compiler requires a row for each kind.
+ */
+const ACTS_ON: {
+  readonly [Kind in Fault["kind"]]: (fault: FaultOf<Kind>, use: PartsInUse) => Gap | undefined;
+} = {
+  cutLine: onLine,
+  flapLine: onLine,
+  degradeLine: (fault, use) => onLine(fault, use) ?? onBandwidth(fault, use),
+  partitionRegions: ({ between }, use) => onRoute(between, use),
+  cutOffCampus: (fault, use) => onCalledCampus([fault.idc], use) ?? onCallers(fault, use),
+  cutCampuses: ({ between }, use) =>
+    between.every((campus) => campusesInUse(use).replicas.includes(campus))
+      ? undefined
+      : onCalledCampus(between, use),
+  isolateCampus: onPlace,
+  loseIdc: onPlace,
+  loseRegion: onPlace,
+  crashReplica: onDatabase,
+  setDatabaseDown: onDatabase,
+  slowDatabase: onDatabase,
+  partitionReplicas: onDatabase,
+  slowReplicas: (fault, use) =>
+    onDatabase(fault, use) ?? ((fault.factor ?? 1) === 1 ? onReplication(fault, use) : undefined),
+  graySet: onSets,
+  loseCache: (fault, use) =>
+    gapUnless(use.reads, "no request reads from the cache of a set", "`read` in `does`") ??
+    onSets(fault, use),
+  grayPartner: ({ partner }, use) =>
+    use.hasPackets && isBuiltInBank(partner, use.scenario) ? undefined : withoutCalls(partner, use),
+  loseServers: onServers,
+  restartServers: onServers,
+  grayService: (fault, use) => onServers(fault, use) ?? onOwnWork(fault, use),
+  degradeCalls: ({ from, to, region }, use) =>
+    withoutCalls(to, use) ??
+    (Object.hasOwn(use.scenario.services ?? {}, from)
+      ? onServers({ service: from, region }, use)
+      : undefined),
+  lockTable: (fault, use) => {
+    const kind = `${fault.service}/${fault.work}`;
+    return (
+      onServers(fault, use) ??
+      (fault.work === undefined || use.kinds.has(kind) ? undefined : withoutCalls(kind, use))
+    );
+  },
+  loseCallCache: onServers,
+  congestCarrier: onCarrier,
+  loseEntry: onCarrier,
+  stopConsumers: onQueue,
+  loseMessages: onQueue,
+  duplicateMessages: onQueue,
+  loseBroker: (fault, use) => onQueue(fault, use) ?? onBroker(fault, use),
+};
+
+/** What a file lacks if a fault has no part on which it could act; undefined if it has one. */
+export const gapOfFault = (fault: Fault, use: PartsInUse): Gap | undefined =>
+  (ACTS_ON[fault.kind] as (fault: Fault, use: PartsInUse) => Gap | undefined)(fault, use);
+
+const endsOf = (line: string, { scenario }: PartsInUse): readonly string[] =>
+  scenario.lines.find(({ id }) => id === line)?.between ?? [];
+
+const joins = (pairs: readonly RegionPair[], ends: readonly string[], { scenario }: PartsInUse): boolean =>
+  pairs.some((pair) => ends.every((end) => pair.includes(regionOfPlace(scenario, end))));
+
+function onLine({ line }: { line: string }, use: PartsInUse) {
+  return onRoute(endsOf(line, use), use);
+}
+
+function onRoute(ends: readonly string[], use: PartsInUse) {
+  const { calls, streams } = crossingsInUse(use);
+  return withoutCrossing(joins([...calls, ...streams], ends, use), `between ${ends.join(" and ")}`);
+}
+
+/** The replicas of sets and the messages of queues feel a line's delay and loss, but not its bandwidth. */
+function onBandwidth({ line, loss = 0, extraDelay = 0 }: FaultOf<"degradeLine">, use: PartsInUse) {
+  const isFelt = loss + extraDelay > 0 || joins(crossingsInUse(use).calls, endsOf(line, use), use);
+  return gapUnless(
+    isFelt,
+    `only calls feel the bandwidth of a line, and none crosses ${line}`,
+    KEYS_OF_CALLS_ABROAD,
+  );
+}
+
+const inCampus = (isThere: boolean, campuses: readonly string[]) =>
+  gapUnless(
+    isThere,
+    `nothing that requests call stands in ${campuses.join(" or ")}`,
+    "that campus in `services.NAME.servers` or `queues.NAME.in`, or a set there (`sets.count`)",
+  );
+
+function onCalledCampus(campuses: readonly string[], use: PartsInUse) {
+  const { called, replicas } = campusesInUse(use);
+  // A set can move to the campus of a replica.
+  const all = use.scenario.sets.elsewhere === NO_LIMIT ? called : [...called, ...replicas];
+  return inCampus(
+    campuses.some((campus) => all.includes(campus)),
+    campuses,
+  );
+}
+
+function onCallers({ idc, regions }: FaultOf<"cutOffCampus">, use: PartsInUse) {
+  const own = use.scenario.regions[regionOfCampus(use.scenario, idc)]?.id ?? "";
+  if (regions === "all" || regions.includes(own)) return undefined;
+  const isCalled = regions.some((region) => joins(crossingsInUse(use).calls, [region, own], use));
+  return gapUnless(isCalled, `no call goes from ${regions.join(" or ")} to ${idc}`, KEYS_OF_CALLS_ABROAD);
+}
+
+/** A place also has access servers, replicas, and the routers of its region. */
+function onPlace(fault: Fault, use: PartsInUse) {
+  const campuses = campusesTakenBy(fault, use.scenario);
+  const region = regionOfCampus(use.scenario, campuses[0] ?? "");
+  if (use.entered.includes(region)) return undefined;
+  const { calls, streams } = crossingsInUse(use);
+  return [...calls, ...streams].some((pair) => pair.includes(region))
+    ? undefined
+    : onCalledCampus(campuses, use);
+}
+
+function onSets(fault: Fault, use: PartsInUse) {
+  const { names, part } = faultTarget(fault);
+  const [homes, campuses] = [homesInUse(use), campusesOfSets(use.scenario)];
+  const isUsed = setNames(use.scenario).some(
+    (name, set) => (names === "all" || names.includes(name)) && homes.includes(campuses[set] ?? ""),
+  );
+  return gapUnless(
+    isUsed,
+    `no request goes to ${part}`,
+    use.visitsSets ? "users in its region, or `access.elsewhere`" : "`read` or `write` in `does`",
+  );
+}
+
+function onDatabase(fault: Fault, use: PartsInUse) {
+  return withoutDatabase(use) ?? onSets(fault, use);
+}
+
+function onReplication({ replica }: FaultOf<"slowReplicas">, use: PartsInUse) {
+  const isPrimary = replica === 0 && use.scenario.sets.storage.mode === "leader";
+  return (
+    withoutReplication(use) ??
+    gapUnless(!isPrimary, "replica 0 is the primary, which has no lag", "`replica` above 0")
+  );
+}
+
+function onServers({ service, region }: { service: string; region?: string | undefined }, use: PartsInUse) {
+  const { scenario } = use;
+  const spec = scenario.services?.[service];
+  if (region === undefined || spec === undefined) return withoutCalls(service, use);
+  const number = regionOfPlace(scenario, region);
+  return (
+    withoutCalls(service, use) ??
+    gapUnless(
+      hostOf(scenario, number, spec) === number,
+      `${service} has no servers in ${region}`,
+      `\`services.${service}.servers.${region}\``,
+    ) ??
+    gapUnless(
+      regionsAtWork(use).has(number),
+      `no call is served in ${region}`,
+      "users there, or `access.elsewhere`",
+    )
+  );
+}
+
+/** `slower` stretches only the time that a service takes itself. */
+function onOwnWork(
+  { service, delay = 0, failures = 0, silent = 0, frozen = false }: FaultOf<"grayService">,
+  use: PartsInUse,
+) {
+  if (frozen || delay + failures + silent > 0) return undefined;
+  const takesTime = [...kindsOfWork(use.scenario.services ?? {})].some(
+    ([kind, own]) =>
+      own.service === service &&
+      use.kinds.has(kind) &&
+      operationsOf(own.work).some(({ operation: { logic, wait } }) => (logic ?? wait) !== undefined),
+  );
+  return gapUnless(
+    takesTime,
+    `${service} has no logic or wait of its own that could get slower`,
+    `\`logic\` in \`services.${service}.does\`, or \`delay\` in the fault`,
+  );
+}
+
+function onCarrier(
+  { region, carrier }: FaultOf<"congestCarrier" | "loseEntry">,
+  { scenario, entered }: PartsInUse,
+) {
+  const { carriers, regions } = scenario;
+  const number = regionOfPlace(scenario, region);
+  const { wifi = 0, cellular = 0 } = carriers.entries.find(({ id }) => id === carrier) ?? {};
+  const onWifi = (regions[number]?.mix ?? carriers.mix).wifi;
+  // The users of a lost entry come in through another one.
+  const isSpare = activeFaults(scenario).some(
+    (other) => other.kind === "loseEntry" && other.carrier !== carrier,
+  );
+  return (
+    gapUnless(
+      entered.includes(number),
+      `no user enters in ${region}`,
+      "users there, or `access.elsewhere`",
+    ) ??
+    gapUnless(
+      isSpare || wifi * onWifi + cellular * (1 - onWifi) > 0,
+      `no user in ${region} has the carrier ${carrier}`,
+      "a share for it in `carriers.entries` and `carriers.mix`",
+    )
+  );
+}
+
+function onQueue(
+  { queue, sets = "all" }: { queue: string; sets?: "all" | readonly string[] },
+  use: PartsInUse,
+) {
+  const { isShared = false } = queuesByName(use.scenario.queues).get(queue) ?? {};
+  const isNamed = !isShared || sets === "all" || sets.includes(setNames(use.scenario)[0] ?? "");
+  return (
+    withoutMessages(queue, use) ??
+    gapUnless(isNamed, `all sets share one queue ${queue}`, "`sets: all` in the fault")
+  );
+}
+
+function onBroker({ queue, broker }: FaultOf<"loseBroker">, { scenario }: PartsInUse) {
+  const { partitions = 0 } = queuesByName(scenario.queues).get(queue) ?? {};
+  return gapUnless(
+    broker < partitions,
+    `broker ${broker} has no partition of ${queue}`,
+    `\`queues.${queue}.partitions\` above ${broker}`,
+  );
+}

@@ -1,0 +1,94 @@
+import type { Budget } from "../scenario.ts";
+import type { Gap } from "./gaps.ts";
+import {
+  gapUnless,
+  withoutCrossing,
+  withoutDatabase,
+  withoutMessages,
+  withoutReplication,
+  withoutWrites,
+} from "./gaps.ts";
+import type { PartsInUse } from "./parts-in-use.ts";
+import { crossingsInUse } from "./parts-in-use.ts";
+
+/** What a file lacks if the figure of a budget cannot move in it; undefined if it can. The compiler requires a case for each figure. */
+export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
+  switch (budget.figure) {
+    case "staleReads":
+    case "staleAge":
+      return withoutSharedRow(use);
+    case "lag":
+      return withoutReplication(use);
+    case "count":
+      return OF_COUNTS[budget.of]?.(use);
+    case "queueAge":
+      return withoutMessages(budget.queue, use);
+    case "lateCredits":
+    case "bookLag":
+    case "moneyRight":
+      return withoutMessages(budget.book, use);
+    case "lateRecords":
+    case "allRight":
+      return withoutMessages(budget.of, use);
+    case "wrongRecords":
+    case "soldOut":
+      return Object.hasOwn(use.scenario.items ?? {}, budget.of)
+        ? gapUnless(
+            isChanged(budget.of, use),
+            `no request changes ${budget.of}`,
+            `\`write: ${budget.of}\` or \`take: ${budget.of}\` in \`does\``,
+          )
+        : withoutMessages(budget.of, use);
+    case "lapsed":
+      return gapUnless(
+        use.operations.some(({ keep }) => keep !== undefined),
+        "no request keeps a unit that is on hold",
+        "`keep` in `does`",
+      );
+    case "ledgerError":
+      return gapUnless(
+        use.hasPackets,
+        "no packet moves any money",
+        "`traffic.send` or `traffic.shake`; for own records the figure is `wrongRecords`",
+      );
+    case "utilisation":
+    case "blastRadius":
+      return withoutFamily(budget.of, use);
+    case "latency":
+    case "meanLatency":
+    case "availability":
+    case "refused":
+    case "failed":
+    case "goodput":
+    case "amplification":
+    case "recovery":
+      // Without requests these have no data.
+      return undefined;
+  }
+}
+
+const isChanged = (item: string, { operations }: PartsInUse): boolean =>
+  operations.some(({ write, take, keep }) => [write, take, keep].includes(item));
+
+/** A number of pages or rows says nothing about which, so such a read never misses a write. */
+function withoutSharedRow(use: PartsInUse): Gap | undefined {
+  const isShared =
+    use.hasPackets || use.operations.some(({ read }) => typeof read === "string" && isChanged(read, use));
+  return gapUnless(
+    isShared,
+    "no request reads a row that a request writes",
+    "an item in `items`, with `read: ITEM` and `write: ITEM`",
+  );
+}
+
+const OF_COUNTS: Readonly<Record<string, (use: PartsInUse) => Gap | undefined>> = {
+  "staleness.staleReads": withoutSharedRow,
+  "staleness.lostWrites": withoutWrites,
+  "staleness.aloneWrites": withoutReplication,
+};
+
+function withoutFamily(family: string, use: PartsInUse): Gap | undefined {
+  if (family === "sets") return use.visitsSets ? undefined : withoutDatabase(use);
+  if (family !== "lines") return undefined;
+  return withoutCrossing(Object.values(crossingsInUse(use)).flat().length > 0, "between regions");
+}

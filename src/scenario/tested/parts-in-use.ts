@@ -1,0 +1,188 @@
+import { cross } from "d3-array";
+import { traverseCalls } from "../flow/call-graph.ts";
+import type { Operation, WorkStep } from "../flow/operations.ts";
+import { callsOf, operationsOf } from "../flow/operations.ts";
+import type { QueueSpec } from "../parts/queues.ts";
+import { isBuiltIn, queuesByName } from "../parts/queues.ts";
+import { customTraffic } from "../parts/traffic.ts";
+import {
+  campusesOfQueue,
+  campusesOfReplicas,
+  campusesOfSets,
+  regionOfCampus,
+  regionOfPlace,
+} from "../places/locations.ts";
+import { campusesOfService, hostsAfar } from "../places/service-places.ts";
+import type { Scenario } from "../scenario.ts";
+import type { ServiceSpec } from "../services/work.ts";
+import { callsOfKinds, kindsOfWork, serviceOf } from "../services/work.ts";
+import { hasOnlyCustomRequests } from "../steps.ts";
+import { NO_LIMIT } from "../units/unit.ts";
+
+/** What the traffic of a scenario can reach, directly or by any chain of calls, fallbacks, checks and messages. */
+export interface PartsInUse {
+  readonly scenario: Scenario;
+  readonly hasPackets: boolean;
+  /** Kinds of work and partners, as calls name them; and the services and partners that they belong to. */
+  readonly kinds: ReadonlySet<string>;
+  readonly called: ReadonlySet<string>;
+  readonly queues: ReadonlySet<string>;
+  /** The steps of all requests and kinds of work in use. */
+  readonly operations: readonly Operation[];
+  /** Whether anything visits sets, reads their databases, and writes to them. */
+  readonly visitsSets: boolean;
+  readonly reads: boolean;
+  readonly writes: boolean;
+  /** The numbers of the regions in which users enter, or to which they can move. */
+  readonly entered: readonly number[];
+}
+
+export function partsInUse(scenario: Scenario): PartsInUse {
+  const { requests = {}, services = {}, chain, regions, access } = scenario;
+  const hasPackets = !hasOnlyCustomRequests(scenario);
+  const specs = queuesByName(scenario.queues);
+  const asked = traverseCalls(
+    Object.keys(requests).filter((name) => customTraffic(scenario.traffic, name) !== undefined),
+    new Map(Object.entries(requests).map(([name, { then }]) => [name, then.map(({ request }) => request)])),
+  ).met;
+  const ofRequests = [...asked].flatMap((name): readonly WorkStep[] => requests[name]?.does ?? []);
+  const byConsumers = (work: readonly WorkStep[]) =>
+    operationsOf(work).flatMap(({ operation }) => specs.get(operation.publish ?? "")?.calls ?? []);
+  const [works, calls] = [kindsOfWork(services), callsOfKinds(services)];
+  const kinds = traverseCalls(
+    [
+      ...callsOf(ofRequests).map(({ to }) => to),
+      ...byConsumers(ofRequests),
+      ...Object.values(chain.calls ?? {}).flatMap((call) => call ?? []),
+    ],
+    new Map(
+      Array.from(works, ([kind, { service, work }]) => [
+        kind,
+        [...(calls.get(kind) ?? []), ...byConsumers(work), ...[services[service]?.health.needs ?? []].flat()],
+      ]),
+    ),
+  ).met;
+  const operations = operationsOf([
+    ...ofRequests,
+    ...[...kinds].flatMap((kind) => works.get(kind)?.work ?? []),
+  ]).map(({ operation }) => operation);
+  const reads = hasPackets || operations.some(({ read }) => read !== undefined);
+  const writes =
+    hasPackets || operations.some(({ write, take, keep }) => (write ?? take ?? keep) !== undefined);
+  const published = operations.flatMap(({ publish }) => publish ?? []);
+  const builtIn = [...specs].flatMap(([name, spec]) => (hasPackets && isBuiltIn(name, spec) ? name : []));
+  return {
+    scenario,
+    hasPackets,
+    kinds,
+    called: new Set([...kinds].map(serviceOf)),
+    queues: new Set([...builtIn, ...published]),
+    operations,
+    visitsSets:
+      reads ||
+      writes ||
+      ofRequests.some(({ call, publish }) => (call ?? publish) === undefined) ||
+      published.some((queue) => specs.get(queue)?.in === undefined),
+    reads,
+    writes,
+    entered: regions.flatMap(({ users }, region) =>
+      users > 0 || access.elsewhere !== NO_LIMIT ? region : [],
+    ),
+  };
+}
+
+/** Whether the rows of an item are used. They are spread over the sets of all regions. */
+const usesItems = ({ operations }: PartsInUse): boolean =>
+  operations.some(({ read, write, take, keep }) =>
+    [read, write, take, keep].some((item) => typeof item === "string"),
+  );
+
+const servicesInUse = ({ scenario, called }: PartsInUse): ServiceSpec[] =>
+  Object.entries(scenario.services ?? {}).flatMap(([name, service]) => (called.has(name) ? [service] : []));
+
+const queuesInUse = ({ scenario, queues }: PartsInUse): QueueSpec[] =>
+  [...queuesByName(scenario.queues)].flatMap(([name, queue]) => (queues.has(name) ? [queue] : []));
+
+/** The regions in which calls begin or are served. */
+export function regionsAtWork(use: PartsInUse): ReadonlySet<number> {
+  const { scenario } = use;
+  const ofConsumers = queuesInUse(use).flatMap((queue) =>
+    queue.calls === undefined ? [] : campusesOfQueue(scenario, queue),
+  );
+  const regions = new Set([...use.entered, ...ofConsumers.map((campus) => regionOfCampus(scenario, campus))]);
+  // The loop also visits the regions that it adds.
+  for (const region of regions)
+    for (const service of servicesInUse(use))
+      for (const host of hostsAfar(scenario, region, service)) regions.add(host);
+  return regions;
+}
+
+/** The campuses whose sets are visited. */
+export function homesInUse(use: PartsInUse): string[] {
+  const { scenario } = use;
+  if (!use.visitsSets) return [];
+  const ordered = [...regionsAtWork(use)].map((region) => ordersOf(scenario, region));
+  return [...new Set(campusesOfSets(scenario))].filter(
+    (home) => usesItems(use) || ordered.includes(regionOfCampus(scenario, home)),
+  );
+}
+
+function ordersOf(scenario: Scenario, region: number): number {
+  const orders = scenario.regions[region]?.orders;
+  return orders === undefined ? region : regionOfPlace(scenario, orders);
+}
+
+/** The campuses with sets, servers of services or queues that are called; and those with replicas. */
+export function campusesInUse(use: PartsInUse): { called: string[]; replicas: string[] } {
+  const { scenario } = use;
+  const [homes, regions] = [homesInUse(use), regionsAtWork(use)];
+  const ofServices = servicesInUse(use).flatMap((service) => campusesOfService(scenario, service));
+  return {
+    called: [
+      ...homes,
+      ...ofServices.filter((campus) => regions.has(regionOfCampus(scenario, campus))),
+      ...queuesInUse(use).flatMap((queue) => (queue.isShared ? campusesOfQueue(scenario, queue) : [])),
+    ],
+    replicas: use.reads || use.writes ? homes.flatMap((home) => campusesOfReplicas(scenario, home)) : [],
+  };
+}
+
+/** Two regions, in either order. */
+export type RegionPair = readonly [number, number];
+
+/** The regions between which calls travel, and those between which only replicas and messages do. Detours are included. */
+export function crossingsInUse(use: PartsInUse): { calls: RegionPair[]; streams: RegionPair[] } {
+  const { scenario } = use;
+  const regionsOf = (campuses: readonly string[]) =>
+    new Set(campuses.map((campus) => regionOfCampus(scenario, campus)));
+  const [regions, homes] = [[...regionsAtWork(use)], homesInUse(use)];
+  const calls = regions.flatMap((region) =>
+    cross(
+      [region],
+      new Set([
+        ...(use.hasPackets || usesItems(use) ? regionsOf(homes) : []),
+        ...(use.visitsSets ? [ordersOf(scenario, region)] : []),
+        ...servicesInUse(use).flatMap((service) => hostsAfar(scenario, region, service)),
+      ]),
+    ),
+  );
+  const replicated = (use.reads || use.writes ? homes : []).map((home) =>
+    regionsOf([home, ...campusesOfReplicas(scenario, home)]),
+  );
+  const streams = [
+    ...replicated.flatMap((group) => cross(group, group)),
+    ...queuesInUse(use).flatMap((queue) =>
+      queue.isShared ? cross(regions, regionsOf(campusesOfQueue(scenario, queue))) : [],
+    ),
+  ];
+  return { calls: withDetours(calls, scenario), streams: withDetours(streams, scenario) };
+}
+
+function withDetours(pairs: readonly RegionPair[], scenario: Scenario): RegionPair[] {
+  const keys = new Set(pairs.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
+  const numberOf = (id: string) => regionOfPlace(scenario, id);
+  return scenario.routes.flatMap(({ between: [a, b], via }) => {
+    const ends: RegionPair = [numberOf(a), numberOf(b)];
+    return keys.has(ends.join(" ")) ? [ends, ...cross(ends, via.map(numberOf))] : [];
+  });
+}

@@ -1,0 +1,45 @@
+import type { Span } from "../../result/span.ts";
+import { isActiveFault, isWithin, periodOfFault } from "../names.ts";
+import { faultText } from "../parts/faults.ts";
+import type { Budget, Fault, Scenario } from "../scenario.ts";
+import { gapOfFault } from "./fault-gaps.ts";
+import { gapOfFigure } from "./figure-gaps.ts";
+import type { Gap } from "./gaps.ts";
+import { partsInUse } from "./parts-in-use.ts";
+
+/** A fault that acts on nothing, or a budget whose figure cannot move. */
+export type Untested = Gap & { readonly path: string; readonly fault?: Fault; readonly budget?: Budget };
+
+/** All that a scenario seems to test, but does not. @param simulated faults outside this period do not count */
+export function untestedIn(
+  scenario: Scenario,
+  simulated: Span = { fromMs: scenario.run.begin, toMs: scenario.run.to },
+): Untested[] {
+  const use = partsInUse(scenario);
+  return [
+    ...scenario.faults.flatMap((fault, i) => {
+      const gap = isActiveFault(fault) && overlaps(fault, simulated) && gapOfFault(fault, use);
+      return gap ? [{ ...gap, path: `faults.${i}`, fault }] : [];
+    }),
+    ...scenario.budgets.flatMap((budget, i) => {
+      const gap = budget.severity !== "off" && gapOfFigure(budget, use);
+      return gap ? [{ ...gap, path: `budgets.${i}`, budget }] : [];
+    }),
+  ];
+}
+
+const overlaps = (fault: Fault, period: Span): boolean =>
+  isWithin(fault.at, periodOfFault(fault).toMs, period);
+
+/** Whether a budget over `period` cannot pass because of this: it limits the figure, overlaps the fault, or is about the time after it. */
+export function bearsOn({ fault, budget: own }: Untested, budget: Budget, period: Span): boolean {
+  if (fault === undefined) return own === budget;
+  const named = "fault" in budget ? budget.fault : "when" in budget ? budget.when?.after : undefined;
+  return overlaps(fault, period) || named === (fault.name ?? fault.kind);
+}
+
+/** "faults.0 (line cut) acts on nothing: …" */
+export const untestedText = ({ path, fault, budget, why, key }: Untested): string =>
+  `${path} (${fault === undefined ? `${budget?.figure}) cannot move` : `${faultText(fault)}) acts on nothing`}: ${why}. It needs ${key}`;
+
+export const notesOnUntested = (scenario: Scenario): string[] => untestedIn(scenario).map(untestedText);

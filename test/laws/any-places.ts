@@ -1,0 +1,125 @@
+import { cross } from "d3-array";
+import fc from "fast-check";
+import { scenarioOf } from "./small-night.ts";
+
+const REGIONS = ["a", "b", "c"];
+const campusesOf = (region: string) => [`${region}-1`, `${region}-2`];
+
+/** Choices for a shop with two tiers of services, sets with replicas, and a queue. */
+export const anyPlaces = (leastRegions = 1) =>
+  fc.integer({ min: leastRegions, max: 3 }).chain((count) => {
+    const regions = REGIONS.slice(0, count);
+    return fc.record({
+      regions: fc.constant(regions),
+      seed: fc.nat(999),
+      /** The only region or campus with servers of the second tier. */
+      apiIn: fc.constantFrom(undefined, ...regions, ...regions.flatMap(campusesOf)),
+      routing: fc.constantFrom(undefined, "anyZone", "sameZone"),
+      terms: fc.constantFrom<object>(
+        {},
+        { retries: 1, cancel: true },
+        { hedge: "20ms", network: "1ms" },
+        { pool: 5, whenFull: "wait", poolTo: "server" },
+      ),
+      queueIn: fc.constantFrom("each set", "first set", ...regions),
+      consumersCall: fc.boolean(),
+      write: fc.integer({ min: 1, max: 3 }),
+      decidedBy: fc.constantFrom(undefined, "outside"),
+      elsewhere: fc.constantFrom("none", "3s"),
+      hasBackup: fc.boolean(),
+    });
+  });
+
+export type Places = ReturnType<typeof anyPlaces> extends fc.Arbitrary<infer Choices> ? Choices : never;
+
+/** Up to four faults of places and paths. */
+export function anyPlaceFaults({ regions }: Places) {
+  const [region, idc] = [fc.constantFrom(...regions), fc.constantFrom(...regions.flatMap(campusesOf))];
+  const direction = fc.constantFrom("forward", "backward", "both");
+  const kinds = {
+    loseIdc: { idc },
+    isolateCampus: { idc },
+    loseRegion: { region },
+    cutOffCampus: { idc, direction: fc.constantFrom("in", "out", "both") },
+    cutCampuses: { between: region.map(campusesOf) },
+    ...(regions.length > 1 && {
+      cutLine: { line: fc.constant("a-b"), direction },
+      partitionRegions: { between: fc.shuffledSubarray(regions, { minLength: 2, maxLength: 2 }), direction },
+    }),
+  };
+  const seconds = (min: number) => fc.integer({ min, max: 15 }).map((count) => `${count}s`);
+  const faults = Object.entries(kinds).map(([kind, own]) =>
+    fc.record({
+      kind: fc.constant(kind),
+      at: seconds(0),
+      for: fc.option(seconds(1), { nil: undefined }),
+      ...own,
+    }),
+  );
+  return fc.array(fc.oneof(...faults), { minLength: 1, maxLength: 4 });
+}
+
+/** The shop as a file would have it. Its first line joins a and b, and its third replicas are in the next region. */
+export function shopIn(places: Places) {
+  const { regions, apiIn, routing, queueIn, elsewhere, hasBackup } = places;
+  const line = (id: string, between: string[]) => ({ id, between, bandwidth: "1Gbps", delay: "15ms" });
+  const servers = { threads: 50, routing, health: { every: "1s", failures: 2 } };
+  const steady = { background: [{ from: "0s", to: "25s", rate: "15/s" }] };
+  return {
+    version: 1,
+    name: "shop",
+    defaults: "neutral",
+    run: { from: "2026-11-27 20:00", to: "25s", drain: "40s", seed: `${places.seed}` },
+    client: { retries: 0 },
+    regions: regions.map((id, i) => ({
+      id,
+      users: `${i === 0 ? 130 - 30 * regions.length : 30}%`,
+      campuses: campusesOf(id),
+    })),
+    lines: [
+      ...cross(regions, regions).flatMap(([a, b]) => (a < b ? line(`${a}-${b}`, [a, b]) : [])),
+      ...(hasBackup && regions.length > 1 ? [line("backup", ["a", "b"])] : []),
+    ],
+    access: { elsewhere, failover: "1s" },
+    sets: {
+      elsewhere,
+      storage: {
+        write: places.write,
+        placement: [0, 1, 0],
+        regions: [0, 0, 1],
+        recovery: "1s",
+        failover: { decidedBy: places.decidedBy },
+      },
+    },
+    traffic: { browse: steady, buy: steady },
+    requests: { browse: { does: [{ call: "web/browse" }] }, buy: { does: [{ call: "web/buy" }] } },
+    services: {
+      web: {
+        ...servers,
+        servers: Object.fromEntries(regions.map((id) => [id, 2])),
+        does: {
+          browse: [{ logic: "2ms" }, { call: "api" }],
+          buy: [{ read: 1 }, { write: 1 }, { publish: "jobs" }, { logic: "1ms" }, { publish: "jobs" }],
+        },
+        calls: { api: { timeout: "1s", ...places.terms } },
+      },
+      api: {
+        ...servers,
+        servers: Object.fromEntries((apiIn === undefined ? regions : [apiIn]).map((id) => [id, 2])),
+        does: [{ logic: "2ms" }],
+      },
+    },
+    queues: {
+      jobs: {
+        consumers: queueIn === "first set" ? { all: 8 } : 8,
+        in: regions.includes(queueIn) ? campusesOf(queueIn) : undefined,
+        calls: places.consumersCall ? "api" : undefined,
+        allowedLag: "2s",
+      },
+      reconciliation: { every: "5s", lag: "5s" },
+    },
+  };
+}
+
+export const scenarioWith = (file: object, faults: readonly object[], ...set: string[]) =>
+  scenarioOf(JSON.stringify({ ...file, faults }), set);
