@@ -99,7 +99,7 @@ test("If the runs are used up, the answer has the best cure so far, and the kind
   });
   expect(text.search).toMatchObject({
     fixes: "limited",
-    tried: [{ set: ["access.servers=1800"], meets: ["core"] }],
+    tried: [{ set: ["access.servers=1.8k"], meets: ["core"] }],
     untried: ["sizes", "values"],
   });
   expect(text.untried).toHaveLength(2);

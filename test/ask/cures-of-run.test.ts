@@ -58,6 +58,7 @@ test("If all goals are met, no changes are tried.", async () => {
     cures: [],
     tries: [],
     members: {},
+    search: {},
   });
 });
 
@@ -101,10 +102,10 @@ test("If no larger size helps, the cure is a prepared switch, thrown when the fi
   expect(
     await curesOfShop("figure: latency, step: page, clock: service, quantile: 90%, max: 100ms"),
   ).toMatchObject([
-    { goals: [], what: "a time-out of 1 s for calls from web to ratings" },
+    { goals: [], set: ["services.web.calls.ratings.timeout=1s"] },
     {
       goals: ["answered"],
-      what: 'the switch "no ratings", thrown at 12:00:10, and a time-out of 160 ms for calls from web to ratings',
+      set: ["switches.0.at=12:00:10", "services.web.calls.ratings.timeout=160ms"],
       more: [],
     },
   ]);
@@ -112,6 +113,6 @@ test("If no larger size helps, the cure is a prepared switch, thrown when the fi
 
 test("A time-out that is enough comes without a larger size.", async () => {
   expect(await curesOfShop("figure: availability, min: 90%")).toMatchObject([
-    { goals: ["answered"], what: "a time-out of 1 s for calls from web to ratings", more: [] },
+    { goals: ["answered"], set: ["services.web.calls.ratings.timeout=1s"], more: [] },
   ]);
 });

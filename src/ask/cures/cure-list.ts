@@ -16,7 +16,6 @@ import type { TrialOutcome } from "../outcome.ts";
 import { keyOf, type Overrides } from "../overrides.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import type { PartialFix, SettingFix } from "../setting-changes/fixes.ts";
-import type { Settings } from "../setting-ranges.ts";
 import type { Lever, ResizeFix } from "../sizing.ts";
 import type { Trials } from "../trials.ts";
 import { TriedChanges } from "./tried-changes.ts";
@@ -80,8 +79,6 @@ export class CureList {
   lacking: readonly Lever[] = [];
   /** Larger sizes that help at a coarse scale, but were not confirmed. */
   maybe: readonly ResizeFix[] = [];
-  /** Better values of timeouts, retries, pools and breakers, and values that are never advised; undefined if none were tried. */
-  values: Pick<Settings, "ranges" | "risky"> | undefined;
   readonly tried = new TriedChanges();
   readonly untried: KindOfChange[] = [];
   /** Number of changes that were left out, so that runs remain for other kinds. */

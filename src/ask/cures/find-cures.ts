@@ -7,6 +7,7 @@ import { lossOf, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import { ownOutcome } from "../losses.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { settingChanges } from "../setting-changes/changes.ts";
+import type { Settings } from "../setting-ranges.ts";
 import { switchesThrown } from "../switches.ts";
 import { RunLimitError, type Trials, unlessRunLimit } from "../trials.ts";
 import { CureList, type CureSearch, type Found } from "./cure-list.ts";
@@ -28,10 +29,12 @@ const QUICK_RUNS = 12;
 /** Number of cures that are tried with many seeds and in other troubles, if runs or time are scarce. */
 const STRESSED = 2;
 
-export interface Cures extends Pick<CureList, "own" | "left" | "values" | "maybe"> {
+export interface Cures extends Pick<CureList, "own" | "left" | "maybe"> {
   readonly result: Result;
   /** Best first. */
   readonly cures: readonly Found[];
+  /** Better values of timeouts, retries, pools and breakers, and values that are never advised; undefined if none were tried. */
+  readonly values?: Settings | undefined;
   /** Changes that were tried, and are not advised. */
   readonly tried: readonly TriedChange[];
   /** Kinds of changes that were not finished for lack of runs. */
@@ -56,7 +59,7 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   const search = await fullSearch(trials, scenario);
   const { list } = search;
   const standbysFor = await standbyAdvice(search);
-  await tuneSingleChanges(search);
+  const values = await tuneSingleChanges(search);
   const hasTimeLeft = list.own.isShort && !list.isOutOfRuns;
   if (hasTimeLeft) await addCuresOfRun(search);
   const hasNoFix = list.found.length === 0;
@@ -70,7 +73,7 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   if ((hasNoFix || staysDown) && !list.isOutOfRuns)
     cures.push(...(await standbysFor(list.left, hasNoFix ? [] : list.left)));
   if (list.left.length > 0 && cures.length > 0) await trySizesAlone(search, cures);
-  return report(search, cures);
+  return { ...report(search, cures), values };
 }
 
 /** A quick search in a scenario that has a first change already. It starts no further search. */
@@ -87,8 +90,8 @@ async function quickSearch(trials: Trials, scenario: Scenario): Promise<CureSear
   // Many unanswered requests are reason enough for a cure, even if no goal is missed.
   if (lossOf(list.own) !== undefined) list.aimAtLosses();
   const factorMax = finestFor(trials, QUICK_RUNS) / trials.setup.window.k;
-  const coarse = await coarseScale(trials, list.own, list.missed, factorMax);
-  return { trials, scenario, list, coarse, addPair: addTogether };
+  const coarse = await coarseScale(trials, list.own, list.missed, factorMax).catch(unlessRunLimit);
+  return { trials, scenario, list, coarse: coarse ?? list.own.trial.k, addPair: addTogether };
 }
 
 async function fullSearch(trials: Trials, scenario: Scenario): Promise<CureSearch> {
@@ -113,15 +116,16 @@ async function trySingleChanges(search: CureSearch): Promise<void> {
 }
 
 /** The kinds of changes of a quick search, and last other values of all settings. */
-async function tuneSingleChanges(search: CureSearch): Promise<void> {
+async function tuneSingleChanges(search: CureSearch): Promise<Settings | undefined> {
   const { list, scenario } = search;
   await stage(search, "settings", () => tuneSettings(search, settingsFor(search)));
   // A setting that halves the losses does not make more servers needless.
   if (list.isOutageLeft) list.open = [...new Set([...list.open, MOST_ANSWERED_GOAL])];
   await stage(search, "sizes", () => tuneSizes(search).then(() => addSecondServers(search)));
   if (scenario.switches) await stage(search, "switches", () => tuneSettings(search, switchesFor(search)));
-  await stage(search, "values", () => findValues(search));
+  const values = await stage(search, "values", () => findValues(search));
   await findNeededSizes(search);
+  return values;
 }
 
 /** Timeouts and queues for the most work that measurements allow are safe for less. */
@@ -132,17 +136,23 @@ const switchesFor = ({ trials, scenario, list }: CureSearch) =>
   switchesThrown(scenario, list.result, trials.setup.window);
 
 /** Tries one kind of changes, or records that the runs are used up. */
-async function stage({ list }: CureSearch, kind: KindOfChange, find: () => Promise<void>): Promise<void> {
+async function stage<Out>(
+  { list }: CureSearch,
+  kind: KindOfChange,
+  find: () => Promise<Out>,
+): Promise<Out | undefined> {
   // Goals that are met only with a condition are worth one more search: larger sizes need none.
   if (kind !== "sizes" && list.left.length === 0 && !list.open.includes(MOST_ANSWERED_GOAL)) list.open = [];
   const { skipped } = list;
+  let found: Out | undefined;
   try {
-    if (!list.isOutOfRuns) await find();
+    if (!list.isOutOfRuns) found = await find();
   } catch (error) {
     if (!(error instanceof RunLimitError)) throw error;
     list.isOutOfRuns = true;
   }
   if (list.isOutOfRuns || list.skipped > skipped) list.untried.push(kind);
+  return found;
 }
 
 /** If goals are left, adds the fixes that `hongbao run` finds for them with its one seed. A longer search must not know less. */
@@ -191,12 +201,11 @@ async function stressed(
 }
 
 function report({ trials, list }: CureSearch, cures: readonly Found[]): Cures {
-  const { own, result, left, values, untried } = list;
+  const { own, result, left, untried } = list;
   return {
     own,
     result,
     left,
-    values,
     untried,
     cures: cures.map((found) =>
       found.cure.standby ? found : { ...found, cure: trials.withEvidence(found.cure) },

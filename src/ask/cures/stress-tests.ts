@@ -26,15 +26,16 @@ export async function withManyRuns({ trials }: Search, own: TrialOutcome, found:
 /** Tries a cure in a trouble that lasts longer and delays more, and in a slowdown of each part whose time-out it shortens. */
 export async function inOtherTroubles(search: Search, own: TrialOutcome, found: Found): Promise<Found> {
   const { trials, scenario } = search;
-  const run = (sets: Overrides) =>
-    trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
+  const run = (sets: Overrides, within = trials) =>
+    trials.isValid(sets) ? within.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
   const harder = await inHarderTrouble(search, run, own, found);
   const withMembers = (more: Partial<Cure>) => ({ ...found, cure: { ...found.cure, ...harder, ...more } });
   for (const { when, sets } of harder.backfires
     ? []
     : slowdowns(scenario, trials.scenarioAt(found.cure.set))) {
-    const after = await run(mergeOverrides(sets, found.cure.set));
-    const before = after && losesMany(after) ? await run(sets) : undefined;
+    // A shorter time-out is never advised without this test.
+    const after = await run(mergeOverrides(sets, found.cure.set), trials.withoutEventLimit);
+    const before = after && losesMany(after) ? await run(sets, trials.withoutEventLimit) : undefined;
     const backfires = before && after && backfiring(when, before, after);
     if (backfires) return withMembers({ backfires });
   }
