@@ -12,6 +12,7 @@ const WITH_PROGRAMS = [
   "cli/queue-option",
   "cli/sweep-through-redis",
   "execute/queue",
+  "manual/outputs",
   "open/engine",
   "open/page",
   "report/browser",

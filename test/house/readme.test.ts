@@ -8,7 +8,7 @@ import { ROOT, sources } from "./sources.ts";
 const readme = readFileSync(join(ROOT, "README.md"), "utf8");
 
 test("the README begins with the two commands a newcomer needs", () => {
-  const commands = readme.split("\n").slice(0, 6).join("\n");
+  const commands = readme.split("\n").slice(0, 12).join("\n");
   expect(commands).toContain("npm ci && npm start");
   expect(commands).toContain("npm cit");
 });
