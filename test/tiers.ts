@@ -107,7 +107,6 @@ const SLOW = [
   "cli/capacity-load",
   "cli/capacity-own",
   "cli/interrupt",
-  "cli/pages",
   "cli/rare-collapse",
   "cli/same-bytes",
   "cli/saved-meanwhile",
