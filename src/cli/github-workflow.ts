@@ -64,10 +64,18 @@ export const GITHUB_RENEWAL = ".github/workflows/hongbao-renewal.yml";
  * @param file the scenario, relative to this folder
  * @param imported the text that `hongbao import` wrote beside it, which names its manifests
  */
-export function githubRenewal(file: string, imported: string, folder: string, source?: string): string {
+export async function githubRenewal(
+  file: string,
+  imported: string,
+  folder: string,
+  source?: string,
+): Promise<string> {
+  const { holdsMetrics } = await import("../import/read-files.ts");
   const [, words = ""] = /^# Again: hongbao import (.*)$/m.exec(imported) ?? [];
   const [name = "", ...files] = words.match(/'(?:[^']|'\\'')*'|\S+/g) ?? [];
-  const manifests = files.filter((word) => !/\.(?:json|csv)(?:\.gz)?'?$/i.test(word));
+  const manifests = files.filter(
+    (word) => !holdsMetrics(word.replace(/^'|'$/g, "").replaceAll("'\\''", "'")),
+  );
   refuseUnprintable("--weekly", words);
   const outside = manifests.find((word) => /^'?(?:\/|\.\.\/)/.test(word));
   if (outside !== undefined)

@@ -1,7 +1,8 @@
 import { tryParseJson } from "../scenario/tables/json-lines.ts";
 import type { Containers } from "./containers.ts";
+import { Fields, type LeftOut } from "./fields.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";
-import { type Manifest, type Part, partAt, partsIn } from "./manifests.ts";
+import { type Manifest, partAt } from "./manifests.ts";
 
 /** Autoscaling of a service's pods, as the scenario has it. */
 export interface Scaling {
@@ -11,10 +12,20 @@ export interface Scaling {
   readonly target: number;
   /** Requested cores of a server. */
   readonly request: number;
-  /** Servers added at a time, and the time between [s]; undefined with the default of Kubernetes. */
-  readonly step?: { readonly add: number; readonly everyS: number };
-  /** How long fewer servers must have been sufficient [s]. */
-  readonly calmS?: number;
+  readonly up: Behavior;
+  readonly down: Behavior;
+}
+
+/** How an autoscaler changes the number of servers in one direction. Empty with the defaults of Kubernetes. */
+export interface Behavior {
+  readonly policies: readonly {
+    readonly type: "Pods" | "Percent";
+    readonly value: number;
+    readonly periodS: number;
+  }[];
+  readonly select: "Max" | "Min" | "Disabled" | undefined;
+  /** How long the change must have been needed [s]. */
+  readonly windowS: number | undefined;
 }
 
 /** An autoscaler as far as the model can have it, and the rest in words. */
@@ -28,7 +39,7 @@ interface AutoscalerRead {
 interface Metric {
   readonly name: string;
   /** The container whose use counts; undefined for the whole pod. */
-  readonly container?: string;
+  readonly container?: string | undefined;
   /** Share of the requested cores. */
   readonly share?: number | undefined;
   /** Cores of each pod. */
@@ -45,6 +56,14 @@ export const isAutoscaler = ({ kind }: Manifest): boolean => KINDS.includes(kind
 /** The name of the Deployment, or the like, that an autoscaler changes. */
 export const targetOf = ({ spec }: Manifest): string => String(partAt(spec, "scaleTargetRef").name);
 
+/** The autoscalers of a Deployment, without those that KEDA made from others among them. */
+export function autoscalersOf(name: string, manifests: readonly Manifest[]): Manifest[] {
+  const all = manifests.filter((manifest) => isAutoscaler(manifest) && targetOf(manifest) === name);
+  return all.filter(
+    ({ owner }) => !all.some((other) => other.kind === owner?.kind && other.name === owner.name),
+  );
+}
+
 /** A target above this multiple of the request is out of reach. */
 const TARGET_MAX = 100;
 
@@ -54,12 +73,25 @@ export function scalingOf(
   containers: Containers,
   /** CPU limit of the main container [cores]. */
   limit: number | undefined,
+): AutoscalerRead & { readonly leftOut: readonly LeftOut[] } {
+  const fields = new Fields({ ...annotatedFields(autoscaler), ...autoscaler.spec }).skip("scaleTargetRef");
+  const settings = autoscaler.kind === "ScaledObject" ? settingsOfKeda(fields) : settingsOf(fields);
+  return {
+    ...scalingFor(settings, containers, limit),
+    leftOut: fields.leftOut(`${autoscaler.kind} ${autoscaler.name}`),
+  };
+}
+
+interface Settings extends Pick<Scaling, "min" | "up" | "down"> {
+  readonly max: number | undefined;
+  readonly metrics: readonly Metric[];
+}
+
+function scalingFor(
+  { min, max, metrics, up, down }: Settings,
+  containers: Containers,
+  limit: number | undefined,
 ): AutoscalerRead {
-  const { spec, kind } = autoscaler;
-  const isKeda = kind === "ScaledObject";
-  const min = numberIn(isKeda ? spec.minReplicaCount : spec.minReplicas) || 1;
-  const max = numberIn(isKeda ? (spec.maxReplicaCount ?? 100) : spec.maxReplicas);
-  const metrics = metricsOf(autoscaler);
   const others = metrics.filter(({ name }) => name !== "cpu").map(({ name }) => name);
   const cpu = metrics.flatMap((metric) => mainUseAt(metric, containers) ?? []);
   // The metric that asks for the most servers decides, and that is the one with the lowest use.
@@ -80,17 +112,9 @@ export function scalingOf(
       scaling: undefined,
       unused: ["does nothing, because no server can use as much CPU as its target"],
     };
-  const { step, calmS, unused } = behaviourOf(partAt(spec, "behavior"));
   return {
-    scaling: {
-      ...{ min, max: Math.max(min, max), target: used / requested, request: requested },
-      ...(step === undefined ? {} : { step }),
-      ...(calmS === undefined ? {} : { calmS }),
-    },
-    unused: [
-      ...(others.length === 0 ? [] : [`also follows ${others.join(" and ")}, which the model lacks`]),
-      ...unused,
-    ],
+    scaling: { min, max: Math.max(min, max), target: used / requested, request: requested, up, down },
+    unused: others.length === 0 ? [] : [`also follows ${others.join(" and ")}, which the model lacks`],
   };
 }
 
@@ -106,72 +130,101 @@ function mainUseAt(
   return used ? { used: used * ofMain, requested } : undefined;
 }
 
-function metricsOf({ kind, spec, annotations }: Manifest): Metric[] {
-  if (kind === "ScaledObject") return partsIn(spec.triggers).map(metricOfTrigger);
-  // Version 1 has one metric, and keeps those of later versions in an annotation.
-  const saved = tryParseJson(annotations["autoscaling.alpha.kubernetes.io/metrics"] ?? "");
-  const percent = numberIn(spec.targetCPUUtilizationPercentage);
-  const all = [
+/** Version 1 keeps the fields of later versions in annotations, some with capital letters. Annotations pause KEDA. */
+function annotatedFields({ annotations }: Manifest): Record<string, unknown> {
+  const fields = Object.entries(annotations).flatMap(([name, text]) => {
+    if (name.startsWith("autoscaling.keda.sh/")) return [[name, text]];
+    const [, key] = /^autoscaling\.alpha\.kubernetes\.io\/(metrics|behavior)$/.exec(name) ?? [];
+    if (key === undefined) return [];
+    return [[key, tryParseJson(text.replace(/"[A-Z](?=\w*"\s*:)/g, (start) => start.toLowerCase())) ?? text]];
+  });
+  return Object.fromEntries(fields);
+}
+
+function settingsOf(spec: Fields): Settings {
+  const percent = spec.number("targetCPUUtilizationPercentage");
+  const metrics = [
     ...(percent ? [{ name: "cpu", share: percent / 100 }] : []),
-    ...[...partsIn(spec.metrics), ...partsIn(saved)].map(metricIn),
+    ...spec.parts("metrics").map(metricIn),
   ];
-  return all.length === 0 ? [USUAL] : all;
+  return {
+    ...{ min: spec.number("minReplicas") || 1, max: spec.number("maxReplicas") },
+    metrics: metrics.length === 0 ? [USUAL] : metrics,
+    ...behaviorsOf(spec.part("behavior")),
+  };
+}
+
+/** KEDA hands CPU triggers to an autoscaler of Kubernetes. Its own periods apply to scaling from and to 0. */
+function settingsOfKeda(spec: Fields): Settings {
+  spec.skip("pollingInterval", "cooldownPeriod", "initialCooldownPeriod");
+  const advanced = spec.part("advanced").skip("restoreToOriginalReplicaCount");
+  // A cluster prints an empty map here.
+  advanced.part("scalingModifiers");
+  return {
+    ...{ min: spec.number("minReplicaCount") || 1, max: spec.number("maxReplicaCount") ?? 100 },
+    metrics: spec.parts("triggers").map(metricOfTrigger),
+    ...behaviorsOf(advanced.part("horizontalPodAutoscalerConfig").skip("name").part("behavior")),
+  };
 }
 
 /** A metric of versions 2, 2beta2 and 2beta1, which have other names for the same values. */
-function metricIn(metric: Part): Metric {
-  const kind = ["resource", "containerResource"].find((key) => key in metric);
-  if (kind === undefined) {
-    const [source = {}] = Object.values(metric).flatMap((value) => partsIn([value]));
-    return { name: String(partAt(source, "metric").name ?? source.metricName ?? "another metric") };
+function metricIn(metric: Fields): Metric {
+  const kind =
+    ["resource", "containerResource", "pods", "object", "external"].find((key) => metric.has(key)) ?? "";
+  const own = metric.skip("type").part(kind);
+  const name =
+    own.text("name") ?? own.part("metric").text("name") ?? own.text("metricName") ?? "another metric";
+  if (name !== "cpu") {
+    // A note names the whole metric.
+    metric.skip(kind);
+    return { name };
   }
-  const own = partAt(metric, kind);
-  const target = partAt(own, "target");
-  const percent = numberIn(target.averageUtilization ?? own.targetAverageUtilization);
+  const target = own.part("target").skip("type");
+  const percent = target.number("averageUtilization") ?? own.number("targetAverageUtilization");
   return {
-    name: String(own.name),
-    ...(own.container === undefined ? {} : { container: String(own.container) }),
+    ...{ name, container: own.text("container") },
     share: percent === undefined ? undefined : percent / 100,
-    cores: coresIn(target.averageValue ?? own.targetAverageValue) || undefined,
+    cores: (target.read("averageValue", coresIn) ?? own.read("targetAverageValue", coresIn)) || undefined,
   };
 }
 
 /** A trigger of KEDA. */
-function metricOfTrigger({ type, metricType, metadata }: Part): Metric {
-  const { value, type: olderType, containerName } = partAt({ metadata }, "metadata");
-  const isShare = (metricType ?? olderType) !== "AverageValue";
+function metricOfTrigger(trigger: Fields): Metric {
+  const name = trigger.skip("name", "authenticationRef").text("type") ?? "another metric";
+  if (name !== "cpu") {
+    trigger.skip("metadata", "metricType", "useCachedMetrics");
+    return { name };
+  }
+  const metadata = trigger.part("metadata");
+  const types = ["Utilization", "AverageValue"];
+  const isShare =
+    (trigger.oneOf("metricType", ...types) ?? metadata.oneOf("type", ...types)) !== "AverageValue";
+  const value = metadata.read("value", coresIn) || undefined;
   return {
-    name: String(type),
-    ...(containerName === undefined ? {} : { container: String(containerName) }),
-    ...(isShare ? { share: Number(value) / 100 || undefined } : { cores: coresIn(value) || undefined }),
+    name,
+    container: metadata.text("containerName"),
+    ...(isShare ? { share: value && value / 100 } : { cores: value }),
   };
 }
 
-/** Kubernetes adds up to 4 servers in 15 s, or doubles them. */
-const USUAL_STEP = 4 / 15;
+const behaviorsOf = (behavior: Fields): Pick<Scaling, "up" | "down"> => ({
+  up: behaviorOf(behavior.part("scaleUp")),
+  down: behaviorOf(behavior.part("scaleDown")),
+});
 
-/** How fast an autoscaler adds servers, and when it stops them. */
-function behaviourOf(behavior: Part): Pick<Scaling, "step" | "calmS"> & { unused: readonly string[] } {
-  const [up, down] = [partAt(behavior, "scaleUp"), partAt(behavior, "scaleDown")];
-  const policies = partsIn(up.policies).map(({ type, value, periodSeconds }) => ({
-    isCount: type === "Pods",
-    add: numberIn(value) ?? 0,
-    everyS: numberIn(periodSeconds) ?? 0,
-  }));
-  const [fastest] = policies.sort((a, b) => b.add / b.everyS - a.add / a.everyS);
-  const isSlow =
-    fastest !== undefined &&
-    policies.every(({ isCount, add, everyS }) => isCount && add > 0 && everyS > 0) &&
-    fastest.add / fastest.everyS < USUAL_STEP;
-  const calmS = numberIn(down.stabilizationWindowSeconds);
-  const wait = numberIn(up.stabilizationWindowSeconds) || undefined;
+function behaviorOf(rules: Fields): Behavior {
+  const positive = (value: unknown) => numberIn(value) || undefined;
+  const policies = rules.parts("policies").flatMap((policy) => {
+    if (!policy.has("type")) return [];
+    const value = policy.read("value", positive);
+    const periodS = policy.read("periodSeconds", positive);
+    if (value === undefined || periodS === undefined) return [];
+    const type = policy.oneOf("type", "Pods", "Percent");
+    return type === undefined ? [] : [{ type, value, periodS }];
+  });
   return {
-    ...(isSlow ? { step: { add: fastest.add, everyS: fastest.everyS } } : {}),
-    ...(calmS === undefined ? {} : { calmS }),
-    unused: [
-      ...(policies.length > 0 && !isSlow ? ["adds servers by policies that the model lacks"] : []),
-      ...(wait === undefined ? [] : [`waits ${wait} s before it adds servers, which the model does not`]),
-      ...(partsIn(down.policies).length > 0 ? ["stops servers by policies that the model lacks"] : []),
-    ],
+    policies,
+    select: rules.oneOf("selectPolicy", "Max", "Min", "Disabled"),
+    windowS: rules.number("stabilizationWindowSeconds"),
   };
 }

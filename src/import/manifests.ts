@@ -35,7 +35,7 @@ export function partAt(part: Part, ...path: readonly string[]): Part {
 /** The parts in a list of a manifest. */
 export const partsIn = (list: unknown): Part[] => (Array.isArray(list) ? list.filter(isPart) : []);
 
-const isPart = (value: unknown): value is Part =>
+export const isPart = (value: unknown): value is Part =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 /**

@@ -1,6 +1,7 @@
-import { group } from "d3-array";
+import { group, min } from "d3-array";
+import { Fields, type LeftOut } from "./fields.ts";
 import { durationIn } from "./kubernetes-units.ts";
-import { type Manifest, type Part, partAt, partsIn, wordsIn } from "./manifests.ts";
+import { type Manifest, partAt, partsIn, wordsIn } from "./manifests.ts";
 
 /** What Istio does with calls to a service. */
 export interface CallLimits {
@@ -21,57 +22,71 @@ export interface CallLimits {
 export const serviceOfHost = (host: string): string => host.split(".")[0] ?? host;
 
 /** Time-outs, retries and pools of the calls to each service, from VirtualService and DestinationRule. */
-export function callLimitsIn(manifests: readonly Manifest[]): CallLimits[] {
-  return manifests.flatMap((manifest) => {
-    if (manifest.kind === "VirtualService") return routesOf(manifest);
-    return manifest.kind === "DestinationRule" ? [poolOf(manifest)] : [];
+export function callLimitsIn(manifests: readonly Manifest[]): { limits: CallLimits[]; leftOut: LeftOut[] } {
+  const read = manifests.flatMap(({ kind, name, spec, file }) => {
+    if (kind !== "VirtualService" && kind !== "DestinationRule") return [];
+    const fields = new Fields(spec);
+    const limits = kind === "VirtualService" ? routesOf(fields, file) : [poolOf(fields, file)];
+    return [{ limits, leftOut: fields.leftOut(`${kind} ${name}`) }];
   });
+  return { limits: read.flatMap(({ limits }) => limits), leftOut: read.flatMap(({ leftOut }) => leftOut) };
 }
 
-/** Kinds of failures for which every failed call is tried again. Istio's default has none of them. */
-const ALL_FAILURES = /(?:^|,)\s*(?:5xx|gateway-error|retriable-status-codes|5\d\d)/;
-
-function routesOf({ spec, file }: Manifest): CallLimits[] {
-  const routes = partsIn(spec.http).flatMap((route) =>
-    partsIn(route.route).map((to) => ({ route, host: String(partAt(to, "destination").host ?? "") })),
-  );
+function routesOf(spec: Fields, file: string): CallLimits[] {
+  const routes = spec
+    .skip("hosts")
+    .parts("http")
+    .flatMap((route) =>
+      route
+        .skip("name", "headers", "rewrite", "corsPolicy")
+        .parts("route")
+        .map((to) => {
+          // All servers of a service get the same load, so other weights are left out.
+          to.skip("headers").oneOf("weight", 0, 100);
+          return { route, host: to.part("destination").skip("subset", "port").text("host") ?? "" };
+        }),
+    );
   const byHost = group(routes, ({ host }) => host);
   byHost.delete("");
-  const isForCalls = !Array.isArray(spec.gateways) || spec.gateways.includes("mesh");
+  const isForCalls =
+    spec.read("gateways", (all) => (Array.isArray(all) ? all.includes("mesh") : undefined)) ?? true;
   return [...byHost].map(([host, own]): CallLimits => {
-    const all = [...new Set(own.map(({ route }) => route))];
-    const usual = all.find((route) => !hasCondition(route)) ?? (all.at(-1) as Part);
-    const { unused, ...limits } = limitsOf(usual);
-    if (!isForCalls)
-      return { host, file, unused: limits.timeoutMs === undefined ? [] : ["its time-out at the gateway"] };
-    const others = all.length > 1 || hasCondition(usual) ? ["the conditions of its routes"] : [];
-    return { host, file, ...limits, unused: [...unused, ...others] };
+    const all = own.map(({ route }) => route);
+    const usual =
+      all.find((route) => route.read("match", matchesAll) ?? !route.has("match")) ?? (all.at(-1) as Fields);
+    return { host, file, ...(isForCalls ? limitsOf(usual) : { unused: [] }) };
   });
 }
 
-/** Whether a route is for some requests only. */
-const hasCondition = ({ match }: Part): boolean =>
-  match !== undefined && !partsIn(match).some((part) => partAt(part, "uri").prefix === "/");
+/** True if every request meets one of a route's conditions. */
+const matchesAll = (match: unknown): true | undefined =>
+  partsIn(match).some(
+    (part) =>
+      partAt(part, "uri").prefix === "/" && Object.keys(part).every((key) => key === "uri" || key === "name"),
+  ) || undefined;
 
-function limitsOf(route: Part): Omit<CallLimits, "host" | "file"> {
-  const { attempts, perTryTimeout, retryOn } = partAt(route, "retries");
-  const [whole, perTry] = [durationIn(route.timeout), durationIn(perTryTimeout)];
-  const isForAll = typeof attempts === "number" && attempts > 0 && ALL_FAILURES.test(String(retryOn ?? ""));
-  const unused = [
-    ...(route.fault === undefined ? [] : ["its injected fault, which is an experiment"]),
-    ...(typeof attempts === "number" && attempts > 0 && !isForAll
-      ? [
-          `${attempts} retries, which follow only ${String(retryOn ?? "connection errors, unavailable and cancelled")}`,
-        ]
-      : []),
-    ...(isForAll && whole !== undefined ? [`the timeout of ${whole} ms for all tries together`] : []),
-  ];
-  // The model's time-out covers one try, Istio's all tries.
-  const timeoutMs = isForAll ? (perTry ?? whole) : whole;
+/** The model tries every failed call again, so it takes only retries that follow errors of the server. Istio's default has none of them. */
+const SERVER_ERRORS = /(?:^|,)\s*(?:5xx|gateway-error|5\d\d)/;
+
+function limitsOf(route: Fields): Omit<CallLimits, "host" | "file"> {
+  route.oneOf("timeout", "0s");
+  const whole = route.read("timeout", durationIn);
+  const policy = route.part("retries");
+  const attempts = policy.number("attempts");
+  // Without attempts, Istio drops the whole policy.
+  if (!attempts) return { ...(whole === undefined ? {} : { timeoutMs: whole }), unused: [] };
+  const retryOn = policy.text("retryOn") ?? "connection errors, unavailable and cancelled";
+  // The model's timeout covers one try. So does perTryTimeout, even the first, whatever retryOn says.
+  const timeoutMs = min([whole, policy.read("perTryTimeout", durationIn)], (ms) => ms);
+  const timeout = timeoutMs === undefined ? {} : { timeoutMs };
+  if (!SERVER_ERRORS.test(retryOn))
+    return { ...timeout, unused: [`${attempts} retries, which follow only ${retryOn}`] };
   return {
-    ...(timeoutMs === undefined ? {} : { timeoutMs }),
-    ...(isForAll ? { retries: Math.min(RETRIES_MAX, attempts) } : {}),
-    unused,
+    ...{ ...timeout, retries: Math.min(RETRIES_MAX, attempts) },
+    unused: [
+      ...(whole === undefined ? [] : [`the timeout of ${whole} ms for all tries together`]),
+      ...(retryOn.includes("5xx") ? [] : [`the restriction of retries to ${retryOn}`]),
+    ],
   };
 }
 
@@ -80,26 +95,24 @@ const RETRIES_MAX = 20;
 /** Istio's largest number stands for no limit. */
 const UNLIMITED = 2 ** 31 - 1;
 
-function poolOf({ spec, file }: Manifest): CallLimits {
-  const pool = partAt(spec, "trafficPolicy", "connectionPool");
+function poolOf(spec: Fields, file: string): CallLimits {
+  // `isRouted` reads these.
+  for (const subset of spec.parts("subsets")) subset.skip("name", "labels");
+  const pool = spec.part("trafficPolicy").skip("tls").part("connectionPool");
+  pool.part("tcp").skip("tcpKeepalive");
   const limitIn = (part: string, key: string): number => {
-    const limit = partAt(pool, part)[key];
-    return typeof limit === "number" && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
+    const limit = pool.part(part).read(key, (value) => (typeof value === "number" ? value : undefined));
+    return limit !== undefined && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
   };
   const [connections, requests] = [limitIn("tcp", "maxConnections"), limitIn("http", "http2MaxRequests")];
-  const pending = partAt(pool, "http").http1MaxPendingRequests;
+  const isWaitingLimited = pool.part("http").has("http1MaxPendingRequests");
   const most = Math.min(connections, requests);
   // Calls wait for a connection, unless Istio limits the number that wait, or that of all calls.
-  const whenFull = connections <= requests && pending === undefined ? "wait" : "fail";
+  const whenFull = connections <= requests && !isWaitingLimited ? "wait" : "fail";
   return {
-    ...{ host: String(spec.host ?? ""), file },
+    ...{ host: spec.text("host") ?? "", file },
     ...(most === Number.POSITIVE_INFINITY ? {} : { pool: most, whenFull }),
-    unused: [
-      ...(pending === undefined ? [] : [`the limit of ${String(pending)} waiting calls`]),
-      ...(partAt(spec, "trafficPolicy").outlierDetection === undefined
-        ? []
-        : ["the ejection of single servers (outlierDetection)"]),
-    ],
+    unused: [],
   };
 }
 

@@ -13,6 +13,8 @@ export interface PodGroup {
   /** Labels of the pods, by which Services find them. */
   readonly labels: Readonly<Record<string, string>>;
   readonly pod: Part;
+  /** The spec of the object that starts the pods; undefined if the files have only the pods. */
+  readonly spec?: Part;
   /** The number of pods that the manifest asks for; undefined if it does not say. */
   readonly replicas: number | undefined;
   /** The number of pods that the files list; undefined if they list none. */
@@ -49,7 +51,17 @@ export function podGroupsIn(manifests: readonly Manifest[]): PodGroup[] {
       kind === "DaemonSet"
         ? (numberIn(manifest.status.desiredNumberScheduled) ?? (nodes || undefined))
         : numberIn(manifest.spec.replicas);
-    return [{ ...placeOf(manifest), name: owner?.name ?? name, labels, pod, replicas, listed: undefined }];
+    return [
+      {
+        ...placeOf(manifest),
+        name: owner?.name ?? name,
+        labels,
+        pod,
+        spec: manifest.spec,
+        replicas,
+        listed: undefined,
+      },
+    ];
   });
   const pods = manifests.filter(isRunningPod);
   const byOwner = group(pods, (pod) => `${pod.namespace ?? pod.space ?? ""}/${ownerName(pod)}`);

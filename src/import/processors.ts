@@ -31,7 +31,7 @@ export function processorUse(
   counters: readonly Counter[],
   calls: Period | undefined,
 ): { pods: readonly PodUse[]; period: Period } | undefined {
-  const own = mergeCounters(counters.filter(({ name }) => name === CPU));
+  const own = onceEach(counters.filter(({ name }) => name === CPU));
   if (own.length === 0) return undefined;
   const whole = periodOf(own);
   const shared = {
@@ -55,6 +55,24 @@ export function processorUse(
   return { period, pods: [...pods.values()].map((pod) => useOf(pod, period)) };
 }
 
+/** Labels that say whose processor time a counter holds. All others say how it was scraped. */
+const OF_CONTAINER = /^(?:cluster|namespace|(?:pod|container)(?:_name)?|cpu|id|name)$/;
+
+/** Counts each container once, however often its kubelet was scraped. */
+function onceEach(counters: readonly Counter[]): Counter[] {
+  const labels = new Set(counters.flatMap((counter) => Object.keys(counter.labels)));
+  // The kubelet has the same counter under /metrics/resource, without the id that cAdvisor adds.
+  const hasId = (counter: Counter) => counter.labels.id !== undefined;
+  const withId = new Set(counters.filter(hasId).map(placeOf));
+  return mergeCounters(
+    counters.filter((counter) => hasId(counter) || !withId.has(placeOf(counter))),
+    [...labels].filter((label) => !OF_CONTAINER.test(label)),
+  );
+}
+
+const containerOf = ({ labels }: Counter): string => labels.container ?? labels.container_name ?? "";
+const placeOf = (counter: Counter): string => `${podOf(counter)}/${containerOf(counter)}`;
+
 /** Share of the calls' period that the processor use has to cover, if too few of its readings are in there. */
 const LEAST_SHARED = 0.5;
 
@@ -65,7 +83,6 @@ const podOf = ({ labels }: Counter): string => {
 
 /** Adds up a pod's containers. A counter without a container is the pod's total, and counts only if it stands alone. */
 function useOf(counters: readonly Counter[], period: Period): PodUse {
-  const containerOf = ({ labels }: Counter) => labels.container ?? labels.container_name ?? "";
   const containers = counters.filter((counter) => !["", "POD"].includes(containerOf(counter)));
   const coresOf = (all: readonly Counter[]) =>
     sum(all, (counter) => increase(counter, period)) / secondsOf(period);

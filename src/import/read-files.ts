@@ -45,8 +45,7 @@ export function readFiles(paths: readonly string[]): FilesRead {
 
 function readFile(file: string): FilesRead {
   const text = textOf(file);
-  const isYaml = YAML.includes(extname(file).toLowerCase());
-  if (!isYaml && !/"?apiVersion"?\s*:/.test(text))
+  if (!isOfManifests(file, text))
     return { counters: usedCounters(countersIn(text, file), file), manifests: [] };
   const manifests = manifestsIn(text, file);
   if (manifests.length === 0)
@@ -55,6 +54,15 @@ function readFile(file: string): FilesRead {
     );
   return { counters: [], manifests };
 }
+
+const isOfManifests = (file: string, text: string): boolean =>
+  YAML.includes(extname(file).toLowerCase()) || /"?apiVersion"?\s*:/.test(text);
+
+/** Whether an input of an earlier import holds metrics. If it is gone, its name decides. */
+export const holdsMetrics = (path: string): boolean =>
+  statSync(path, { throwIfNoEntry: false })?.isFile()
+    ? !isOfManifests(path, textOf(path))
+    : /\.(?:json|csv)(?:\.gz)?$/i.test(path);
 
 const USED = /^(?:traces_service_graph_request|istio_request|container_cpu_usage_seconds)/;
 

@@ -2,7 +2,7 @@ import { group, max, min, pairs, sum } from "d3-array";
 import { clockText } from "../result/clock-text.ts";
 import { InputError } from "../scenario/input-error.ts";
 import { tableColumns } from "../scenario/tables/column.ts";
-import { REPLICA_LABELS } from "../scenario/tables/figure.ts";
+import { withoutScraper } from "../scenario/tables/figure.ts";
 import { tryParseJson } from "../scenario/tables/json-lines.ts";
 import { readQuantities } from "../scenario/tables/quantities.ts";
 import { readTimed } from "../scenario/tables/timed-table.ts";
@@ -79,6 +79,10 @@ function seriesInJson(json: unknown, file: string): Series[] {
     if (!isObject(node)) continue;
     if (typeof node.error === "string" && node.status === "error")
       throw new InputError(`${file}: Prometheus answered: ${node.error}`);
+    if (Array.isArray(node.warnings) && node.warnings.length > 0)
+      throw new InputError(
+        `${file} may lack series, because Prometheus warned: ${JSON.stringify(node.warnings[0])}. Save it again. If it is complete, delete its "warnings"`,
+      );
     const own = prometheusSeries(node, file) ?? grafanaSeries(node);
     if (own !== undefined) found.push(...own);
     else for (const value of Object.values(node).reverse()) left.push(value);
@@ -202,15 +206,13 @@ function labelsIn(name: string): Labels | undefined {
 }
 
 /**
- * Merges the readings of the same counter from several files, and those that several Prometheus servers took.
+ * Merges the readings of the same counter from several files, and those that several Prometheus servers or jobs took.
  *
  * @param ignored further labels that do not tell counters apart
  */
 export function mergeCounters(all: readonly Counter[], ignored: readonly string[] = []): Counter[] {
   const merged = group(all, ({ name, labels }) => {
-    const own = Object.entries(labels).filter(
-      ([label]) => !REPLICA_LABELS.test(label) && !ignored.includes(label),
-    );
+    const own = withoutScraper(new Map(Object.entries(labels))).filter(([label]) => !ignored.includes(label));
     return JSON.stringify([name, ...own.sort(([a], [b]) => (a < b ? -1 : 1))]);
   });
   return [...merged.values()].map((same) => {

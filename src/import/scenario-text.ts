@@ -1,6 +1,6 @@
 import { rate as rateUnit } from "../scenario/units/unit.ts";
 import { inComment } from "../scenario/yaml-comment.ts";
-import type { Scaling } from "./autoscalers.ts";
+import type { Behavior, Scaling } from "./autoscalers.ts";
 import type { ModelCall, ModelService } from "./model.ts";
 import type { Workload } from "./workloads.ts";
 
@@ -49,6 +49,7 @@ function linesOf(service: ModelService): Line[] {
     countedBy,
     whyUnlimited,
     probe,
+    startS = 0,
   } = from.workload ?? {};
   const [container] = from.workload?.containers.values() ?? [];
   const limitOf = sidecars.length === 0 ? file : `${file}, container ${container}`;
@@ -71,6 +72,9 @@ function linesOf(service: ModelService): Line[] {
     ...(scaling === undefined ? [] : [[`    scaling: ${scalingText(scaling, service)}`, file] as const]),
     ...coresOf(service, whyUnlimited === undefined ? limitOf : `${file}: a node; there is no CPU limit`),
     ...(probe === undefined ? [] : [[`    health: ${probeText(probe)}`, file] as const]),
+    ...(startS === 0
+      ? []
+      : [[`    start: {takes: ${startS}s}`, `${file}: at least, by its probes`] as const]),
     [`    threads: ${threads ?? "none"}`, "assumed"],
     ["    does:"],
     ...fittedOrMeasured("logic", [logic]),
@@ -111,7 +115,7 @@ const coresLeft = (cores: number, idle: number): number =>
 const LEAST_CORES = 0.001;
 
 function scalingText(
-  { min, max, target, request, step, calmS }: Scaling,
+  { min, max, target, request, up, down }: Scaling,
   { from, idleCores = 0 }: ModelService,
 ): string {
   const { cores = Number.POSITIVE_INFINITY, servers = 1 } = from.workload ?? {};
@@ -121,10 +125,27 @@ function scalingText(
   const share = Math.max(0.01, (target * request - idle) / most);
   const members = [
     `min: ${min}, max: ${max}, target: ${digits(100 * share)}%, request: ${most}`,
-    ...(step === undefined ? [] : [`add: ${step.add}, every: ${step.everyS}s`]),
-    ...(calmS === undefined ? [] : [`calm: ${calmS}s`]),
+    ...(down.windowS === undefined ? [] : [`calm: ${down.windowS}s`]),
+    ...behaviorText("up", up),
+    ...behaviorText("down", down),
   ];
   return `{${members.join(", ")}}`;
+}
+
+/** The largest share that a scenario may have. */
+const PERCENT_MAX = 10_000;
+
+function behaviorText(direction: "up" | "down", { policies, select = "Max", windowS }: Behavior): string[] {
+  const ceilings = policies.map(
+    ({ type, value, periodS }) =>
+      `{${type === "Pods" ? `servers: ${value}` : `share: ${Math.min(PERCENT_MAX, value)}%`}, per: ${periodS}s}`,
+  );
+  const members = [
+    ...(ceilings.length === 0 ? [] : [`policies: [${ceilings.join(", ")}]`]),
+    ...(select === "Max" ? [] : [`select: ${select.toLowerCase()}`]),
+    ...(direction === "up" && windowS ? [`wait: ${windowS}s`] : []),
+  ];
+  return members.length === 0 ? [] : [`${direction}: {${members.join(", ")}}`];
 }
 
 /** Pods that are not ready leave their Service, even if all do. */

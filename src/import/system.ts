@@ -2,6 +2,7 @@ import { group, sum } from "d3-array";
 import { InputError } from "../scenario/input-error.ts";
 import { isAutoscaler, targetOf } from "./autoscalers.ts";
 import type { Traffic } from "./calls.ts";
+import { leftOutTexts } from "./fields.ts";
 import { listed } from "./listed.ts";
 import { mainContainer } from "./main-container.ts";
 import { type Manifest, podSpecOf } from "./manifests.ts";
@@ -44,7 +45,7 @@ export function systemOf(
   const workloads = workloadsIn(manifests, pods);
   const { services: measured, cut } =
     traffic === undefined ? { services: [], cut: [] } : measuredServices(traffic);
-  const limits = callLimitsIn(manifests);
+  const { limits, leftOut } = callLimitsIn(manifests);
   const workloadOf = workloadsByService(measured, workloads, { namespaces: traffic?.namespaces, pods });
   const called = workloads.filter(({ isCalled }) => isCalled);
   const found = measured.length > 0 ? measured.map(({ name }) => name) : called.map(({ name }) => name);
@@ -103,10 +104,15 @@ export function systemOf(
         .map(({ host }) => `${serviceOfHost(host)}: no service here has this name`),
       ...limits
         .filter(
-          ({ host, timeoutMs, pool }) =>
-            isUsed.has(serviceOfHost(host)) && !hasCalledService(host) && (timeoutMs ?? pool) !== undefined,
+          ({ host, timeoutMs, retries, pool }) =>
+            isUsed.has(serviceOfHost(host)) &&
+            !hasCalledService(host) &&
+            (timeoutMs ?? retries ?? pool) !== undefined,
         )
-        .map(({ host }) => `time-out and pool of ${serviceOfHost(host)}: no metrics show its callers`),
+        .map(
+          ({ host }) => `timeout, retries and pool of ${serviceOfHost(host)}: no metrics show its callers`,
+        ),
+      ...leftOutTexts([...services.flatMap(({ workload }) => workload?.leftOut ?? []), ...leftOut]),
       ...idleAutoscalers(manifests, workloads).map(
         (name) => `autoscaler of ${name}: no servers here have this name`,
       ),

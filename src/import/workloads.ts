@@ -1,12 +1,16 @@
+import { isDeepStrictEqual } from "node:util";
 import { group, min, sum } from "d3-array";
 import { SERVERS_MAX } from "../scenario/checks/services.ts";
-import { isAutoscaler, type Scaling, scalingOf, targetOf } from "./autoscalers.ts";
+import { autoscalersOf, type Scaling, scalingOf } from "./autoscalers.ts";
 import { containersOf } from "./containers.ts";
-import { coresIn, numberIn } from "./kubernetes-units.ts";
+import type { LeftOut } from "./fields.ts";
+import { coresIn } from "./kubernetes-units.ts";
 import { type Manifest, type Part, partAt, partsIn, wordsIn } from "./manifests.ts";
 import { isRouted } from "./mesh.ts";
 import { type PodGroup, podGroupsIn } from "./pod-groups.ts";
+import { type Probe, probesOf } from "./probes.ts";
 import { type PodUse, workloadOfPod } from "./processors.ts";
+import { rolloutLeftOut } from "./rollouts.ts";
 
 /** Servers of a service, as Kubernetes starts them: one Deployment, or several versions behind the same Service. */
 export interface Workload {
@@ -37,17 +41,12 @@ export interface Workload {
   readonly unused: readonly string[];
   /** The readiness probe, with the defaults of Kubernetes. */
   readonly probe: Probe;
+  /** The shortest time from the start of a pod until it is ready [s]. */
+  readonly startS: number;
+  readonly leftOut: readonly LeftOut[];
   /** Whether a Service leads to these servers, so that other services can call them. */
   readonly isCalled: boolean;
   readonly file: string;
-}
-
-/** When a server that fails its checks gets no more requests. */
-interface Probe {
-  readonly everyS: number;
-  readonly timeoutS: number;
-  readonly failures: number;
-  readonly successes: number;
 }
 
 /** The services that Kubernetes runs. */
@@ -127,9 +126,13 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
   const containers = containersOf(pod, { names: aliases, pods, defaults: containerDefaults(near) });
   const { main, limit, unclear } = containers;
   const cores = limit ?? coresOfNode(manifests);
-  const autoscaler = near.find((other) => isAutoscaler(other) && targetOf(other) === name);
-  const { scaling, unused } =
-    autoscaler === undefined ? { scaling: undefined, unused: [] } : scalingOf(autoscaler, containers, limit);
+  const [autoscaler, ...further] = autoscalersOf(name, near);
+  const {
+    scaling,
+    unused = [],
+    leftOut = [],
+  } = (autoscaler && scalingOf(autoscaler, containers, limit)) ?? {};
+  const probes = probesOf(pod, main, name);
   const ownName = names.includes(name) ? name : (names[0] ?? name);
   const isIdle = !isRouted(manifests, ownName, labels);
   // After a new release, the pods of both releases were measured, each for a part of the time.
@@ -161,7 +164,13 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
           ]
         : []),
     ],
-    probe: probeOf(partsIn(pod.containers).find((container) => container.name === main) ?? {}),
+    ...probes,
+    leftOut: [
+      ...leftOut,
+      ...further.map((other) => ({ path: `the second autoscaler ${other.name}`, owner: name })),
+      ...probes.leftOut,
+      ...rolloutLeftOut(own.spec ?? {}, name),
+    ],
     isCalled: leading.length > 0,
   };
 }
@@ -181,16 +190,6 @@ function coresOfNode(manifests: readonly Manifest[]): number | undefined {
     coresIn(partAt(status, "allocatable").cpu ?? partAt(status, "capacity").cpu),
   );
   return least === undefined ? undefined : Math.max(1, Math.floor(least));
-}
-
-function probeOf(container: Part): Probe {
-  const probe = partAt(container, "readinessProbe");
-  return {
-    everyS: numberIn(probe.periodSeconds) || 10,
-    timeoutS: numberIn(probe.timeoutSeconds) || 1,
-    failures: numberIn(probe.failureThreshold) || 3,
-    successes: numberIn(probe.successThreshold) || 1,
-  };
 }
 
 function selects(service: Part, labels: Readonly<Record<string, string>>): boolean {
@@ -213,7 +212,21 @@ function joinVersions(a: Workload, b: Workload): Workload {
     whyUnlimited: a.whyUnlimited ?? b.whyUnlimited,
     unused: [...a.unused, ...b.unused],
     scaling: joinedScaling(a, b),
+    startS: Math.max(a.startS, b.startS),
+    leftOut: [...a.leftOut, ...b.leftOut, ...differences(a, b)],
   };
+}
+
+/** A service has the probe and the autoscaler of its first version. */
+function differences(first: Workload, other: Workload): LeftOut[] {
+  const rulesOf = ({ scaling }: Workload) => scaling && { ...scaling, min: 0, max: 0 };
+  const pairs = {
+    readinessProbe: [first.probe, other.probe],
+    "autoscaling target and behavior": [rulesOf(first), rulesOf(other)],
+  };
+  return Object.entries(pairs).flatMap(([path, [a, b]]) =>
+    a && b && !isDeepStrictEqual(a, b) ? [{ path, owner: other.deployments.join() }] : [],
+  );
 }
 
 /** A version without an autoscaler keeps its servers, such as a canary beside the stable version. */

@@ -14,8 +14,10 @@ function inRepository(...words: readonly string[]) {
   mkdirSync(perf, { recursive: true });
   writeFileSync(
     join(perf, "shop.measured.yaml"),
-    "# Again: hongbao import shop calls.json cpu.json 'my k8s'\n",
+    "# Again: hongbao import shop calls.json cpu.json 'my k8s' 'my hpa.json'\n",
   );
+  writeFileSync(join(perf, "cpu.json"), '{"status": "success"}');
+  writeFileSync(join(perf, "my hpa.json"), '{"apiVersion": "v1"}');
   const cli = new URL("../../dist/cli/main.js", import.meta.url);
   const script = `import { main } from ${JSON.stringify(cli)}; process.exitCode = await main(process.argv.slice(1));`;
   const node = ["--input-type=module", "-e", script, "--", ...words];
@@ -81,7 +83,7 @@ test.runIf(IS_UNIX)(
     expect(weekly(1, 1)).toMatchObject({ status: 0 });
     expect(weekly(0, 1)).toMatchObject({ status: 1, stdout: expect.stringContaining("::error::") });
     expect(readFileSync(join(perf, "shop.measured.yaml"), "utf8")).toContain(
-      "import shop metrics.json my k8s\n",
+      "import shop metrics.json my k8s my hpa.json\n",
     );
     expect(git("log", "--oneline").trim().split("\n")).toHaveLength(3);
     remove();

@@ -187,7 +187,7 @@ spec: {scaleTargetRef: {name: api}, maxReplicaCount: 20, triggers: [{type: cpu, 
         "v2",
         `${CPU_70}, behavior: {scaleUp: {policies: [{type: Pods, value: 1, periodSeconds: 60}]}, scaleDown: {stabilizationWindowSeconds: 60}}`,
       ),
-      "add: 1, every: 60s, calm: 60s}",
+      "calm: 60s, up: {policies: [{servers: 1, per: 60s}]}}",
     ],
   ] as const)("is read as the cluster reads it: %s", async ([, scaler, written]) => {
     expect((await withApi(api + scaler)).api).toContain(written);
@@ -247,4 +247,29 @@ test("pods that are not ready leave their Service, even if all do", async () => 
   const probe = `{name: api, ${LIMITED}, readinessProbe: {periodSeconds: 5}}`;
   const { api } = await withApi(started("Deployment", "api", { containers: probe }));
   expect(api).toContain("health: {every: 5s, whenMore: askNone}");
+});
+
+describe("the way of measuring", () => {
+  const imported = (calls: readonly object[], cpu: string) =>
+    importFiles({ "calls.json": answer(calls), "cpu.json": cpu });
+  const cpuWith = (labels: Record<string, string>) => processorSeries({ web: 0.08, api: 0.32 }, labels);
+  const callsOf = (job: string) => graphSeries(CALLS, { job, service: job, instance: "10.0.0.7:8889" });
+
+  test("series that are scraped twice count once", async () => {
+    const once = await imported(callsOf("old"), answer(cpuWith({})));
+    const kubelets = [
+      { id: "/a", service: "old" },
+      { id: "/a", service: "new" },
+      { metrics_path: "/metrics/resource" },
+    ];
+    const twice = await imported(["old", "new"].flatMap(callsOf), answer(kubelets.flatMap(cpuWith)));
+    expect(once.text).toContain("logic: {exponential: 8ms}");
+    expect(twice.text).toBe(once.text);
+  });
+
+  test("a partial answer is refused with its warning", async () => {
+    const partial = { ...JSON.parse(answer(cpuWith({}))), warnings: ["store zone-b is away"] };
+    const { code, stderr } = await imported(callsOf("old"), JSON.stringify(partial));
+    expect([code, stderr]).toEqual([2, expect.stringContaining("store zone-b is away")]);
+  });
 });

@@ -393,6 +393,6 @@ metadata: {name: web}
 spec: {http: [{route: [{destination: {host: web}}], timeout: 0.5s}, {route: [{destination: {host: cart}}], timeout: 2s}]}`;
     await imported({ manifests: [...MANIFESTS, route] });
     expect(read("shop.measured.yaml")).toMatch(/cart: \{network: \d.*ms, timeout: 2000ms\}/);
-    expect(read("shop.measured.yaml")).toMatch(/# Not used: .*time-out and pool of web/);
+    expect(read("shop.measured.yaml")).toMatch(/# Not used: .*pool of web/);
   });
 });

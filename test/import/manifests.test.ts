@@ -6,7 +6,7 @@ import { workloadsIn } from "../../dist/import/workloads.js";
 import { deployment } from "./made-up-manifests.ts";
 
 const workloads = (text: string) => workloadsIn(manifestsIn(text, "k8s.yaml"));
-const limits = (text: string) => callLimitsIn(manifestsIn(text, "istio.yaml"));
+const limits = (text: string) => callLimitsIn(manifestsIn(text, "istio.yaml")).limits;
 
 describe("Kubernetes", () => {
   test("a Deployment has 1 server by default, and its CPU limit", () => {
@@ -136,9 +136,15 @@ spec: {http: [${routes}]${more}}`;
       limits(route(`timeout: 3s, retries: {attempts: 2, perTryTimeout: 1s, retryOn: "${on}"}`))[0];
     expect(retries("5xx,reset")).toMatchObject({ timeoutMs: 1000, retries: 2 });
     expect(retries("connect-failure")).toMatchObject({
-      timeoutMs: 3000,
+      timeoutMs: 1000,
       unused: [expect.stringContaining("2 retries")],
     });
+  });
+
+  test("perTryTimeout covers the first try, unless the whole timeout is shorter", () => {
+    const retries = "retries: {attempts: 3, perTryTimeout: 2s}";
+    expect(limits(route(retries))).toMatchObject([{ timeoutMs: 2000 }]);
+    expect(limits(route(`timeout: 1s, ${retries}`))).toMatchObject([{ timeoutMs: 1000 }]);
   });
 
   test("a pool is the lowest limit on connections and requests", () => {

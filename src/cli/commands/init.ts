@@ -77,7 +77,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   };
   const workflows = [check];
   if (flag(args, "weekly")) {
-    const text = githubRenewal(file, await importedText(file), folder, source);
+    const text = await githubRenewal(file, await importedText(file), folder, source);
     workflows.push({ path: inRepository(GITHUB_RENEWAL), text, what: "renews the model, and compares" });
     // The check may have been written long ago, and changed since.
     if (existsSync(check.path) && !force) workflows.shift();

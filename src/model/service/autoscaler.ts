@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import type { Fleet } from "./fleet.ts";
@@ -17,19 +18,30 @@ export interface ScalingTerms {
   readonly everyMs: number;
   /** A server is removed only if fewer servers would have been enough for this time [ms]. */
   readonly calmMs: number;
+  /** A server is added only if more servers have been needed for this time [ms]. */
+  readonly waitMs: number;
+  readonly up: Ceilings;
+  readonly down: Ceilings;
+}
+
+/** Limits on the changes in one direction. Each policy allows a number of servers, or a share of them, within a period. */
+interface Ceilings {
+  readonly policies: readonly { readonly servers: number; readonly share: number; readonly perMs: number }[];
+  readonly select: "max" | "min" | "disabled";
 }
 
 /** No change while utilisation is this close to the target, as a share of it. */
 const TOLERANCE = 0.1;
 
-/** Kubernetes' default for `behavior.scaleUp`: within this time, this many more servers or twice as many [ms]. */
-const GROWTH_MS = 15_000;
-const GROWTH_SERVERS = 4;
-const GROWTH_FACTOR = 2;
+/** Kubernetes' default for `behavior.scaleUp`. */
+const USUAL_GROWTH: Ceilings["policies"] = [
+  { servers: 4, share: 0, perMs: 15_000 },
+  { servers: 0, share: 1, perMs: 15_000 },
+];
 
 /**
  * Keeps utilisation at its target, like Kubernetes' autoscaler: at each check it divides the amount in use by what each server
- * should have in use. It adds servers at once. It removes them only if fewer would have been enough for `calmMs`. Starting
+ * should have in use. It adds servers after `waitMs`. It removes them only if fewer would have been enough for `calmMs`. Starting
  * and lost servers count as idle. With `request` it limits the growth, too. With `add` it works in steps, like AWS' simple scaling,
  * and counts only servers that have started.
  */
@@ -48,8 +60,8 @@ export class Autoscaler {
   };
   /** Numbers of servers that would have been enough at the latest checks. */
   private enough: { atMs: number; count: number }[];
-  /** Servers added at the latest checks. */
-  private added: { atMs: number; count: number }[] = [];
+  /** Servers that checks have added, or removed if negative. */
+  private readonly changes: { atMs: number; count: number }[] = [];
   /** Whether the last check changed nothing, and no server was starting then. */
   private wasSteady = true;
   private hasMissed = false;
@@ -65,7 +77,7 @@ export class Autoscaler {
 
   private look(): void {
     const { sim, fleet, terms, capacity, usedMs, serversMs, name, sink } = this.options;
-    const { target, min, max, add, everyMs, calmMs } = terms;
+    const { target, min, max, add, everyMs } = terms;
     sim.post(sim.now + everyMs, this.handler);
     const inUse = usedMs() / everyMs / (capacity * target);
     const running = serversMs() / everyMs;
@@ -74,16 +86,14 @@ export class Autoscaler {
     const needed =
       add !== undefined && inUse > fleet.serving ? before + add : isNear ? before : Math.ceil(inUse);
     const count = Math.min(max, Math.max(min, needed));
-    this.enough = [...this.enough.filter(({ atMs }) => atMs > sim.now - calmMs), { atMs: sim.now, count }];
-    const calm = Math.max(...this.enough.map((check) => check.count));
-    const isLimited = terms.request !== undefined && add === undefined;
-    const wanted = isLimited ? (count > before ? this.limitGrowth(count) : Math.min(before, calm)) : calm;
-    const isSteady = wanted === before && fleet.serving === before;
+    const wanted = this.allowedSize(count);
+    const isSteady = wanted === before && count <= before && fleet.serving === before;
     if (isSteady && this.wasSteady) this.reportMissedOverload(inUse, running);
     this.wasSteady = isSteady;
     if (wanted === before) return;
     fleet.resize(wanted);
     const more = wanted - before;
+    this.changes.push({ atMs: sim.now, count: more });
     // The utilisation that the series show leaves out servers that are still starting, but these may be the reason to stop others.
     const share = Math.round((100 * inUse * target) / ((more > 0 && running) || before));
     const change =
@@ -113,14 +123,32 @@ export class Autoscaler {
     this.hasMissed ||= isMissed;
   }
 
-  /** The number of servers that Kubernetes starts at once if it needs `wanted`. */
-  private limitGrowth(wanted: number): number {
+  /** The size that waiting times and policies allow now, if `count` servers are needed. */
+  private allowedSize(count: number): number {
+    const { sim, fleet, terms } = this.options;
+    const { calmMs, waitMs, up, down, min, max } = terms;
+    const within = (ms: number) => this.enough.filter(({ atMs }) => atMs > sim.now - ms);
+    const most = Math.max(count, ...within(calmMs).map((check) => check.count));
+    const least = Math.min(count, ...within(waitMs).map((check) => check.count));
+    this.enough = [...within(Math.max(calmMs, waitMs)), { atMs: sim.now, count }];
+    const { size } = fleet;
+    // No policy keeps a service outside its minimum and maximum.
+    if (most < size) return Math.max(most, Math.min(max, size - this.allowedChange(down, -1)));
+    const isOfKubernetes = terms.request !== undefined && terms.add === undefined;
+    const wanted = isOfKubernetes || waitMs > 0 ? Math.max(size, least) : most;
+    const policies = isOfKubernetes && up.policies.length === 0 ? USUAL_GROWTH : up.policies;
+    return Math.max(min, Math.min(wanted, size + this.allowedChange({ ...up, policies }, 1)));
+  }
+
+  /** How many servers may be added (1) or removed (-1) now. A policy counts from the size at the beginning of its period. */
+  private allowedChange({ policies, select }: Ceilings, direction: 1 | -1): number {
+    if (select === "disabled") return 0;
+    if (policies.length === 0) return Number.POSITIVE_INFINITY;
     const { sim, fleet } = this.options;
-    this.added = this.added.filter(({ atMs }) => atMs > sim.now - GROWTH_MS);
-    const before = fleet.size - this.added.reduce((sum, { count }) => sum + count, 0);
-    const most = Math.max(fleet.size, before + GROWTH_SERVERS, GROWTH_FACTOR * before);
-    const size = Math.min(wanted, most);
-    this.added.push({ atMs: sim.now, count: size - fleet.size });
-    return size;
+    const allowed = policies.map(({ servers, share, perMs }) => {
+      const changed = sum(this.changes, ({ atMs, count }) => (atMs > sim.now - perMs ? count : 0));
+      return servers + Math.ceil(share * (fleet.size - changed)) - direction * changed;
+    });
+    return Math.max(0, Math[select](...allowed));
   }
 }

@@ -171,10 +171,18 @@ function withPoolAfar(
 
 /** The scenario's limits count the servers of all regions together. */
 function scalingOf(
-  { by, target, request, min, max, add, every, calm }: NonNullable<ServiceSpec["scaling"]>,
+  { by, target, request, min, max, add, every, calm, up, down }: NonNullable<ServiceSpec["scaling"]>,
   serversFor: ServicePlan["serversFor"],
 ): ScalingTerms {
   const inRegion = (servers: number) => serversFor(servers)[0];
+  const ceilingsOf = ({ policies = [], select = "max" }: typeof down = {}) => ({
+    select,
+    policies: policies.map(({ servers = 0, share = 0, per }) => ({
+      servers: servers && inRegion(servers),
+      share,
+      perMs: per,
+    })),
+  });
   return {
     by,
     target,
@@ -184,6 +192,9 @@ function scalingOf(
     add: add && inRegion(add),
     everyMs: every,
     calmMs: calm,
+    waitMs: up?.wait ?? 0,
+    up: ceilingsOf(up),
+    down: ceilingsOf(down),
   };
 }
 

@@ -28,6 +28,7 @@ export function harmfulScaleDowns(scenario: Scenario, { clock, timeline }: Resul
   let flow: LoadEstimate | undefined;
   return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
     const { scaling, threads } = service;
+    if (scaling?.down?.select === "disabled") return [];
     if (scaling?.by !== "cores" || threads === "none" || isHelped(name, scenario)) return [];
     flow ??= estimateLoad(scenario, { fromMs: clock.toMs - 1, toMs: clock.toMs });
     const load = flow.services.get(name);

@@ -199,6 +199,14 @@ function checkScaling(name: string, service: ServiceSpec, { regions }: Scenario)
   const uses = (key: string): KeyPath[] => [["services", name, key]];
   if (shards > 1)
     return [contradiction(path, "a service without shards, whose data would have to move", uses("shards"))];
+  for (const direction of ["up", "down"] as const) {
+    const { policies = [] } = scaling[direction] ?? {};
+    const unclear = policies.findIndex(
+      ({ servers, share }) => (servers === undefined) === (share === undefined),
+    );
+    if (unclear >= 0)
+      return [contradiction([...path, direction, "policies", unclear], "either servers or share")];
+  }
   const { request } = scaling;
   if (scaling.by === "cores" && cores === undefined && request === undefined)
     return [contradiction([...path, "by"], "a value for cores, or by: threads", uses("cores"))];

@@ -38,6 +38,7 @@ import { breakerTerms } from "./network.ts";
 import { overloadSchema } from "./overload.ts";
 import { partKind } from "./part-kind.ts";
 import { madeOfAll, setVerbsOf } from "./requests.ts";
+import { scaleDownSchema, scaleUpSchema } from "./scaling-policies.ts";
 
 /** Maximum number of calls in a step of a service's work. */
 const CALLS_MAX = 1000;
@@ -348,7 +349,7 @@ const scalingSchema = z.strictObject({
   target: positive(utilisation, autoscaler("Target utilisation")).prefault("80%"),
   request: positive(
     cores,
-    "Requested cores of each server, of which `target` is a share, as in Kubernetes; by default, `cores`. With it, and without `add`, a service grows by at most 4 servers or 100 % within 15 s",
+    "Requested cores of each server, of which `target` is a share, as in Kubernetes; by default, `cores`. With it, and without `add` or `up.policies`, a service grows by at most 4 servers or 100 % within 15 s",
     { max: 10_000 },
   ).optional(),
   min: positive(
@@ -365,6 +366,8 @@ const scalingSchema = z.strictObject({
     duration,
     autoscaler("How long fewer servers must have been sufficient before servers are stopped"),
   ).prefault("5min"),
+  up: scaleUpSchema.optional(),
+  down: scaleDownSchema.optional(),
 });
 
 const callTerms = z.strictObject({

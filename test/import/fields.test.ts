@@ -1,0 +1,156 @@
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { manifestsIn } from "../../src/import/manifests.ts";
+import { systemOf } from "../../src/import/system.ts";
+import { importFiles } from "./import-files.ts";
+
+const BEHAVIOR = `{scaleUp: {selectPolicy: Min, stabilizationWindowSeconds: 30, policies: [{type: Pods, value: 10, periodSeconds: 180}]},
+    scaleDown: {selectPolicy: Disabled, stabilizationWindowSeconds: 60, policies: [{type: Percent, value: 10, periodSeconds: 60}]}}`;
+
+/** Manifests of which import reads every field, or knows it to be irrelevant. */
+const SPECS = parse(`
+Service: {selector: {app: api}}
+Deployment:
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}
+  template:
+    metadata: {labels: {app: api}}
+    spec:
+      containers:
+        - name: api
+          resources: {requests: {cpu: 250m}, limits: {cpu: 1}}
+          readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 60, periodSeconds: 5}
+          startupProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 20, failureThreshold: 30}
+HorizontalPodAutoscaler:
+  scaleTargetRef: {name: api}
+  maxReplicas: 20
+  metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 70}}}]
+  behavior: ${BEHAVIOR}
+ScaledObject:
+  scaleTargetRef: {name: api}
+  maxReplicaCount: 20
+  pollingInterval: 30
+  triggers: [{type: cpu, metricType: Utilization, metadata: {value: "70"}}]
+  advanced: {horizontalPodAutoscalerConfig: {behavior: ${BEHAVIOR}}}
+VirtualService:
+  hosts: [api]
+  http: [{name: all, route: [{destination: {host: api}, weight: 100}], retries: {attempts: 0}}]
+DestinationRule:
+  host: api
+  subsets: [{name: v1}]
+  trafficPolicy: {tls: {mode: ISTIO_MUTUAL}, connectionPool: {tcp: {maxConnections: 0}, http: {http2MaxRequests: 0}}}
+`);
+const CONTAINER = "template.spec.containers.0";
+
+/** The Deployment, its Service and a manifest of a kind, which has other values at some paths. */
+function manifests(kind: string, changes: Readonly<Record<string, unknown>> = {}, annotations = {}): string {
+  const specs = structuredClone(SPECS);
+  for (const [path, value] of Object.entries(changes)) {
+    const keys = path.split(".");
+    const last = keys.pop() ?? "";
+    keys.reduce((part, key) => part[key], specs[kind])[last] = value;
+  }
+  const items = [...new Set(["Service", "Deployment", kind])].map((one) => ({
+    kind: one,
+    metadata: { name: "api", annotations },
+    spec: specs[one],
+  }));
+  return JSON.stringify({ items });
+}
+const system = (text: string) => systemOf(undefined, [], manifestsIn(text, "k8s.yaml"));
+
+test.for(
+  Object.entries({
+    Deployment: [
+      "strategy.",
+      "strategy.rollingUpdate.",
+      `${CONTAINER}.readinessProbe.`,
+      `${CONTAINER}.startupProbe.`,
+    ],
+    HorizontalPodAutoscaler: [
+      "",
+      "metrics.0.",
+      "metrics.0.resource.",
+      "metrics.0.resource.target.",
+      "behavior.",
+      "behavior.scaleUp.",
+      "behavior.scaleDown.policies.0.",
+    ],
+    ScaledObject: [
+      "",
+      "triggers.0.",
+      "triggers.0.metadata.",
+      "advanced.",
+      "advanced.horizontalPodAutoscalerConfig.behavior.scaleUp.",
+    ],
+    VirtualService: ["", "http.0.", "http.0.route.0.", "http.0.route.0.destination.", "http.0.retries."],
+    DestinationRule: [
+      "",
+      "subsets.0.",
+      "trafficPolicy.",
+      "trafficPolicy.connectionPool.",
+      "trafficPolicy.connectionPool.tcp.",
+      "trafficPolicy.connectionPool.http.",
+    ],
+  }),
+)("An unknown field is named at each place of a %s", ([kind, places]) => {
+  expect(system(manifests(kind)).unused).toEqual([]);
+  for (const path of places.map((place) => `${place}zebra`)) {
+    const named = path.replace(`${CONTAINER}.`, "").replaceAll(".0", "");
+    expect(system(manifests(kind, { [path]: 1 })).unused).toEqual([expect.stringContaining(named)]);
+  }
+});
+
+test.for([
+  ["Deployment", "strategy.rollingUpdate.maxSurge", 0],
+  ["Deployment", `${CONTAINER}.livenessProbe`, { exec: { command: ["secret-word"] } }],
+  ["Deployment", `${CONTAINER}.readinessProbe.periodSeconds`, "often"],
+  ["HorizontalPodAutoscaler", "behavior.scaleUp.selectPolicy", "Median"],
+  ["VirtualService", "http.0.match", [{ uri: { prefix: "/" }, headers: { user: { exact: "secret-word" } } }]],
+  ["VirtualService", "http.0.retries.perTryTimeout", "2s"],
+] as const)(
+  "A value that the model does not follow is named by its field only: %s, %s",
+  async ([kind, path, value]) => {
+    const { stdout, text } = await importFiles({ "k8s.yaml": manifests(kind, { [path]: value }) });
+    for (const output of [stdout, text]) {
+      expect(output).toContain(path.split(".").at(-1));
+      expect(output).not.toContain("secret-word");
+    }
+  },
+);
+
+test("Kubernetes, its first version and KEDA give the same policies", async () => {
+  const annotated = JSON.stringify(parse(BEHAVIOR)).replaceAll('"scale', '"Scale');
+  for (const file of [
+    manifests("HorizontalPodAutoscaler"),
+    manifests(
+      "HorizontalPodAutoscaler",
+      { behavior: undefined },
+      { "autoscaling.alpha.kubernetes.io/behavior": annotated },
+    ),
+    manifests("ScaledObject"),
+  ])
+    expect(parse((await importFiles({ "k8s.yaml": file })).text).services.api.scaling).toEqual({
+      ...{ min: 1, max: 20, target: "70%", request: 0.25, calm: "60s" },
+      up: { policies: [{ servers: 10, per: "180s" }], select: "min", wait: "30s" },
+      down: { policies: [{ share: "10%", per: "60s" }], select: "disabled" },
+    });
+});
+
+test("An annotation that pauses KEDA is named", () => {
+  const { unused } = system(manifests("ScaledObject", {}, { "autoscaling.keda.sh/paused": "true" }));
+  expect(unused).toEqual([expect.stringContaining("paused")]);
+});
+
+test.for([
+  [{}, "60s"],
+  [{ [`${CONTAINER}.startupProbe.initialDelaySeconds`]: 90 }, "90s"],
+  [{ [`${CONTAINER}.readinessProbe.successThreshold`]: 3 }, "70s"],
+  [{ "template.spec.containers.1": { name: "proxy", readinessProbe: { initialDelaySeconds: 80 } } }, "80s"],
+  [{ "template.spec.initContainers": [{ name: "proxy", startupProbe: { initialDelaySeconds: 5 } }] }, "65s"],
+] as const)(
+  "A pod starts no sooner than the probes of all its containers allow: %j",
+  async ([changes, takes]) => {
+    const { text } = await importFiles({ "k8s.yaml": manifests("Deployment", changes) });
+    expect(parse(text).services.api.start).toEqual({ takes });
+  },
+);

@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { served } from "./served.ts";
+
+/** The number of servers after each of six evaluations. 200 requests a second need more than the maximum, and 1 needs the minimum. */
+function sizesWith(behavior: string, { servers, rate }: { servers: number; rate: number }) {
+  const { sim, services, flow } = served(
+    `a: {servers: ${servers}, threads: 50, cores: 1, scaling: {request: 500m, target: 50%, min: 2, max: 30, calm: 0s, ${behavior}}, does: [logic: 100ms]}`,
+  );
+  flow("a", rate, 0, 100_000);
+  return [1, 2, 3, 4, 5, 6].map((check) => {
+    sim.runUntil(15_000 * check + 1);
+    return services.fleets[0]?.size;
+  });
+}
+
+const BOTH = "policies: [{servers: 2, per: 15s}, {share: 50%, per: 15s}]";
+
+test.for([
+  // Two busy servers ask for 8, which is below the ceiling.
+  ["policies: [{servers: 10, per: 1min}]", [8, 12, 12, 12, 18, 22]],
+  [BOTH, [4, 6, 9, 14, 21, 30]],
+  [`${BOTH}, select: min`, [3, 5, 7, 9, 11, 13]],
+  ["select: disabled", [2, 2, 2, 2, 2, 2]],
+  ["wait: 45s", [2, 2, 6, 8, 8, 16]],
+] as const)("Growth follows up: {%s}", ([up, sizes]) => {
+  expect(sizesWith(`up: {${up}}`, { servers: 2, rate: 200 })).toEqual(sizes);
+});
+
+test.for([
+  ["", [2, 2, 2, 2, 2, 2]],
+  ["policies: [{servers: 3, per: 30s}]", [17, 17, 14, 14, 11, 11]],
+  [BOTH, [10, 5, 2, 2, 2, 2]],
+  [`${BOTH}, select: min`, [18, 16, 14, 12, 10, 8]],
+  ["select: disabled", [20, 20, 20, 20, 20, 20]],
+] as const)("Shrinking follows down: {%s}", ([down, sizes]) => {
+  expect(sizesWith(`down: {${down}}`, { servers: 20, rate: 1 })).toEqual(sizes);
+});
+
+test("A policy needs either servers or a share", () => {
+  expect(() => sizesWith("up: {policies: [{per: 15s}]}", { servers: 2, rate: 1 })).toThrow(
+    /servers or share/,
+  );
+});
