@@ -25,12 +25,22 @@ export interface NoDelay {
 
 /** Turns an error that the scenario caused into a `ScenarioFault`. Returns any other error unchanged. */
 export function inWordsOf(scenario: Scenario, error: unknown): unknown {
+  if (isOutOfMemory(error))
+    return new ScenarioFault(
+      "the run does not fit into memory; expected less traffic, or a coarser --scale",
+      [],
+    );
   if (!isStandstill(error)) return error;
   const delays = noDelays(scenario);
   // If every user pauses somewhere, the endless loop is a bug in hongbao.
   if (delays.length === 0) return error;
   return standstillFault(error, clockText(scenario.run.from, error.timeMs).slice(11), delays);
 }
+
+/** V8 has no class or code for a failed allocation. */
+const isOutOfMemory = (error: unknown): boolean =>
+  error instanceof Error &&
+  (error.name === "TableFullError" || error.message === "Array buffer allocation failed");
 
 /** The error for simulated time that stands still, with the delays of 0 that cause it. */
 export function standstillFault(

@@ -22,6 +22,7 @@ import { scaleDownMessage } from "./settling/scale-down.ts";
 import { caughtUpWithoutTraffic } from "./settling/unfinished.ts";
 import { Waits } from "./settling/waits.ts";
 import type { runOnThreads } from "./threads/on-threads.ts";
+import { refuseAbsurdRates } from "./too-many-requests.ts";
 import { whyOpen } from "./why-open.ts";
 
 /** Functions that depend on the platform: Node.js, or a worker in a browser. */
@@ -38,7 +39,7 @@ export interface Surroundings {
 
 /**
  * Simulates a scenario once and measures what its budgets need.
- * @throws ScenarioFault if simulated time stands still, because nothing takes any
+ * @throws ScenarioFault if simulated time stands still, because nothing takes any, or if the requests do not fit into memory
  */
 export async function simulate(
   scenario: Scenario,
@@ -46,6 +47,7 @@ export async function simulate(
   place: Surroundings,
 ): Promise<{ result: Result; budgets: Figure[] }> {
   const worldOptions = worldOptionsOf(scenario, options);
+  refuseAbsurdRates(scenario, worldOptions);
   const { world, incompleteBecause } = await live(scenario, worldOptions, options, place).catch(
     (error: unknown) => {
       throw inWordsOf(scenario, error);

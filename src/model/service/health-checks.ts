@@ -98,7 +98,7 @@ export class HealthChecks {
 
   private check(server: number): void {
     const { sim, servers, terms, ask } = this.options;
-    if (!servers.members[servers.group[server]].includes(server)) {
+    if (servers.isMember[server] === 0) {
       // A removed server starts without a history if it is added again.
       this.checked.delete(server);
       this.out.delete(server);

@@ -43,6 +43,8 @@ class ServerTable extends Table {
   index = new Int32Array(this.room);
   /** Its campus, as `Paths` numbers it. */
   location = new Int32Array(this.room);
+  /** 1 while the server is among the `members` of its group, which would take long to search. */
+  isMember = new Uint8Array(this.room);
   threads = new Int32Array(this.room);
   busy = new Int32Array(this.room);
   /** Busy threads that are reserved for other servers of the group. */
@@ -172,6 +174,7 @@ export class Servers extends ServerTable {
   enter(server: number, nowMs: number): void {
     const group = this.group[server];
     this.members[group]?.push(server);
+    this.isMember[server] = 1;
     this.open[group]?.push(server);
     this.zones[group] = [];
     if (this.away[server] === 0) this.serving.change(group, 1, nowMs);
@@ -186,6 +189,7 @@ export class Servers extends ServerTable {
     const at = members.indexOf(server);
     if (at < 0) return false;
     members.splice(at, 1);
+    this.isMember[server] = 0;
     if (this.away[server] === 0) this.serving.change(group, -1, nowMs);
     this.keepThreads(server, 0, nowMs);
     this.updatePeerThreads(group, nowMs);
@@ -199,7 +203,7 @@ export class Servers extends ServerTable {
     const after = before + by;
     this.away[server] = after;
     const group = this.group[server];
-    if ((before === 0) !== (after === 0) && this.members[group]?.includes(server))
+    if ((before === 0) !== (after === 0) && this.isMember[server] === 1)
       this.serving.change(group, after === 0 ? 1 : -1, nowMs);
     this.countSpare(group, nowMs);
     this.updatePeerThreads(group, nowMs);

@@ -302,7 +302,10 @@ export class RequestTable {
 
   private grow(): void {
     // `used` is computed as int32.
-    if (this.used === SLOTS_MAX) throw new RangeError(`more than ${SLOTS_MAX} requests are under way`);
+    if (this.used === SLOTS_MAX)
+      throw Object.assign(new RangeError(`more than ${SLOTS_MAX} requests are under way`), {
+        name: "TableFullError",
+      });
     const larger = new Float64Array(this.times.length * 2);
     larger.set(this.times);
     this.times = larger;
@@ -327,4 +330,4 @@ const KEPT = FOLLOWS | BACK;
 const OF_SERVICE = 8;
 
 const CAPACITY = 1024;
-const SLOTS_MAX = 2 ** 25;
+export const SLOTS_MAX = 2 ** 25;

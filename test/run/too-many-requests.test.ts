@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { run } from "../../src/run/run.ts";
+import { inWordsOf, ScenarioFault } from "../../src/run/scenario-fault.ts";
+import { scenarioOf } from "../laws/small-night.ts";
+
+const scenario = scenarioOf(`
+version: 1
+name: an absurd rush
+defaults: neutral
+run: {to: 10s}
+traffic: {buy: {background: [{from: 0s, to: 8s, rate: 10/s}, {from: 8s, to: 10s, rate: 1000M/s}]}}
+requests: {buy: {does: [logic: 1ms]}}
+`);
+
+test("A rate whose requests do not fit into memory is refused before the run", async () => {
+  await expect(run(scenario, { k: 1 })).rejects.toMatchObject({
+    name: "ScenarioFault",
+    path: ["traffic", "buy"],
+  });
+});
+
+test("The same scenario runs at a coarser scale, and in a period without the rush", async () => {
+  for (const options of [{ k: 1_000_000 }, { k: 1, toMs: 2000 }])
+    expect((await run(scenario, options)).scale.k).toBe(options.k);
+});
+
+test("Memory that runs out during a run is no bug of hongbao", () => {
+  expect(inWordsOf(scenario, new RangeError("Array buffer allocation failed"))).toBeInstanceOf(ScenarioFault);
+});
