@@ -1,5 +1,6 @@
 import { LineCounter, parseAllDocuments } from "yaml";
 import { InputError } from "../../scenario/input-error.ts";
+import { withPlainBlanks } from "../../scenario/odd-text.ts";
 import { type Reads, readsOf, secondsIn } from "./promql.ts";
 
 /** A rule of a file, as Prometheus reads it. */
@@ -65,33 +66,35 @@ type Path = readonly (string | number)[];
 
 function rulesIn({ file, text }: RuleFile): Rule[] {
   const lines = new LineCounter();
-  return parseAllDocuments(text, { lineCounter: lines, prettyErrors: false, merge: true }).flatMap(
-    (document, d) => {
-      const [error] = document.errors;
-      if (error !== undefined)
-        throw new InputError(`${file}:${lines.linePos(error.pos[0]).line}: ${error.message}`);
-      if (document.contents === null) return [];
-      const placeOf = (path: Path): string => {
-        if (path.length === 0) return file;
-        const node = document.getIn(path, true) as { range?: [number, number, number] } | undefined;
-        return node?.range == null ? file : `${file}:${lines.linePos(node.range[0]).line}`;
+  return parseAllDocuments(withPlainBlanks(text), {
+    lineCounter: lines,
+    prettyErrors: false,
+    merge: true,
+  }).flatMap((document, d) => {
+    const [error] = document.errors;
+    if (error !== undefined)
+      throw new InputError(`${file}:${lines.linePos(error.pos[0]).line}: ${error.message}`);
+    if (document.contents === null) return [];
+    const placeOf = (path: Path): string => {
+      if (path.length === 0) return file;
+      const node = document.getIn(path, true) as { range?: [number, number, number] } | undefined;
+      return node?.range == null ? file : `${file}:${lines.linePos(node.range[0]).line}`;
+    };
+    return groupsIn(contentOf(document, file), [], placeOf).flatMap(({ group, path }, g) => {
+      const members = group.rules ?? [];
+      if (!Array.isArray(members))
+        throw new InputError(`${placeOf(path)}: "rules": expected a list of rules`);
+      const secondsAt = (key: string) =>
+        secondsIn(durationAt(group, key, placeOf([...path.slice(0, -1), key])) ?? "");
+      const shared = {
+        ...{ group: `${file} ${d} ${g}`, labels: labelsIn(group.labels) },
+        ...{ intervalS: secondsAt("interval"), offsetS: secondsAt("query_offset") },
+        // A limit of 0 is no limit.
+        unknownKey: Object.keys(group).find((key) => !GROUP_KEYS.includes(key) && group[key] !== 0),
       };
-      return groupsIn(contentOf(document, file), [], placeOf).flatMap(({ group, path }, g) => {
-        const members = group.rules ?? [];
-        if (!Array.isArray(members))
-          throw new InputError(`${placeOf(path)}: "rules": expected a list of rules`);
-        const secondsAt = (key: string) =>
-          secondsIn(durationAt(group, key, placeOf([...path.slice(0, -1), key])) ?? "");
-        const shared = {
-          ...{ group: `${file} ${d} ${g}`, labels: labelsIn(group.labels) },
-          ...{ intervalS: secondsAt("interval"), offsetS: secondsAt("query_offset") },
-          // A limit of 0 is no limit.
-          unknownKey: Object.keys(group).find((key) => !GROUP_KEYS.includes(key) && group[key] !== 0),
-        };
-        return members.map((rule: unknown, r) => ruleOf(rule, placeOf([...path, r]), shared));
-      });
-    },
-  );
+      return members.map((rule: unknown, r) => ruleOf(rule, placeOf([...path, r]), shared));
+    });
+  });
 }
 
 /** @throws InputError if aliases multiply the content, or `<<` merges no map */
