@@ -59,11 +59,28 @@ export function withReplaceHints(problems: readonly Problem[], tree: SourceNode)
     const ids = list.items.flatMap((item) =>
       isInherited((childOf(item, "id") ?? item).at) ? (wordAt(item, "id") ?? []) : [],
     );
+    const lists = [path, ...dependents];
+    const isIn = (problem: Problem) => lists.some((name) => `${problem.path}.`.startsWith(`${name}.`));
+    const replace = `"replace: [${lists.join(", ")}]"`;
+    if (ids.length === 0) {
+      // The list is replaced, but inherited lists still refer to its former elements.
+      const orphan = all.find(
+        (problem) =>
+          problem.kind === "bad-reference" &&
+          isIn(problem) &&
+          problem.file !== tree.at.file &&
+          isInherited(problem),
+      );
+      if (orphan === undefined) return all;
+      return [
+        { ...orphan, why: `to leave out what is inherited here, write ${replace}`, suggestion: undefined },
+        ...all.filter((problem) => !isIn(problem)),
+      ];
+    }
     const clash = all.find((problem) => problem.kind === "contradiction" && problem.path === path);
-    if (clash === undefined || ids.length === 0) return all;
-    const why = `the list also has ${ids.join(", ")} from the extended file; to use only your own, add "replace: [${[path, ...dependents].join(", ")}]"`;
-    const follows = (problem: Problem) =>
-      problem.kind === "contradiction" && [path, ...dependents].includes(problem.path);
+    if (clash === undefined) return all;
+    const why = `the list also has ${ids.join(", ")} from the extended file; to use only your own, add ${replace}`;
+    const follows = (problem: Problem) => problem.kind === "contradiction" && lists.includes(problem.path);
     return [{ ...clash, why }, ...all.filter((problem) => !follows(problem))];
   }, problems);
 }

@@ -212,11 +212,14 @@ test("replacing a key within a map keeps the map's other keys", () => {
   expect([access.servers, access.workers]).toEqual([700, 4]);
 });
 
-test("regions that clash with inherited regions get one message, which names replace", () => {
-  expect(failures(SMALL, `version: 1\n${CITIES}\n`)).toEqual([
-    expect.stringContaining("replace: [regions, lines, routes]"),
-  ]);
-});
+test.each(["", "replace: [regions]"])(
+  "regions that clash with inherited lists get one message, which names replace: %j",
+  (more) => {
+    expect(failures(SMALL, `version: 1\n${CITIES}\n${more}`)).toEqual([
+      expect.stringContaining("replace: [regions, lines, routes]"),
+    ]);
+  },
+);
 
 test("the page of `open` gets the gallery's files, and reads the same scenario from them", () => {
   const own = `${CITIES}\nreplace: [regions, lines, routes]`;
