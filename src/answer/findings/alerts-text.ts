@@ -63,7 +63,9 @@ export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFindin
       "Firing in some runs only",
       edge.filter((rule) => !dependsOnScrapes(rule)),
     ),
-    ...listed("Never", having("never"), wouldFire),
+    ...listed("Never", having("never"), (rule) =>
+      [wouldFire(rule), ...(rule.why === null ? conditionTexts(rule) : [])].filter(Boolean).join(", "),
+    ),
     ...listed("False alarm on a quiet day, and not counted", having("falseAlarm")),
     ...(quietLoad === undefined
       ? ["False alarms are not judged: requests are lost even at a low load."]
@@ -95,7 +97,7 @@ function countText(
 
 /** "ErrorBudgetBurn: after 1 min 5 s to 2 min 30 s, after 96 % of the losses" */
 function rowText(rule: AlertAnswer, total: number): string {
-  const { name, firesAfterMs, lostBefore, conditions } = rule;
+  const { name, firesAfterMs, lostBefore } = rule;
   const times = [...new Set(firesAfterMs)].map((ms) => durationText(ms)).join(" to ");
   const share = (lostBefore ?? 0) / total;
   const part = share > 0.995 ? "all" : `${percentText(share, 2)} of the`;
@@ -103,9 +105,12 @@ function rowText(rule: AlertAnswer, total: number): string {
     `${name}: after ${times}`,
     ...(dependsOnScrapes(rule) ? [`only ${scrapesText(rule)}`] : []),
     ...(total === 0 ? [] : [share < 0.005 ? "before nearly all losses" : `after ${part} losses`]),
-    ...(conditions.length === 0 ? [] : [`if your series have ${listText(conditions, 2)}`]),
+    ...conditionTexts(rule),
   ].join(", ");
 }
+
+const conditionTexts = ({ conditions }: AlertAnswer): string[] =>
+  conditions.length === 0 ? [] : [`if your series have ${listText(conditions, 2)}`];
 
 /** "Never: Slow (would fire if the fault lasted 2 min), DiskFull and 3 more." */
 function listed(

@@ -117,6 +117,7 @@ function pendingScaleDown(result: Result): Sentence | undefined {
       ([, metrics]) => metrics[`${setting("scaling", "by")}Utilisation`]?.[last] ?? undefined,
     );
     return (
+      setting("scaling", "down", "select") !== "disabled" &&
       total(setting("servers")) > total(setting("scaling", "min")) &&
       (used ?? 1) < IDLE * Number(setting("scaling", "target")) &&
       !timeline.some(({ kind, part }) => kind === "scale" && isOwn(part))
