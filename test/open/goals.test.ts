@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { answer } from "../../src/open/answer.ts";
 import type { AnswerPart } from "../../src/open/messages.ts";
 import { FilesRead } from "../../src/scenario/files-read.ts";
-import { REPORTS_BESIDE_API } from "../result/findings/lucky-fix.ts";
+import { REPORTS_BESIDE_API } from "./lucky-fix.ts";
 
 /** The findings of a system when its run has ended, and after the search. */
 async function findingsOf(system: string) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ASKED, questioned, systemWithReferences } from "../ask/every-question.ts";
+import { ASKED, systemWithReferences, withReadBack } from "../limits/every-question.ts";
 
 /** `SYSTEMS=10 SEED=b ASK=room,edge npm run study -- test/study/every-question.study.ts`. Prints all answers, so that people can read them, too. */
 const SEEDS = Array.from(
@@ -9,9 +9,9 @@ const SEEDS = Array.from(
 const WANTED = ASKED.filter((question) => process.env.ASK?.includes(question) ?? true);
 
 test.each(SEEDS)(
-  "No sentence of an answer about the random system %s is refuted.",
+  "No limit in an answer about the random system %s is refuted.",
   async (seed) => {
-    const { ask, refuted } = questioned(systemWithReferences(seed));
+    const { ask, refuted } = await withReadBack(systemWithReferences(seed));
     const wrong: string[] = [];
     for (const question of WANTED) {
       const answer = await ask(question);

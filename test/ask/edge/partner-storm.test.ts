@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { questioned } from "../../cases/ask.ts";
 import { verdictsOf } from "../../laws/verdicts-of.ts";
-import { answerAbout } from "../every-question.ts";
 
 /** After a restart, retries keep the partner beyond its limit for good in about 1 run in 6. */
 const SIGN_UP = `version: 1
@@ -32,7 +32,7 @@ test("A few lucky seeds pass no check if calls to a partner are retried.", async
 });
 
 test("The system is not said to recover from a second fault if some seeds stay down after it.", async () => {
-  expect(await answerAbout(SIGN_UP, "edge")).toContain(
+  expect((await questioned(SIGN_UP).ask("edge")).findings?.map(({ text }) => text)).toContain(
     "Chance decides whether the system recovers if the fault “restart” (app) lasts 5 min.",
   );
 });

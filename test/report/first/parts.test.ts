@@ -3,7 +3,7 @@ import { first } from "../../../src/report/first/first.ts";
 import { busiestMap } from "../../../src/report/map/map-section.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import { steady } from "../../ask/small-system.ts";
-import { resultOf } from "../../result/findings/claims-of.ts";
+import { resultOf } from "../../cases/small-result.ts";
 
 /** The first screen of a small system's report, as text. */
 const pageOf = async (text: string): Promise<string> =>

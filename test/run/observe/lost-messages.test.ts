@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { goalWords } from "../../../src/answer/first/goal-words.ts";
 import { plainText } from "../../../src/result/message.ts";
-import { resultOf } from "../../result/findings/claims-of.ts";
+import { resultOf } from "../../cases/small-result.ts";
 
 /** From 20 s to 30 s, the partner of the consumers fails. */
 const shop = (queue: string, budgets: string) =>
@@ -37,8 +37,8 @@ budgets: [{${FRESH}}]
 
 test("A dead letter that is put back counts with its age.", async () => {
   const { goals } = await shop(`${GIVING_UP}, replayAfter: 15s`, `{${FRESH}}`);
-  expect(goals[0].value).toBeGreaterThan(15_000);
-  expect(goals[0].value).toBeLessThan(20_000);
+  expect(goals?.[0]?.value).toBeGreaterThan(15_000);
+  expect(goals?.[0]?.value).toBeLessThan(20_000);
 });
 
 test("Lost messages have no age if another budget limits them.", async () => {

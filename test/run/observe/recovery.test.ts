@@ -3,8 +3,8 @@ import { goalWords } from "../../../src/answer/first/goal-words.ts";
 import type { Figure } from "../../../src/result/figures/figure.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
+import { resultOf } from "../../cases/small-result.ts";
 import { smallNight } from "../../laws/small-night.ts";
-import { resultOf } from "../../result/findings/claims-of.ts";
 
 /** The value of a figure that is a single number. */
 function levelOf({ parts }: Figure): number | null {
@@ -59,7 +59,7 @@ budgets: [{id: back, figure: recovery, fault: first, max: 10s}]
 ${more}`,
     "to: 120s, drain: 10s",
   );
-  return { ...result.goals[0], words: plainText(goalWords(result, 0).value) };
+  return { ...result.goals?.[0], words: plainText(goalWords(result, 0).value) };
 }
 /** An outage without a fault. */
 const RELAPSE = "actions: [{set: requests.pay.admit, to: 0%, at: 80s, for: 5s}]";
@@ -92,7 +92,7 @@ faults: [{name: down, kind: grayPartner, partner: bank, silent: 100%, at: 10s, f
 budgets: [{id: back, figure: recovery, fault: down, max: 15s}]`,
     "to: 120s, drain: 20s",
   );
-  return goals[0];
+  return goals?.[0];
 }
 
 test("a recovery lasts until the last users of the outage have given up", async () => {

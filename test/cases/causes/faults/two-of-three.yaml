@@ -1,0 +1,20 @@
+# Of three faults, only the two that are each enough are the cause, and need a standby.
+x-expect:
+  - ask: run
+    causes: {keys: [faults.1.off, faults.2.off], counts: {unanswered: 0}, changes: 2}
+    cleared: {keys: faults.0.off}
+    lines: {kind: standby, about: "*bank*card*"}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 40/s}]}, look: {background: [{from: 0s, to: 60s, rate: 100/s}]}}
+requests: {pay: {does: [{call: bank}, {call: card}, {call: sms}]}, look: {does: [{call: photos}]}}
+partners: {bank: {serviceTime: 20ms}, card: {serviceTime: 20ms}, sms: {serviceTime: 20ms}, photos: {serviceTime: 20ms}}
+faults:
+  - {kind: grayPartner, partner: sms, delay: 10ms, at: 19s, for: 20s}
+  - {kind: grayPartner, partner: bank, failures: 100%, at: 20s, for: 20s}
+  - {kind: grayPartner, partner: card, failures: 100%, at: 20s, for: 21s}
+budgets: [{id: up, figure: availability, min: 99.9%}]

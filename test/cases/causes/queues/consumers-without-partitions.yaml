@@ -1,0 +1,15 @@
+# Too few consumers are a cause, even if there are no partitions for more of them.
+x-expect:
+  - ask: why
+    causes:
+      first: {keys: [queues.events.consumers, queues.events.partitions]}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic: {event: {background: [{from: 0s, to: 60s, rate: 22/s}]}}
+requests: {event: {does: [publish: events]}}
+queues: {events: {consumers: 4, serviceTime: 200ms, partitions: 4}}
+budgets: [{id: lag, figure: queueAge, queue: events, max: 10min}]

@@ -1,0 +1,18 @@
+# A balancer or a limit that makes a fault worse is a cause, too.
+# Variant: least busy balancer.
+x-expect:
+  - ask: why
+    causes: {keys: services.app.choose}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-05-04 10:00, to: 3min}
+client: {retries: 0}
+traffic: {read: {background: [{from: 0s, to: 3min, rate: 80/s}]}}
+requests: {read: {does: [call: app]}}
+services:
+  app: {servers: 5, threads: 8, cores: 2, queue: 50, health: {every: 10s}, choose: leastBusy, does: [logic: {exponential: 70ms}]}
+  pg: {threads: none, cores: 4, maxConnections: 50, does: [logic: 12ms]}
+faults: [{kind: grayService, service: app, servers: 1, failures: 100%, at: 1min, for: 1min}]
+budgets: [{id: up, figure: availability, min: 99.5%}]

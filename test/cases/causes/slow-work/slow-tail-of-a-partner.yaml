@@ -1,0 +1,23 @@
+# A slow tail is the cause of a missed percentile.
+# Variant: of a partner.
+x-expect:
+  - ask: run
+    search: causes
+    verdict: missed
+    causes: {keys: partners.erp.serviceTime.mixture.1.of, meets: fast}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 3min, scale: 1/1}
+client: {retries: 0}
+traffic:
+  page: {background: [{from: 0s, to: 3min, rate: 40/s}]}
+requests:
+  page: {does: [call: web]}
+services:
+  web: {servers: 2, threads: 40, cores: 2, does: [logic: 5ms, call: stock/read]}
+  stock: {servers: 2, threads: 20, cores: 1, does: {read: [call: erp]}}
+partners: {erp: {serviceTime: {mixture: [{weight: 96%, of: 5ms}, {weight: 4%, of: 600ms}]}, timeout: 5s}}
+budgets:
+  - {id: fast, figure: latency, step: page, max: 500ms, clock: service}

@@ -1,0 +1,18 @@
+# No fix lets users in without the service that checks who they are.
+# Variant: auth.
+x-expect:
+  - ask: run
+    fixes:
+      none: {keys: "*.auth.whenFailed"}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+traffic: {page: {background: [{from: 0s, to: 60s, rate: 20/s}]}}
+requests: {page: {does: [call: web]}}
+services:
+  web: {threads: 20, does: [call: auth, logic: 10ms, read: 1]}
+  auth: {threads: 20, does: [wait: 5ms]}
+faults: [{kind: loseServers, service: auth, at: 10s, for: 30s}]
+budgets: [{id: up, figure: availability, min: 99%}]

@@ -1,0 +1,19 @@
+# Two outages of different requests have a share each.
+x-expect:
+  - ask: run
+    search: none
+    verdict: missed
+    outages:
+      - {about: pay, share: 0.85..1}
+      - {about: look, share: 0.4..0.6}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 40/s}]}, look: {background: [{from: 0s, to: 60s, rate: 100/s}]}}
+requests: {pay: {does: [call: bank, call: card, call: sms]}, look: {does: [call: photos]}}
+partners: {bank: {serviceTime: 20ms}, card: {serviceTime: 20ms}, sms: {serviceTime: 20ms}, photos: {serviceTime: 20ms}}
+faults: [{kind: grayPartner, partner: bank, failures: 100%, at: 5s, for: 10s},{kind: grayPartner, partner: photos, failures: 50%, at: 40s, for: 10s}]
+budgets: [{id: up, figure: availability, min: 99.9%}]

@@ -1,0 +1,14 @@
+# Seeds that narrowly miss a limit are counted.
+# Variant: many.
+x-expect:
+  - ask: why
+    notes: {code: chance, goals: fast}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-05-04 10:00, to: 3min}
+traffic: {get: {background: [{from: 0s, to: 3min, rate: 20/s}]}}
+requests: {get: {does: [call: web]}}
+services: {web: {threads: 200, does: [wait: {exponential: 100ms}]}}
+budgets: [{id: fast, figure: latency, step: get, clock: service, max: 465ms}]

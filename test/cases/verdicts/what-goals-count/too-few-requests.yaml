@@ -1,0 +1,21 @@
+# A goal with too few requests is undecided, and no search is said to have failed.
+x-expect:
+  - ask: why
+    goals: {fast: undecided}
+    lines:
+      none: {kind: notFound}
+  - ask: cure
+    goals: {fast: undecided}
+    lines:
+      none: {kind: notFound}
+
+version: 1
+name: small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s, drain: 10s, scale: 1/1}
+client: {retries: 0}
+traffic: {pay: {background: [{from: 0s, to: 60s, rate: 10/s}]}}
+requests: {pay: {does: [call: cards]}}
+partners: {cards: {serviceTime: 10ms}}
+faults: [{kind: grayPartner, partner: cards, delay: 3s, at: 10s, for: 20s}]
+budgets: [{id: fast, figure: latency, step: pay, max: 2s}]

@@ -1,0 +1,82 @@
+import { expect, test } from "vitest";
+import { ASKED, systemWithReferences, withReadBack } from "./every-question.ts";
+
+/** `test/study/every-question.study.ts` tries more systems, and all questions on each. */
+test.each(["claims/0", "claims/1", "claims/2", "claims/3", "claims/4", "claims/5"])(
+  "No limit of the random system %s is refuted.",
+  async (seed) => {
+    const { ask, refuted } = await withReadBack(systemWithReferences(seed));
+    for (const question of ["room", "duration"] as const)
+      expect(await refuted(await ask(question))).toEqual([]);
+  },
+);
+
+/** A silent provider blocks threads for good, because calls have no time-out. */
+const SHOP = `
+version: 1
+name: a provider that falls silent
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 40s, drain: 5s, scale: 1/1}
+client: {retries: 0}
+traffic: {buy: {background: [{from: 0s, to: 40s, rate: 10/s}]}}
+requests: {buy: {does: [call: shop]}}
+services: {shop: {servers: 1, threads: 60, queue: 0, does: [call: provider]}}
+partners: {provider: {serviceTime: 1s}}
+faults: [{kind: grayPartner, partner: provider, silent: 100%, at: 10s, for: 2s}]
+switches: [{name: fewer buyers, set: requests.buy.admit, to: 50%}]
+budgets:
+  - {id: buying, figure: availability, min: 85%}
+  - {id: quick, figure: latency, step: buy, quantile: 50%, max: 1.7s}
+`;
+
+const shop = await withReadBack(SHOP);
+
+test.each(ASKED)("No limit in the answer to %s about a shop is refuted.", async (question) =>
+  expect(await shop.refuted(await shop.ask(question))).toEqual([]),
+);
+
+test.each([
+  [
+    "a fault that lasts too long",
+    "duration",
+    /up to [\d.]+ s/,
+    "up to 9 s",
+    /\(buying is missed with faults/,
+  ],
+  [
+    "a swapped goal",
+    "duration",
+    /“buying” (is|may be) missed/,
+    "“quick” is missed",
+    /\(quick is met with faults/,
+  ],
+  [
+    "too much headroom",
+    "room",
+    /are met .+?load\./,
+    "are met at up to about 6 times the current load.",
+    /\(buying is missed with traffic/,
+  ],
+  [
+    "a recovery that does not happen",
+    "edge",
+    /^The system never fully recovers\. .+/,
+    "The system recovers if provider does not answer for 20 s.",
+    /at the end, and /,
+  ],
+  [
+    "a range that is too wide",
+    "settings",
+    /threads is \d+/,
+    "threads is 5",
+    /\(buying is missed with services/,
+  ],
+] as const)("The reader finds %s.", async (_, question, right, wrong, why) => {
+  const answer = await shop.ask(question);
+  const findings = (answer.findings ?? []).flatMap(({ kind, text }) =>
+    right.test(text)
+      ? [{ kind: kind === "blocked" ? "recovery" : kind, text: text.replace(right, wrong) }]
+      : [],
+  );
+  expect(await shop.refuted({ ...answer, findings })).toEqual([expect.stringMatching(why)]);
+});
