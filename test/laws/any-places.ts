@@ -36,7 +36,7 @@ export type Places = ReturnType<typeof anyPlaces> extends fc.Arbitrary<infer Cho
 export function anyPlaceFaults({ regions }: Places) {
   const [region, idc] = [fc.constantFrom(...regions), fc.constantFrom(...regions.flatMap(campusesOf))];
   const direction = fc.constantFrom("forward", "backward", "both");
-  const kinds = {
+  const kinds: Record<string, Record<string, fc.Arbitrary<unknown>>> = {
     loseIdc: { idc },
     isolateCampus: { idc },
     loseRegion: { region },

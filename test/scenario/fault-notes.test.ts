@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { notesOnFaults, notesOnFlushed, notesOnPlacement } from "../../src/scenario/fault-notes.ts";
+import { notesOnFaults, notesOnFlushed } from "../../src/scenario/fault-notes.ts";
+import { notesOnPlaces } from "../../src/scenario/notes/notes-on-places.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 test("a cache that is lost without an end is reported, because most users want to empty it once", () => {
@@ -48,7 +49,7 @@ faults: [{kind: loseServers, service: web, servers: 1, at: 10s, for: 10s}${fault
 
 test("a note says that the loss of a campus depends on the place of a single server", () => {
   const notesFor = (servers: number) =>
-    notesOnPlacement(
+    notesOnPlaces(
       scenarioOf(`
 version: 1
 name: zones
@@ -59,7 +60,7 @@ requests: {ask: {does: [call: pg]}}
 services: {pg: {servers: ${servers}, threads: 10, does: [logic: 1ms]}}
 faults: [{kind: loseIdc, idc: a, at: 10s}]
 `),
-    );
+    ).flat();
   expect(notesFor(1)).toEqual([expect.stringMatching(/^faults\.0\.idc: .* pg, .* Try each: a, b, c$/)]);
   expect(notesFor(3)).toEqual([]);
 });

@@ -20,7 +20,7 @@ import { NO_LIMIT, size } from "../units/unit.ts";
 import type { KindOfNote } from "./kind-of-note.ts";
 
 /** Notes on what a file leaves open about places and paths, by kind. */
-export function notesOnPlaces(scenario: Scenario, source: ScenarioSource | undefined): KindOfNote[] {
+export function notesOnPlaces(scenario: Scenario, source?: ScenarioSource): KindOfNote[] {
   const use = partsInUse(scenario);
   const writes = (section: string, key: string) => {
     const node = childOf(childOf(source?.tree, section), key);
