@@ -4,8 +4,11 @@ import { architectureOf } from "./by-kind.ts";
 import { serversByCarrier } from "./campus-weights.ts";
 import { busyCores, estimateLoad, inPlaces, type LoadEstimate } from "./flow/flow.ts";
 import { meanMs } from "./flow/times.ts";
+import { activeFaults } from "./names.ts";
+import { faultTarget, ofServers } from "./parts/faults.ts";
 import { queuesByName } from "./parts/queues.ts";
-import type { AnyScenario, Scenario } from "./scenario.ts";
+import { serversIn } from "./places/service-places.ts";
+import type { AnyScenario, Fault, Scenario } from "./scenario.ts";
 import { connectionDemands, exceedsLimit } from "./services/connections.ts";
 import { serverCount } from "./services/work.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
@@ -44,6 +47,7 @@ export function coarsestScale(scenario: Scenario): number {
     ...(hasOnlyCustomRequests(scenario) ? [] : ofPackets(scenario)),
     ...ofOwnRequests(scenario, flow),
     ...ofServices(scenario, flow),
+    ...ofSingleServers(scenario),
     ...(lacksConnections(scenario, flow) ? [1] : []),
     ...ofWorkers(scenario, flow),
   );
@@ -103,6 +107,34 @@ function ofServices(scenario: Scenario, flow: LoadEstimate): number[] {
     if (!hasSpare(threads, load)) return [1];
     return [shards === 1 ? ofShard / SERVERS_MIN : (ofShard * threads) / placesFor(load)];
   });
+}
+
+/** Minimum number of simulated servers for a number of real ones, so that rounding changes it by a tenth at most. */
+const ROUNDED_MIN = 5;
+
+/** Limits from faults that hit only some servers of a service, because a simulated server stands for k of them. */
+function ofSingleServers(scenario: Scenario): number[] {
+  return Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
+    scenario.regions.flatMap(({ campuses }, region) => {
+      const servers = sum(serversIn(scenario, region, service));
+      return activeFaults(scenario)
+        .flatMap((fault) => serversHit(fault, name, servers, campuses))
+        .flatMap((hit) => (hit > 0 && Math.ceil(hit) < servers ? hit / ROUNDED_MIN : []));
+    }),
+  );
+}
+
+/** How many of a service's servers in a region a fault takes or adds at a time. */
+function serversHit(fault: Fault, service: string, servers: number, campuses: readonly string[]): number[] {
+  const { to, names } = faultTarget(fault);
+  if (to === "campus")
+    return campuses.some((campus) => names.includes(campus)) ? [servers / campuses.length] : [];
+  if (!("service" in fault) || fault.service !== service) return [];
+  if (fault.kind !== "restartServers") return "servers" in fault ? [fault.servers ?? servers] : [];
+  const { batches, maxSurge = "25%", maxUnavailable = "25%" } = fault;
+  return batches === undefined
+    ? [ofServers(maxSurge, servers), ofServers(maxUnavailable, servers)]
+    : [servers / batches];
 }
 
 /** Whether servers may get no connection. How many these are depends on whole servers, so a coarser scale shows something else. */

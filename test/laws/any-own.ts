@@ -90,7 +90,7 @@ export function ownOf(seed: number, end: string) {
               poolMin: pick([undefined, 0], 10),
               whenFull: pick(["fail", "wait"], 4),
               whenFailed: pick(["fail", "goOn"], 5),
-              breaker: pick([undefined, { minCalls: 5, open: "1s" }], 6),
+              breaker: pick([undefined, { location: "server", minCalls: 5, open: "1s" }], 6),
               retries: 1,
               retryBudget: pick([undefined, "10%"], 7),
             },

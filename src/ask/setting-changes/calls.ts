@@ -88,7 +88,7 @@ export const missingBreakers = (scenario: Scenario): SettingChange[] =>
             what: (from) =>
               `a circuit breaker that stops ${callsText({ from, to })} while ${percentText(USUAL_BREAKER.failures)} of them fail`,
             sets: [
-              `services.${from}.calls.${to}.breaker={failures: ${share.print(USUAL_BREAKER.failures)}, minCalls: ${USUAL_BREAKER.minCalls}, open: ${duration.print(USUAL_BREAKER.openMs)}}`,
+              `services.${from}.calls.${to}.breaker={location: server, failures: ${share.print(USUAL_BREAKER.failures)}, minCalls: ${USUAL_BREAKER.minCalls}, open: ${duration.print(USUAL_BREAKER.openMs)}}`,
             ],
           },
     ),

@@ -108,13 +108,13 @@ export class IdcDistrict {
 
   /** How the sets process the scenario's own requests; undefined without own requests. */
   private ownWork({ params, district, sharedQueues }: IdcOptions, cells: readonly (SetCell | undefined)[]) {
-    const { own, seed } = params;
+    const { own, seed, salt } = params;
     if (own === undefined || this.cells.length === 0) return undefined;
     const { program } = own;
     const [outbox, publisher] = [sharedQueues.outboxOf(district), setsAsPublisher(district)];
     const stream = openStream(seed, `own/${this.idc.id}`);
     return (isLost: () => boolean, answer: (visit: Visit) => void) =>
-      new SetWork({ sim: this.sim, program, cells, isLost, answer, outbox, publisher, stream });
+      new SetWork({ sim: this.sim, program, cells, isLost, answer, outbox, publisher, stream, salt });
   }
 
   /** Reports writes for copies in other regions to the region's edge; undefined without such copies. */

@@ -58,6 +58,7 @@ export function makeServices(
     placement: placementOf(params, region),
     streams: graph.services.map(({ name }) => openStream(seed, `services/${name}/${id}`)),
     balancing: openStream(seed, `balancing/${id}`),
+    salt: params.salt,
     ended,
     ...(visit === undefined ? {} : { visit }),
     ...(partners === undefined ? {} : { partners }),

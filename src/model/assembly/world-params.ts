@@ -32,6 +32,8 @@ export interface WorldParams {
   /** Names of all steps by number: the built-in steps, then the scenario's own requests. */
   steps: ReturnType<typeof stepNames>;
   seed: string;
+  /** The seed as a number, for `drawOfRequest`. */
+  salt: number;
   /** Number of real shakes that a simulated shake stands for. */
   k: number;
   /** First and last time of arrivals that count, and start of the warm-up traffic [ms]. */

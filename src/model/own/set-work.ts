@@ -2,6 +2,7 @@ import { ConstantLaw } from "../../kernel/laws.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Outbox } from "../messaging/outbox.ts";
+import { callNumber, drawOfRequest } from "../service/scattered.ts";
 import type { SetCell } from "../site/set-cell.ts";
 import { READ_SOURCE } from "../storage/read-path.ts";
 import {
@@ -62,6 +63,7 @@ export class SetWork {
   private readonly outbox: Outbox;
   private readonly publisher: number;
   private readonly stream: RandomStream;
+  private readonly salt: number;
   private readonly handler: number;
   private readonly visits: Visit[] = [];
   private readonly idle: number[] = [];
@@ -81,6 +83,8 @@ export class SetWork {
     /** The number of these sets among publishers. */
     publisher: number;
     stream: RandomStream;
+    /** See `drawOfRequest`. */
+    salt: number;
   }) {
     this.sim = options.sim;
     this.program = options.program;
@@ -90,6 +94,7 @@ export class SetWork {
     this.outbox = options.outbox;
     this.publisher = options.publisher;
     this.stream = options.stream;
+    this.salt = options.salt;
     this.handler = this.sim.register((number) => this.goOn(number), "own request");
   }
 
@@ -348,7 +353,7 @@ export class SetWork {
   /** Skips a part for requests that do not need it, and for all requests while the ladder has given up its rung. */
   private part(visit: Visit, cell: SetCell, rung: number, place: number): void {
     const share = this.program.share[place];
-    const isWanted = share === 1 || this.stream.chance(share);
+    const isWanted = drawOfRequest(this.salt, visit.user, visit.step, callNumber(visit.call, place)) < share;
     const isLeftOut = isWanted && rung !== NONE && cell.leavesOutRung(rung);
     if (isLeftOut) visit.degraded = true;
     if (!isWanted || isLeftOut) visit.place = this.program.next[place];

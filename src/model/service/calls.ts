@@ -1,8 +1,10 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
+import type { CircuitBreaker } from "../control/breaker.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import { CallDeadlines } from "../workflow/call-deadlines.ts";
+import type { CallBreakers } from "./call-breakers.ts";
 import type { CallCache } from "./call-cache.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
 import type { ServiceGraph } from "./graph.ts";
@@ -14,6 +16,7 @@ import { callNumber, scattered } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
 import { ANY_CAMPUS } from "./servers.ts";
 import {
+  BALANCED,
   CANCELS,
   CHECK,
   CONNECTED,
@@ -111,6 +114,7 @@ export class Calls {
               ? new ConnectionPool(shards, plan)
               : undefined,
         tasks,
+        servers: options.servers,
         due: (task) => this.leave(task, TIMED_OUT),
         hedge: (task) => this.hedge(task),
         k,
@@ -356,8 +360,12 @@ export class Calls {
     return tasks.group[task] - this.options.firstGroup[graph.serviceOf[tasks.kind[task]]];
   }
 
+  private breakerOf(task: number, breakers: CallBreakers): CircuitBreaker {
+    return breakers.of(this.tasks.server[this.tasks.caller[task]], this.shard(task));
+  }
+
   private send(task: number, link: ServiceLink): void {
-    if (link.breakers.length > 0 && !link.breakerOf(this.shard(task))?.admits(this.sim.now)) {
+    if (link.breakers !== undefined && !this.breakerOf(task, link.breakers).admits(this.sim.now)) {
       this.over(task, STOPPED);
       return;
     }
@@ -461,6 +469,10 @@ export class Calls {
   close(task: number, link: ServiceLink, caller: number, ending: number): void {
     const { tasks } = this;
     link.endings[ending] = link.endings[ending] + 1;
+    if ((tasks.flags[task] & BALANCED) !== 0) {
+      this.options.servers.openCalls[tasks.server[task]]--;
+      tasks.flags[task] &= ~BALANCED;
+    }
     if (link.cache !== undefined) {
       const server = this.callerIndex(caller);
       if (ending === OK) link.cache.keep(tasks.entry[task], server);
@@ -470,8 +482,8 @@ export class Calls {
     // A call that a caller's breaker stopped says nothing about the server.
     if (checks?.looksAtCalls === true && caller !== CHECK && ending !== STOPPED)
       checks.called(tasks.server[task], ending);
-    if (link.breakers.length > 0 && ending !== STOPPED && ending !== NO_CONNECTION)
-      link.breakerOf(this.shard(task))?.report(ending === OK, tasks.calledMs[task], this.sim.now);
+    if (link.breakers !== undefined && ending !== STOPPED && ending !== NO_CONNECTION)
+      this.breakerOf(task, link.breakers).report(ending === OK, tasks.calledMs[task], this.sim.now);
     if ((tasks.flags[task] & CONNECTED) !== 0) this.disconnect(task, link, caller);
   }
 

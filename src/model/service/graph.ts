@@ -1,7 +1,7 @@
 import type { Distribution } from "../../kernel/distribution.ts";
-import type { BreakerParams } from "../control/breaker.ts";
 import type { OverloadParams } from "../control/create-overload-control.ts";
 import type { ScalingTerms } from "./autoscaler.ts";
+import type { BreakerTerms } from "./call-breakers.ts";
 import type { StartTerms } from "./fleet.ts";
 import type { ServerChoice } from "./servers.ts";
 
@@ -144,7 +144,7 @@ export interface LinkPlan {
   readonly poolMin: number;
   readonly poolToEachServer: boolean;
   readonly poolWaits: boolean;
-  readonly breaker?: (BreakerParams & { readonly per: "shard" | "service" }) | undefined;
+  readonly breaker?: BreakerTerms | undefined;
   /** Time without an answer after which a try is also made on another server; Infinity: never [ms]. */
   readonly hedgeMs: number;
   /** The caller's cache: share of the calls that it answers, its number of entries, and whether each server has its own. */

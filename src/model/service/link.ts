@@ -1,14 +1,15 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { WaitingLines } from "../../kernel/waiting-lines.ts";
-import { CircuitBreaker } from "../control/breaker.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import { Impairments } from "../network/impairments.ts";
 import { Client, RetryBudget } from "../traffic/client.ts";
 import { CallDeadlines } from "../workflow/call-deadlines.ts";
+import { CallBreakers } from "./call-breakers.ts";
 import { CallCache } from "./call-cache.ts";
 import type { LinkPlan } from "./graph.ts";
 import { Gauges } from "./levels.ts";
+import type { Servers } from "./servers.ts";
 import type { Tasks } from "./tasks.ts";
 
 /** How a try ends. */
@@ -52,6 +53,7 @@ interface LinkOptions {
   /** The pool of connections; undefined: no limit. */
   pool: ConnectionPool | undefined;
   tasks: Tasks;
+  servers: Servers;
   /** Called when a task's caller gives up. */
   due: (task: number) => void;
   /** Called when a try has had no answer for `hedgeMs`. */
@@ -75,8 +77,7 @@ export class ServiceLink {
   readonly cache: CallCache | undefined;
   /** Current faults of the network between the two services. */
   readonly troubles = new Impairments();
-  /** Circuit breakers, by shard, or one for all shards. */
-  readonly breakers: readonly CircuitBreaker[];
+  readonly breakers: CallBreakers | undefined;
   /** Calls, and their tries. */
   calls = 0;
   tries = 0;
@@ -103,6 +104,7 @@ export class ServiceLink {
     callerSize,
     pool,
     tasks,
+    servers,
     due,
     hedge,
     k,
@@ -133,12 +135,7 @@ export class ServiceLink {
     );
     if (pool !== undefined) this.pool = pool;
     this.breakers =
-      breaker === undefined
-        ? []
-        : Array.from({ length: breaker.per === "service" ? 1 : shards }, (_, shard) => {
-            const part = shards === 1 || breaker.per === "service" ? name : `${name}/${shard}`;
-            return new CircuitBreaker(part, { ...breaker, scaleK: k }, sink);
-          });
+      breaker && new CallBreakers({ name, terms: breaker, shards, servers, callerSize, k, sink });
     this.deadlines = this.deadlinesAfter(timeoutMs, due);
     this.hedges = this.deadlinesAfter(plan.hedgeMs, hedge);
   }
@@ -148,11 +145,6 @@ export class ServiceLink {
     const { sim, tasks } = this;
     if (ms === Number.POSITIVE_INFINITY) return undefined;
     return new CallDeadlines(sim, ms, (task, version) => tasks.version[task] === version, due);
-  }
-
-  /** The circuit breaker for calls to a shard; undefined without one. */
-  breakerOf(shard: number): CircuitBreaker | undefined {
-    return this.breakers[this.breakers.length === 1 ? 0 : shard];
   }
 
   /** Changes the terms of all calls that begin from now on. */

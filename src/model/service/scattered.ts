@@ -14,3 +14,13 @@ export function scattered(number: number): number {
  */
 export const callNumber = (callersCall: number, place: number): number =>
   scattered(Math.imul(callersCall, 31) + place + 1) >>> 1;
+
+/**
+ * A number from 0 to below 1 that decides whether a request needs a part of the work. All attempts of the request get the same number,
+ * in any region and set.
+ *
+ * @param salt of the run's seed
+ * @param call the `callNumber` of the part's place
+ */
+export const drawOfRequest = (salt: number, user: number, step: number, call: number): number =>
+  scattered(scattered(scattered(user ^ salt) + step) ^ call) / 2 ** 32;

@@ -47,6 +47,8 @@ class ServerTable extends Table {
   isMember = new Uint8Array(this.room);
   threads = new Int32Array(this.room);
   busy = new Int32Array(this.room);
+  /** Calls that the balancer has sent there, and whose callers still wait. It knows nothing else of the server's load. */
+  openCalls = new Int32Array(this.room);
   /** Busy threads that are reserved for other servers of the group. */
   kept = new Int32Array(this.room);
   queueMax = new Int32Array(this.room);
@@ -274,17 +276,17 @@ export class Servers extends ServerTable {
     if (how === "random") return candidate;
     // Any server except the first, with equal chances.
     const other = open[(first + 1 + stream.integer(length - 1)) % length];
-    return this.present(other) < this.present(candidate) ? other : candidate;
+    return this.openCalls[other] < this.openCalls[candidate] ? other : candidate;
   }
 
-  /** The server with the fewest tasks. Servers with equally many take turns. */
+  /** The server with the fewest open calls. Servers with equally many take turns. */
   private leastBusy(rotation: Rotation, open: readonly number[]): number {
     const { length } = open;
     const turn = rotation.turn % length;
     let place = turn;
     for (let i = 1; i < length; i++) {
       const other = (turn + i) % length;
-      if (this.present(open[other]) < this.present(open[place])) place = other;
+      if (this.openCalls[open[other]] < this.openCalls[open[place]]) place = other;
     }
     rotation.turn = place + 1;
     return open[place];
@@ -330,11 +332,6 @@ export class Servers extends ServerTable {
       if (part !== undefined) parts.set(part, slower * (parts.get(part) ?? 1));
     if (parts.size === 0) this.slowParts.delete(server);
     else this.slowParts.set(server, parts);
-  }
-
-  /** Tasks on a server, including its queue. */
-  private present(server: number): number {
-    return this.busy[server] + this.queue.length(server);
   }
 
   /** Adds a task to a server's queue for threads. */

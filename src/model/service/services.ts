@@ -35,6 +35,8 @@ export interface ServicesOptions {
   streams: readonly RandomStream[];
   /** Random stream for the choice of servers and for pauses before retries. */
   balancing: RandomStream;
+  /** See `drawOfRequest`. */
+  salt?: number;
   /** Called when a call from outside ends; `slot` and `tag` are the caller's own. */
   ended: (slot: number, tag: number, ending: number, degraded: boolean, about: number) => void;
   /** Sends a task's request to a set, which answers with `visited`. */
@@ -151,6 +153,7 @@ export class Services {
       calls: this.calls,
       streams,
       balancing,
+      salt: options.salt ?? 0,
       priorities: options.priorities ?? [],
       visit: visit ?? ((task) => this.visited(task, FAILED, false, NO_ORDER)),
     });
@@ -236,6 +239,7 @@ export class Services {
         this.placement?.paths.isPresent(this.servers.location[server], this.sim.now) ?? true,
       started: (server) => {
         for (const cache of this.cachesOf(service)) cache.serverStarts(this.servers.index[server]);
+        for (const { breakers } of this.links) breakers?.serverStarts(server, this.sim.now);
       },
       connections: this.connections,
       deal: (group) => {
@@ -356,7 +360,8 @@ export class Services {
     tasks.user[task] = server;
     tasks.about[task] = NO_ORDER;
     tasks.step[task] = 0;
-    tasks.call[task] = 0;
+    // No check is a retry of another.
+    tasks.call[task] = this.links[link].calls;
     tasks.dueMs[task] = Number.POSITIVE_INFINITY;
     tasks.link[task] = link;
     tasks.kind[task] = kind;

@@ -36,6 +36,8 @@ export const FROZEN = 256;
 export const LINGERS = 512;
 /** The task's call or answer was lost on its path, or is with another region. */
 export const ADRIFT = 1024;
+/** The balancer counts the call among the open calls of its server. */
+export const BALANCED = 4096;
 
 /**
  * Tasks under way. A task is one try of a call, with the work that it causes; its number is the index of its record. If its

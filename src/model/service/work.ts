@@ -9,11 +9,12 @@ import type { FrozenServers } from "./frozen.ts";
 import type { ServiceGraph } from "./graph.ts";
 import { ALL, CALL, LOCKED, LOGIC, PART, VISIT, WAIT } from "./graph.ts";
 import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "./link.ts";
-import { callNumber } from "./scattered.ts";
+import { callNumber, drawOfRequest } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
 import { ANY_CAMPUS } from "./servers.ts";
 import {
   ACTIVE,
+  BALANCED,
   CANCELS,
   CHECK,
   DEAD,
@@ -38,6 +39,8 @@ interface WorkOptions {
   streams: readonly RandomStream[];
   /** Random stream for the choice of servers. */
   balancing: RandomStream;
+  /** See `drawOfRequest`. */
+  salt: number;
   /** By service: priorities for its overload control; default: all requests are equal. */
   priorities: readonly (Priorities | undefined)[];
   frozen: FrozenServers;
@@ -88,8 +91,18 @@ export class Work {
     else this.arriveAt(task, server, service);
   }
 
-  /** The server that the balancer chooses for a task, or `NOBODY`. */
+  /** The server that the balancer chooses for a task, or `NOBODY`. The call is open there until its caller closes it. */
   serverFor(task: number, service: number): number {
+    const { tasks, servers } = this;
+    const server = this.choose(task, service);
+    if (server !== NOBODY && tasks.caller[task] !== GONE) {
+      servers.openCalls[server]++;
+      tasks.flags[task] |= BALANCED;
+    }
+    return server;
+  }
+
+  private choose(task: number, service: number): number {
     const { tasks, servers, graph } = this;
     // A pool with connections to each server has already chosen the server.
     if (tasks.server[task] !== NOBODY) return tasks.server[task];
@@ -310,9 +323,15 @@ export class Work {
 
   /** Whether a task does a part of the work. If operators have switched the part off, the answer is degraded. */
   private doesPart(task: number, place: number): boolean {
-    const draw = this.streamOf(task).uniform();
-    if (draw < this.doneShare[place]) return true;
-    if (draw < this.graph.share[place]) this.tasks.flags[task] = this.tasks.flags[task] | DEGRADED;
+    const { tasks } = this;
+    const doneShare = this.doneShare[place];
+    const share = Math.max(this.graph.share[place], doneShare);
+    // The need for a part belongs to the request, but a switch that is partly off decides on each attempt.
+    const isOn = share * this.streamOf(task).uniform() < doneShare;
+    const call = callNumber(tasks.call[task], place);
+    if (drawOfRequest(this.options.salt, tasks.user[task], tasks.step[task], call) >= share) return false;
+    if (isOn) return true;
+    tasks.flags[task] |= DEGRADED;
     return false;
   }
 

@@ -6,6 +6,7 @@ import type { Services } from "../service/services.ts";
 import type { AccessServer } from "../site/access-server.ts";
 import type { RequestTable } from "../site/request-table.ts";
 import type { Journey } from "./journey.ts";
+import { FIRST_OWN } from "./step.ts";
 import type { NeededServices } from "./step-workflow.ts";
 
 /** Parts that a caller of services needs. */
@@ -43,7 +44,8 @@ export function callService(
     journey.tellsDeadlines,
     about,
     requests.step(slot),
-    requests.place(slot),
+    // Members of different groups have equal numbers, so the time of the first attempt tells their requests apart.
+    requests.step(slot) < FIRST_OWN ? (requests.firstMs(slot) * 1024) | 0 : requests.place(slot),
   );
   return true;
 }

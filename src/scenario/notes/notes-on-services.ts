@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
@@ -5,6 +6,7 @@ import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import type { ScenarioSource } from "../load.ts";
 import { isWritten, nodeAt } from "../located.ts";
 import { customTraffic } from "../parts/traffic.ts";
+import { hostOf } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import {
   callsOfService,
@@ -128,6 +130,31 @@ export function notesOnBreakers({ services = {} }: Scenario, source: ScenarioSou
         return [];
       return [
         `${key}: each of the ${countText(shards)} shards has a circuit breaker. For one that stops the calls to all shards, as in most client libraries, set ${key}=service`,
+      ];
+    }),
+  );
+}
+
+/** Notes on circuit breakers that get enough calls to open only because all servers share them, unless the file says that they do. */
+export function notesOnSharedBreakers(scenario: Scenario, flow: LoadEstimate): string[] {
+  const { services = {}, regions } = scenario;
+  return Object.entries(services).flatMap(([name, service]) =>
+    Object.entries(service.calls).flatMap(([to, { breaker, cache, made = 1 } = {}]) => {
+      if (breaker === undefined || (breaker.location ?? breaker.inARow) !== undefined) return [];
+      const callsRps = sum(flow.services.get(name)?.loads ?? [], ({ rateRps, work }) =>
+        sum(callsOf(work), (call) =>
+          serviceOf(call.to) === to ? rateRps * made * call.times * (1 - (call.hit ?? cache?.hit ?? 0)) : 0,
+        ),
+      );
+      const targets = breaker.per === "shard" ? (services[to]?.shards ?? 1) : 1;
+      const calls = (callsRps * breaker.window) / 1000 / targets;
+      const hosts = new Set(regions.map((_, region) => hostOf(scenario, region, service))).size;
+      const ofServer = calls / serverCount(service, scenario);
+      if (calls / hosts < breaker.minCalls || ofServer >= breaker.minCalls) return [];
+      const key = `services.${name}.calls.${to}.breaker.location`;
+      return [
+        `${key}: all servers of ${name} share this circuit breaker. With one in each server, as in Hystrix and resilience4j, it would hardly open: ` +
+          `it needs ${breaker.minCalls} calls in ${durationText(breaker.window)}, and a server makes about ${countText(ofServer)}. Set ${key}=server, or shared`,
       ];
     }),
   );

@@ -36,6 +36,7 @@ import {
   notesOnFullServers,
   notesOnScalingLimits,
   notesOnSecondConnections,
+  notesOnSharedBreakers,
   notesOnSingleConnections,
   notesOnUploads,
 } from "./notes-on-services.ts";
@@ -87,6 +88,7 @@ const RULES: readonly Rule[] = [
     notes: oneKind((scenario, _flow, source) => notesOnBreakers(scenario, source)),
     alsoIn: ["summary", "check"],
   },
+  { notes: oneKind(notesOnSharedBreakers), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnUploads), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnSecondConnections), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnSingleConnections) },

@@ -140,7 +140,7 @@ function membersOf(custom: CustomNames | undefined) {
     }).prefault("refuse"),
     choose: enumLeaf(["inTurn", "random", "twoChoices", "leastBusy"], {
       description:
-        "How a load balancer chooses a server for each request, also where callers keep a single connection: in turn; at random; the less busy of two random servers; or the least busy of all, as nginx's least_conn",
+        "How a load balancer chooses a server for each request, also where callers keep a single connection: in turn; at random; the less busy of two random servers; or the least busy of all, as nginx's least_conn. The balancer of each region counts the calls that it has sent to a server, until they are answered or their callers give up",
       assumed: "round robin, as in most load balancers",
     }).prefault("inTurn"),
     health: healthSchema(custom).prefault({}),
@@ -421,7 +421,7 @@ const callTerms = z.strictObject({
   ).optional(),
   hedge: positive(
     duration,
-    "Time without an answer after which the call is also made to another server. The first good answer counts; never by default",
+    "Time without an answer after which the call is also made to another server. The first good answer counts. Unlike in gRPC, the slower call goes on unless `cancel` is set, and `retries` still apply; never by default",
   ).optional(),
   breaker: z
     .strictObject({
@@ -430,6 +430,10 @@ const callTerms = z.strictObject({
           "Whether there is a circuit breaker for each shard of the called service, or one for the whole service, as in most client libraries, so that a failing shard stops the calls to all",
         assumed: "a failing shard should not stop the others",
       }).prefault("shard"),
+      location: enumLeaf(
+        ["server", "shared"],
+        "Whether each calling server has its own breaker, as in Hystrix and resilience4j (server), or all servers of a region have one, as behind a proxy (shared). Unlike in Hystrix, a full pool does not count as a failure; `shared` by default",
+      ).optional(),
       ...breakerTerms,
     })
     .optional(),
