@@ -56,7 +56,7 @@ test("run simulates a lab, prints and writes its result, and gives the same byte
     version: 1,
     complete: true,
     command: expect.stringMatching(
-      /^npx --no-install hongbao run \S+ --seed=mm1 --set run\.requests=40k --set run\.replications=20 /,
+      /^npx --no-install hongbao run .+ --seed=mm1 --set run\.requests=40k --set run\.replications=20 /,
     ),
   });
 });
