@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
+import { serviceKey } from "../result/service-key.ts";
 import { parametersOf } from "../scenario/assumptions.ts";
 import { busyCores, busyPlaces, estimateLoad, type PartLoad, utilisationOf } from "../scenario/flow/flow.ts";
 import { resized, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
@@ -54,7 +55,7 @@ export function onlyBuffers(
   { key, name = "" }: Pick<SizeParameter, "key" | "name">,
   sizes = ["threads"],
 ): boolean {
-  const isAmong = sizes.some((size) => key === `services.${name}.${size}`);
+  const isAmong = sizes.some((size) => key === `${serviceKey(name, scenario.services?.[name])}.${size}`);
   const part = isAmong ? estimateLoad(scenario).services.get(name) : undefined;
   return part !== undefined && lacksCores(scenario, name, part);
 }

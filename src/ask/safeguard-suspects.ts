@@ -4,6 +4,7 @@ import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { sumAt } from "../result/message.ts";
 import { durationText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
+import { serviceKey } from "../result/service-key.ts";
 import { activeFaults } from "../scenario/names.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { needsSets, serviceOf } from "../scenario/services/work.ts";
@@ -63,7 +64,7 @@ const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Re
       ({ kind, part }) =>
         ["restartServers", "loseServers", "scale"].includes(kind) && part.split(":")[0] === name,
     )?.atMs;
-    const sets = [`services.${name}.start.slower=1`];
+    const sets = [`${serviceKey(name, services[name])}.start.slower=1`];
     return sinceMs === undefined || start.slower <= 1 || start.for === 0
       ? []
       : { name: `the warm-up of ${durationText(start.for)} of new servers of ${name}`, sets, sinceMs };

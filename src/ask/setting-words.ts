@@ -40,7 +40,7 @@ const retriesText = (amount: string): string =>
 
 const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: string) => string])[] = [
   [
-    /^services\.([^.]+)\.queue$/,
+    /^(?:services|databases)\.([^.]+)\.queue$/,
     (amount, name) => `a queue of ${amount} ${amount === "1" ? "call" : "calls"} at each server of ${name}`,
   ],
   [/^services\.([^.]+)\.threads$/, (amount, name) => `${amount} threads in each server of ${name}`],
@@ -89,7 +89,10 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   [/^requests\.([^.]+)\.retries$/, (amount, name) => `${retriesText(amount)} of ${name} requests`],
   [/^partners\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for calls to ${name}`],
   [/^partners\.([^.]+)\.connections$/, (amount, name) => `${amount} connections to ${name}`],
-  [/^services\.([^.]+)\.maxConnections$/, (amount, name) => `a limit of ${amount} connections at ${name}`],
+  [
+    /^(?:services|databases)\.([^.]+)\.maxConnections$/,
+    (amount, name) => `a limit of ${amount} connections at ${name}`,
+  ],
   [
     /^queues\.([^.]+)\.visibilityTimeout$/,
     (amount, name) => `a visibility time-out of ${amount} for the queue ${name}`,

@@ -32,7 +32,8 @@ const SPARE = 1.2;
 /** A smaller size is no worse if a larger one reduces harm by less than this share. */
 const NO_WORSE = 0.1;
 /** Sizes that are no settings: part of a machine, and the limits of partners. */
-const FIXED = /^(services\..+\.cores|sets\.storage\.(commits|reads)|partners\..+\.limit|bank\..+)$/;
+const FIXED =
+  /^((?:services|databases)\..+\.cores|sets\.storage\.(commits|reads)|partners\..+\.limit|bank\..+)$/;
 
 /** Sizes of which more may be advised: not of a part that is slow or fails as a whole, because more of it would fail, too. */
 export function advisableSizes(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
@@ -55,6 +56,7 @@ export function lastResorts(scenario: Scenario, result: Result): (size: SizePara
       ? slowed.has(name)
       : key === `partners.${name}.limit` ||
         (key === `partners.${name}.connections` && slowed.has(name)) ||
+        key === `databases.${name}.cores` ||
         (key === `services.${name}.cores` && (scenario.services?.[name]?.servers ?? 1) === 1);
 }
 
@@ -68,7 +70,8 @@ export function conditionOf(scenario: Scenario, { key, name = "" }: Pick<SizePar
     isDatabase(name, scenario)
   )
     return onlyIf("canBeSpread", name);
-  if (/^(partners\..+\.c|services\..+\.maxC)onnections$/.test(key)) return onlyIf("takesConnections", name);
+  if (/^(partners\..+\.c|(?:services|databases)\..+\.maxC)onnections$/.test(key))
+    return onlyIf("takesConnections", name);
   if (key === `partners.${name}.limit`) return onlyIf("agrees", name);
   // A pool whose calls fail when it is full is a bulkhead.
   const [, from = "", to = ""] = /^services\.([^.]+)\.calls\.([^.]+)\.pool$/.exec(key) ?? [];

@@ -6,6 +6,7 @@ import { durationText, percentText, wholeText } from "../result/number-text.ts";
 import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts";
 import { isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
+import { serviceKey } from "../result/service-key.ts";
 import { harmfulScaleDowns } from "../run/settling/scale-down.ts";
 import { type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
@@ -154,7 +155,7 @@ function shieldedBy(
 }
 
 const roomyLimit = ({ services }: Scenario, to: string): string =>
-  `services.${to}.maxConnections=${AMPLE * (services?.[to]?.maxConnections ?? 0)}`;
+  `${serviceKey(to, services?.[to])}.maxConnections=${AMPLE * (services?.[to]?.maxConnections ?? 0)}`;
 
 /** Scaling rules as suspects: those that stopped servers, perhaps needed ones, because waiting threads use no cores, those whose new servers came too late, and those with too low a maximum. */
 export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
@@ -169,7 +170,7 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     (part): Suspect[] => {
       const takes = services[part]?.start.takes ?? 0;
       const name = `the ${durationText(takes)} that new servers of ${part} need to start`;
-      const sets = [`services.${part}.start.takes=0s`];
+      const sets = [`${serviceKey(part, scenario.services?.[part])}.start.takes=0s`];
       return takes === 0 ? [] : [{ ...suspectOf(name, sets), sinceMs: sinceMs(part) }];
     },
   );
@@ -277,7 +278,7 @@ export const idleRulesUnderSuspicion = (scenario: Scenario, result: Result): Sus
 export const shortQueuesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   shortQueues(scenario, result).map(({ name, queue, longer }) =>
     suspectOf(`the limit of ${wholeText(queue)} waiting calls at each server of ${name}`, [
-      `services.${name}.queue=${longer}`,
+      `${serviceKey(name, scenario.services?.[name])}.queue=${longer}`,
     ]),
   );
 
@@ -292,7 +293,7 @@ export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Sus
     // A scaling rule without a request measures against the limit.
     const lacksRequest = scaling?.by === "cores" && scaling.request === undefined;
     return suspectOf(`the CPU limit of ${name}`, [
-      `services.${name}.cores=null`,
+      `${serviceKey(name, scenario.services?.[name])}.cores=null`,
       ...(lacksRequest ? [`services.${name}.scaling.request=${cores}`] : []),
     ]);
   });

@@ -2,10 +2,11 @@ import { greatest, min } from "d3-array";
 import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { durationText, percentText } from "../result/number-text.ts";
 import type { Result } from "../result/result.ts";
+import { pathOfWork } from "../scenario/databases/queries.ts";
 import type { Operation, WorkStep } from "../scenario/flow/operations.ts";
 import { meanMs, quantileMs, timesNeeded } from "../scenario/flow/times.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { kindsOfWork, serviceOf } from "../scenario/services/work.ts";
+import { kindsOfWork } from "../scenario/services/work.ts";
 import { duration } from "../scenario/units/unit.ts";
 import { type Suspect, suspectOf } from "./suspects.ts";
 
@@ -28,7 +29,10 @@ export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Sus
   const times = timesNeeded(scenario, meanMs);
   const ofServices = [...kindsOfWork(services)].map(([called, { service, work }]) => {
     const isCalled = (result.services?.[service]?.calls ?? 0) > 0;
-    return { called, slow: isCalled ? slowWorkOf(times, service, work, pathOfWork(called)) : [] };
+    return {
+      called,
+      slow: isCalled ? slowWorkOf(times, service, work, pathOfWork(scenario, called).join(".")) : [],
+    };
   });
   const ofPartners = Object.entries(partners).map(([called, { serviceTime }]) => ({
     called,
@@ -73,16 +77,20 @@ export function longWorkUnderSuspicion(scenario: Scenario, result: Result): Susp
     ),
     ...[...kindsOfWork(services)].flatMap(([called, { work }]) =>
       work.flatMap((step, i) => [
-        ...suspect(step.logic, `${called} computes for a call`, `${pathOfWork(called)}.${i}.logic`),
-        ...suspect(step.wait, `${called} waits in a call`, `${pathOfWork(called)}.${i}.wait`),
+        ...suspect(
+          step.logic,
+          `${called} computes for a call`,
+          `${pathOfWork(scenario, called).join(".")}.${i}.logic`,
+        ),
+        ...suspect(
+          step.wait,
+          `${called} waits in a call`,
+          `${pathOfWork(scenario, called).join(".")}.${i}.wait`,
+        ),
       ]),
     ),
   ];
 }
-
-/** "services.web.does.buy" for "web/buy" */
-const pathOfWork = (called: string): string =>
-  ["services", serviceOf(called), "does", ...called.split("/").slice(1)].join(".");
 
 const tailOf = (called: string, share: number, time: string, set: string): Suspect =>
   suspectOf(`the slow tail of ${called} (${percentText(share)} of its calls take ${time})`, [set]);

@@ -112,7 +112,8 @@ function sizeOf(
   const { cost, lever } = cheapest;
   const { key, count, name, size } = lever;
   // A fraction of a core would be a CPU limit, which makes servers stand still.
-  const isCounted = lever.isCounted || (/^services\..+\.cores$/.test(key) && Number.isInteger(count));
+  const isCounted =
+    lever.isCounted || (/^(?:services|databases)\..+\.cores$/.test(key) && Number.isInteger(count));
   const partitions = key.endsWith(".consumers")
     ? queuesByName(scenario.queues).get(name ?? "")?.consumersMax
     : undefined;

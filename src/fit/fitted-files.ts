@@ -29,6 +29,10 @@ export class ScenarioFiles {
     return this.documents.findIndex((document) => document.getIn(path, true) !== undefined);
   }
 
+  private fileOfWork(name: string): number {
+    return Math.max(this.fileOf(["services", name, "does"]), this.fileOf(["databases", name]));
+  }
+
   isUnknown(time: RequestTime): boolean {
     return this.guesses[this.fileOf(time.path)]?.isUnknown(time) ?? false;
   }
@@ -42,8 +46,8 @@ export class ScenarioFiles {
     return this.files.map(({ file, text }, i) => {
       const own: Fitted = {
         laws: new Map([...laws].filter(([{ path }]) => this.fileOf(path) === i)),
-        ranges: new Map([...ranges].filter(([name]) => this.fileOf(["services", name, "does"]) === i)),
-        crowding: crowding.filter(({ service }) => this.fileOf(["services", service, "does"]) === i),
+        ranges: new Map([...ranges].filter(([name]) => this.fileOfWork(name) === i)),
+        crowding: crowding.filter(({ service }) => this.fileOfWork(service) === i),
       };
       const after = requests.reduce(withKnownSpread, withFitted(text, own, source));
       return { file, text, after };

@@ -1,4 +1,5 @@
 import type { DistributionSpec } from "../kernel/distribution.ts";
+import { pathOfWork } from "../scenario/databases/queries.ts";
 import { traverseCalls } from "../scenario/flow/call-graph.ts";
 import { callsOf, type WorkStep } from "../scenario/flow/operations.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -42,7 +43,7 @@ export function timesOfRequest(scenario: Scenario, request: string): RequestTime
   const called = [...met].flatMap((name): RequestTime[] => {
     const { service, work } = kinds.get(name) ?? {};
     if (service !== undefined && work !== undefined)
-      return timesIn(work, ["services", service, "does", ...name.split("/").slice(1)], service);
+      return timesIn(work, pathOfWork(scenario, name), service);
     return partners[name] === undefined
       ? []
       : [{ path: ["partners", name, "serviceTime"], kind: "partner", owner: name }];

@@ -1,4 +1,5 @@
 import { switchesOf } from "../ask/switches.ts";
+import { withWrittenServices } from "../result/service-key.ts";
 import { parametersOf } from "../scenario/assumptions.ts";
 import { customNamesIn } from "../scenario/custom-names.ts";
 import { setNames } from "../scenario/names.ts";
@@ -71,8 +72,8 @@ const ofGala = (scenario: Scenario): Change[] => [
 ];
 
 /** Only a new start frees threads that wait for an answer which never comes. */
-const restarts = ({ services = {} }: Scenario): PossibleAction[] =>
-  Object.keys(services).map((service) => ({
+const restarts = (scenario: Scenario): PossibleAction[] =>
+  Object.keys(withWrittenServices(scenario).services ?? {}).map((service) => ({
     ...{ part: service, text: "restart, a few servers at a time", isUsual: false },
     adds: { list: "faults", kind: "restartServers", service },
   }));

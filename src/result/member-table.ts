@@ -68,7 +68,7 @@ export function cellAt(result: Result, path: Path): ReportCell {
 }
 
 /** Members of a result that have an entry for each part of the scenario, and those with one for each kind of requests, too. */
-const BY_PART = ["books", "items", "partners", "services"];
+const BY_PART = ["books", "items", "partners", "services", "databases"];
 const BY_NAME = [...BY_PART, "totals", "simulated", "latencyMs"];
 
 /** The unit of a figure, from its name or from the names of the members that hold it: "latencyMs.shake.client.p50". */

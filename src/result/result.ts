@@ -406,6 +406,24 @@ const serviceSchema = z.strictObject({
   waitMeanMs: measured("mean wait for a thread"),
 });
 
+const databaseSchema = z.strictObject({
+  writes: counted("acknowledged writes"),
+  keptWrites: counted("acknowledged writes that the database has in the end"),
+  lostWrites: counted("acknowledged writes that were lost with a primary"),
+  aloneWrites: counted("writes acknowledged without a synchronous replica"),
+  unacknowledgedWrites: counted("writes that failed for their callers, but were committed"),
+  reads: counted("reads"),
+  staleReads: counted("reads that missed a write of their own user"),
+  failovers: counted("failovers"),
+  rtoMs: measured("longest time without an acknowledged write (RTO)"),
+  rpoMs: measured("longest period of lost writes (RPO)"),
+  lagMaxMs: measured("longest lag of a replica"),
+  unappliedMs: z.number().describe("time that a promoted replica would have needed to apply its log"),
+  /** Whether the last outage of writes has no end in the run, and whether all instances are lost for good. */
+  isDown: z.boolean(),
+  isLost: z.boolean(),
+});
+
 /** A run of the same scenario with a larger size. */
 const tried = z.strictObject({
   /** The size in words: "access servers". */
@@ -542,6 +560,8 @@ const event = z.strictObject({
     "switch",
     "switchBack",
     "failover",
+    "lag",
+    "alone",
     "rung",
     "moneyWrong",
     "moneyRight",
@@ -557,6 +577,10 @@ const event = z.strictObject({
   what: z.string().optional(),
   /** The region that noticed the event, if regions detect it separately. */
   observer: z.string().optional(),
+  /** For a named database: the replica that is promoted or lags, the writes that the failover loses, and the longest lag. */
+  instance: z.string().optional(),
+  lostWrites: z.number().optional(),
+  lagMs: z.number().optional(),
   /** The ladder rung that was taken or given back. */
   rung: z.string().optional(),
   state: z.enum(["up", "back"]).optional(),
@@ -756,6 +780,8 @@ export const resultSchema = z.strictObject({
   items: z.record(z.string(), itemSchema).optional(),
   partners: z.record(z.string(), partnerSchema).optional(),
   services: z.record(z.string(), serviceSchema).optional(),
+  /** Replication of the named databases. Their calls are counted in `services`. */
+  databases: z.record(z.string(), databaseSchema).optional(),
   grabs: grabsSchema.optional(),
   /** The rungs of the ladders, in the scenario's order. */
   ladder: z.array(rung).optional(),

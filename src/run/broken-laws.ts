@@ -25,6 +25,11 @@ export function brokenLaws(world: WorldSnapshot, result: Result): string[] {
     ...lostPackets(world),
     ...excessiveRetries(world),
     ...unpaidPackets(world),
+    ...Object.entries(result.databases ?? {}).flatMap(([name, { writes, keptWrites, lostWrites }]) =>
+      Math.abs(writes - keptWrites - lostWrites) < result.scale.k / 2
+        ? []
+        : `${name}: of ${writes} acknowledged writes, ${keptWrites} are kept and ${lostWrites} lost`,
+    ),
     ...world.edges.flatMap(({ name, services }) =>
       (services?.violations ?? []).map((violation) => `${name}: ${violation}`),
     ),

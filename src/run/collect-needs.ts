@@ -43,7 +43,7 @@ function isAboveMeasured(
   { key, lasting }: WorldSnapshot["needs"][number][number],
   { services = {} }: Scenario,
 ): boolean {
-  const [, name = ""] = /^services\.(.+)\.cores$/.exec(key) ?? [];
+  const [, name = ""] = /^(?:services|databases)\.(.+)\.cores$/.exec(key) ?? [];
   const measured = services[name]?.measuredCores;
   return measured !== undefined && lasting > VARIATION * measured;
 }

@@ -6,11 +6,12 @@ import { OTHER_LEADER, SAME_LEADER, withEnds } from "../result/event-facts.ts";
 import type { Result, TimelineEvent } from "../result/result.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../scenario/windows.ts";
+import { type CollectedDatabase, seriesOfDatabases } from "./databases/collect-databases.ts";
 
 type Parts = Result["series"]["parts"];
 
 /** The series of all parts, and the totals over several parts. */
-export function collectParts(world: WorldSnapshot): Parts {
+export function collectParts(world: WorldSnapshot, databases: readonly CollectedDatabase[]): Parts {
   const regions: Parts[string] = {};
   const parts: Parts = { regions };
   for (const series of world.series) {
@@ -24,7 +25,11 @@ export function collectParts(world: WorldSnapshot): Parts {
   for (const partners of [parts.partners ?? {}, parts.bank ?? {}])
     for (const [name, metrics] of Object.entries(partners)) partners[name] = withCrowdedOutShare(metrics);
   const queues = parts.queues ?? {};
-  const windows = Math.max(0, ...Object.values(queues).map((queue) => queue.depth?.length ?? 0));
+  const windows = Math.max(
+    0,
+    ...Object.values(queues).map((queue) => queue.depth?.length ?? 0),
+    databases.length === 0 ? 0 : (Object.values(parts.services ?? {})[0]?.callsRps?.length ?? 0),
+  );
   for (const edge of world.edges) regions[edge.name] = offeredShakes(world, edge, windows);
   const books = [...queuesByName(world.params.scenario.queues).keys()];
   for (const name of books) {
@@ -49,6 +54,8 @@ export function collectParts(world: WorldSnapshot): Parts {
         { overdueCount: name === "wallet" ? overdueCredits : overdueRecords(world, name, windows) },
       ]),
   );
+  for (const { family, part, metrics } of seriesOfDatabases(databases, windows))
+    parts[family] = { ...parts[family], [part]: metrics };
   const staleness = Object.values(parts.staleness ?? {});
   if (staleness.length > 0) parts.staleness = { all: staleReads(staleness, windows) };
   markMasks(world, parts.sets ?? {}, windows);
@@ -201,6 +208,7 @@ export function mergeTimelines(logs: WorldSnapshot["timelines"]): TimelineEvent[
 export function collectTimeline(
   world: WorldSnapshot,
   failovers: NonNullable<Result["failovers"]>,
+  databases: readonly CollectedDatabase[],
 ): TimelineEvent[] {
   const { shakes, sends, own, fromMs } = world.params;
   const curves = [shakes, sends, ...(own?.curves ?? [])];
@@ -209,7 +217,13 @@ export function collectTimeline(
     .map((phase): TimelineEvent => {
       return { atMs: phase.fromMs, untilMs: phase.toMs, kind: "phase", part: phase.name, text: phase.name };
     });
-  return [...phases, ...mergeTimelines(world.timelines), ...failoverEvents(failovers), ...moneyEvents(world)]
+  return [
+    ...phases,
+    ...mergeTimelines(world.timelines),
+    ...failoverEvents(failovers),
+    ...databases.flatMap(({ events }) => events),
+    ...moneyEvents(world),
+  ]
     .filter(({ atMs, untilMs = atMs }) => (untilMs === null || untilMs >= fromMs) && atMs <= world.nowMs)
     .sort((a, b) => a.atMs - b.atMs);
 }

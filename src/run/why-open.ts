@@ -6,6 +6,7 @@ import type { Result } from "../result/result.ts";
 import { whyNoQuantile } from "../scenario/budgets/unknown-spread.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
 import { asksSet, listsOf, partsMet, serviceOf } from "../scenario/services/work.ts";
+import { whyOnlyAtLeast } from "./databases/database-budgets.ts";
 import { comparedValue, isKeptWell, isTooClose } from "./goals.ts";
 import { unfinishedMessages } from "./settling/unfinished.ts";
 
@@ -17,7 +18,10 @@ export function whyOpen(
   scenario: Scenario,
 ): string | undefined {
   if (!isKeptWell(budget, figure)) return undefined;
-  const unknown = whyNoQuantile(budget, scenario) ?? unfinishedMessages(budget, figure, result);
+  const unknown =
+    whyOnlyAtLeast(budget, result) ??
+    whyNoQuantile(budget, scenario) ??
+    unfinishedMessages(budget, figure, result);
   if (unknown !== undefined) return unknown;
   const first = withoutRetries(figure);
   if (first !== undefined && !isKeptWell(budget, first)) {

@@ -61,7 +61,7 @@ function defaultPaths(scenario: Scenario): ReadonlySet<string> {
   return paths;
 }
 
-const OWN_PARTS = /^(services|partners|queues|items|requests)\./;
+const OWN_PARTS = /^(services|databases|partners|queues|items|requests)\./;
 
 /** Every parameter that may affect the result, including those without a source, such as the number of units of an item. */
 export function parametersOf(scenario: Scenario): Assumption[] {

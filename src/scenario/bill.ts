@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import type { Bill } from "../result/bill.ts";
 import { PART_KINDS } from "../result/parts/kinds.ts";
+import { withWrittenServices } from "../result/service-key.ts";
 import { byKind } from "./by-kind.ts";
 import { effectsIn } from "./idle-keys.ts";
 import { setCount } from "./names.ts";
@@ -12,7 +13,7 @@ import type { Price } from "./units/price.ts";
 /** The cost of a scenario's parts; undefined if it has no prices. */
 export function billOf(scenario: AnyScenario): Bill | undefined {
   const parts = byKind<AnyScenario, Part[]>(scenario, {
-    architecture: partsOf,
+    architecture: (architecture) => [...partsOf(architecture), ...instancesIn(architecture)],
     lab: ({ stations }) =>
       stations.map(({ id, servers, copies, price }) => ({
         of: `servers of ${id}`,
@@ -39,7 +40,7 @@ function partsOf(scenario: Scenario): Part[] {
   const costs: Readonly<Record<string, Price | undefined>> = scenario.costs ?? {};
   const hasEffect = effectsIn(scenario);
   // A service without `servers` has some, too.
-  const services = Object.entries(scenario.services ?? {}).map(([name, service]) => [
+  const services = Object.entries(withWrittenServices(scenario).services ?? {}).map(([name, service]) => [
     name,
     { ...service, servers: serverCount(service, scenario) },
   ]);
@@ -56,4 +57,9 @@ function partsOf(scenario: Scenario): Part[] {
     });
     return [{ of, count: (total / each) * (inEachSet ? setCount(scenario) : 1), price: costs[key] }];
   });
+}
+
+function instancesIn({ databases = {}, costs }: Scenario): Part[] {
+  const count = sum(Object.values(databases), ({ replicas }) => 1 + replicas.length);
+  return count === 0 ? [] : [{ of: "instances of databases", count, price: costs?.databaseInstance }];
 }

@@ -3,10 +3,12 @@ import { checkLab } from "../lab/scenario/check-lab.ts";
 import { withUsualSpellings } from "./budgets/with-usual-spellings.ts";
 import { byKind } from "./by-kind.ts";
 import { checkScenario } from "./checks/check.ts";
+import { namesOfDatabases } from "./checks/databases.ts";
 import type { Finding } from "./checks/finding.ts";
 import { checkReferences } from "./checks/references.ts";
 import { inheritedNames } from "./checks/requests.ts";
 import { type CustomNames, customNamesIn, customNamesOf } from "./custom-names.ts";
+import { withDatabaseMachines } from "./databases/machines.ts";
 import { withDependentDefaults } from "./dependent-defaults.ts";
 import { problemsOf, schemaAt } from "./issues.ts";
 import { foundText, locatedAt, nodeAt, pathText, placeOf, plainValue, type SourceNode } from "./located.ts";
@@ -34,7 +36,7 @@ export function checkTree(
 ): CheckOutcome {
   const tree = withUsualSpellings(written);
   const file = plainValue(tree);
-  const reserved = inheritedNames(file);
+  const reserved = [...inheritedNames(file), ...namesOfDatabases(file)];
   if (reserved.length > 0) return { problems: reserved.map((finding) => findingProblem(finding, tree)) };
   const schema = schemaOf(tree);
   // zod would compile a parser for each part of the schema, which takes longer than parsing some files without them.
@@ -44,7 +46,9 @@ export function checkTree(
     const scenario = byKind<AnyScenario, AnyScenario>(parsed.data, {
       lab: (lab) => lab,
       architecture: (architecture) =>
-        withCallsToShards(withOmittedKeys(withDependentDefaults(architecture, tree), tree)),
+        withCallsToShards(
+          withOmittedKeys(withDependentDefaults(withDatabaseMachines(architecture), tree), tree),
+        ),
     });
     const findings = checkAny(scenario);
     if (findings.length === 0) return { scenario: withSwitchActions(scenario) };
@@ -98,7 +102,11 @@ function checkMended(broken: SourceNode, schema: ScenarioSchema, reading: TextCo
   const mended = repaired(broken, schema, reading);
   if (mended === undefined) return [];
   const { tree, touched, value } = mended;
-  const findings = checkAny(value).filter(({ path, uses }) =>
+  const scenario = byKind<AnyScenario, AnyScenario>(value, {
+    lab: (lab) => lab,
+    architecture: withDatabaseMachines,
+  });
+  const findings = checkAny(scenario).filter(({ path, uses }) =>
     [path, ...uses].every((usedPath) => !touched.some((other) => overlap(usedPath, other))),
   );
   return findings.map((finding) => findingProblem(finding, tree));

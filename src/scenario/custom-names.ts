@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { nearest } from "../result/nearest.ts";
 import { isJsonRecord } from "../result/resolved.ts";
+import { withWrittenServices } from "../result/service-key.ts";
 import { leaf, type Meta, read } from "./leaf.ts";
 import { childOf, plainValue, type SourceNode } from "./located.ts";
 import { addProblem } from "./problem.ts";
@@ -15,6 +16,8 @@ export interface CustomNames {
   readonly partners: readonly string[];
   /** The named kinds of work of each service. */
   readonly services: Readonly<Record<string, readonly string[]>>;
+  /** The queries of each database. */
+  readonly databases: Readonly<Record<string, Readonly<Record<"reads" | "writes", readonly string[]>>>>;
   readonly queues: readonly string[];
   /** Entries in the `calls` of services: "front.calls.store". */
   readonly calls: readonly string[];
@@ -33,6 +36,7 @@ export const NO_NAMES: CustomNames = {
   items: [],
   partners: [],
   services: {},
+  databases: {},
   queues: [],
   calls: [],
   pools: [],
@@ -46,7 +50,7 @@ const BUILT_IN = ["wallet", "lists", "orders", "avatars", "allowedLag", "reconci
 const ALWAYS = ["wallet", "allowedLag", "reconciliation"];
 
 /** Keys of a scenario that define names, or that decide whether built-in names exist. */
-const NAMING = ["requests", "items", "partners", "services", "queues", "defaults"] as const;
+const NAMING = ["requests", "items", "partners", "services", "databases", "queues", "defaults"] as const;
 
 /** The names in several files together, beginning with those of the first. */
 export function customNamesOf(...trees: readonly SourceNode[]): CustomNames {
@@ -63,7 +67,7 @@ export function customNamesOf(...trees: readonly SourceNode[]): CustomNames {
 }
 
 /** The names in a loaded scenario. */
-export const customNamesIn = (scenario: object): CustomNames => namesIn([scenario]);
+export const customNamesIn = (scenario: object): CustomNames => namesIn([withWrittenServices(scenario)]);
 
 /** The names of parts in a file's `requests`, which may be invalid. */
 const partsIn = (requests: unknown): string[] =>
@@ -110,6 +114,8 @@ function callsIn(...files: readonly unknown[]): Pick<CustomNames, "calls" | "poo
   return { calls: names(found), pools: names(found.filter(({ hasPool }) => hasPool)) };
 }
 
+const mapAt = (map: unknown, key: string) => (isJsonRecord(map) && isJsonRecord(map[key]) ? map[key] : {});
+
 /** The names in several files, which may be invalid. */
 function namesIn(files: readonly Readonly<Partial<Record<(typeof NAMING)[number], unknown>>>[]): CustomNames {
   const keys = (name: (typeof NAMING)[number]) => [
@@ -117,14 +123,24 @@ function namesIn(files: readonly Readonly<Partial<Record<(typeof NAMING)[number]
   ];
   const all = files.map((file) => file.services);
   const services = kindsIn(...all);
+  const queries = (name: string, kind: string) => [
+    ...new Set(files.flatMap(({ databases }) => Object.keys(mapAt(mapAt(databases, name), kind)))),
+  ];
+  const databases = Object.fromEntries(
+    keys("databases").map((name) => [
+      name,
+      { reads: queries(name, "reads"), writes: queries(name, "writes") },
+    ]),
+  );
   const requests = keys("requests");
   const ofAny = {
-    ...{ partners: keys("partners"), services, ...callsIn(...all) },
+    ...{ partners: keys("partners"), services, databases, ...callsIn(...all) },
     ofServices: [...new Set(all.flatMap(partsOfServices))],
     isNeutral: files.some(({ defaults }) => defaults === "neutral"),
   };
   // A scenario that defines no requests has the gala's steps, which can call services.
-  if (requests.length === 0) return keys("services").length === 0 ? NO_NAMES : { ...NO_NAMES, ...ofAny };
+  if (requests.length === 0)
+    return Object.keys({ ...services, ...databases }).length === 0 ? NO_NAMES : { ...NO_NAMES, ...ofAny };
   return {
     ...ofAny,
     requests,
@@ -135,8 +151,11 @@ function namesIn(files: readonly Readonly<Partial<Record<(typeof NAMING)[number]
 }
 
 /** The names that calls can have: those of services, or "cards/visa" for a service with several kinds of work. */
-export function calledNames({ services }: Pick<CustomNames, "services">): string[] {
-  return Object.entries(services).flatMap(([name, kinds]) =>
+export function calledNames({ services, databases }: Pick<CustomNames, "services" | "databases">): string[] {
+  const queries = Object.entries(databases).map(
+    ([name, { reads, writes }]) => [name, [...reads, ...writes]] as const,
+  );
+  return [...Object.entries(services), ...queries].flatMap(([name, kinds]) =>
     kinds.length === 0 ? [name] : kinds.map((kind) => `${name}/${kind}`),
   );
 }

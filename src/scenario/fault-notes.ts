@@ -18,7 +18,9 @@ function notesOnTooMany(scenario: Scenario): string[] {
     const service = services[fault.service];
     if (service === undefined || actions.some(({ set }) => set === `services.${fault.service}.servers`))
       return [];
-    const most = service.scaling?.max ?? serverCount(service, scenario);
+    const most =
+      service.scaling?.max ??
+      serverCount(service, scenario) + (scenario.databases?.[fault.service]?.replicas.length ?? 0);
     return (fault.servers ?? 0) > most
       ? [`faults.${place}.servers: ${fault.service} has only ${most}, so this fault hits all its servers`]
       : [];

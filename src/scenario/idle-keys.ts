@@ -1,3 +1,4 @@
+import { serviceKey } from "../result/service-key.ts";
 import { isWritten, nodeAt, type SourceNode } from "./located.ts";
 import type { KindOfNote } from "./notes/kind-of-note.ts";
 import { WAIT_CONTROLS } from "./parts/overload.ts";
@@ -74,7 +75,7 @@ const USUAL_GAP_MS = 4000;
 
 /** Notes on values that a file or a flag sets without any effect, by reason. */
 export function notesOnIdle(scenario: Scenario, tree: SourceNode): KindOfNote[] {
-  const uncalled = uncalledServices(scenario).map((name) => `services.${name}`);
+  const uncalled = uncalledServices(scenario).map((name) => serviceKey(name, scenario.services?.[name]));
   return [
     uncalled.length === 0 ? [] : [`${uncalled.join(", ")}: no effect, because no request calls it`],
     notesOnNoThreads(scenario, tree),
@@ -100,9 +101,9 @@ function notesOnNoThreads({ services = {} }: Scenario, tree: SourceNode): string
     if (threads !== "none") return [];
     const idle = THREAD_KEYS.filter(
       (key) =>
-        nodeAt(tree, ["services", name, key]) !== undefined &&
+        nodeAt(tree, [...serviceKey(name, services[name]).split("."), key]) !== undefined &&
         (key !== "overload" || WAIT_CONTROLS.includes(overload?.kind ?? "")),
-    ).map((key) => `services.${name}.${key}`);
+    ).map((key) => `${serviceKey(name, services[name])}.${key}`);
     if (idle.length === 0) return [];
     return [`${idle.join(", ")}: no effect, because no request waits for a thread with threads: none`];
   });
@@ -112,7 +113,7 @@ function notesOnNoThreads({ services = {} }: Scenario, tree: SourceNode): string
 function notesOnCrowding({ services = {} }: Scenario): string[] {
   return Object.entries(services).flatMap(([name, { crowding, cores, threads }]) =>
     crowding !== undefined && (cores === undefined || (threads === "none" && cores <= 1))
-      ? [`services.${name}.crowding: no effect, because no requests share a core`]
+      ? [`${serviceKey(name, services[name])}.crowding: no effect, because no requests share a core`]
       : [],
   );
 }

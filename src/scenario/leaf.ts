@@ -61,6 +61,7 @@ export type ArchitectureTarget =
   | "queue"
   | "partner"
   | "service"
+  | "database"
   | "service or partner"
   | "service or access"
   | "item"

@@ -1,6 +1,8 @@
 import { sum } from "d3-array";
 import { inOwnWords, PART_KINDS, type PartKind, type Size, withName } from "../result/parts/kinds.ts";
+import { withWrittenServices, writtenKey } from "../result/service-key.ts";
 import { billOf } from "./bill.ts";
+import { withDatabaseMachines } from "./databases/machines.ts";
 import { setCount } from "./names.ts";
 import { queuesByName } from "./parts/queues.ts";
 import { placesAt } from "./places-at.ts";
@@ -33,8 +35,10 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
   const sizes = new Map(PART_KINDS.flatMap(({ larger }) => larger.map((size) => [size.what, size] as const)));
   return [...sizes.values()].flatMap((size) => {
     const [key] = size.keys;
+    // A database grows by the size of its machine, because only one instance takes writes.
+    const sized = key === "services.*.servers" ? withWrittenServices(scenario) : scenario;
     const names = new Set(
-      placesAt(scenario, key).flatMap(({ name, value }) =>
+      placesAt(sized, key).flatMap(({ name, value }) =>
         value === NO_LIMIT || size.except?.includes(name ?? "") ? [] : [name],
       ),
     );
@@ -43,7 +47,7 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
       const hasStock = typeof scenario.items?.[name ?? ""]?.stock === "number";
       const words = hasStock ? size.what : size.what.replace(" that share the stock", "");
       return {
-        key: withName(key, name),
+        key: writtenKey(scenario, withName(key, name)),
         what: withName(
           hasOnlyCustomRequests(scenario)
             ? inOwnWords(words, setCount(scenario) === 1 || isOfAllSets(name, scenario))
@@ -110,7 +114,7 @@ export function resized(
     path === `services.${name}.servers` ? withServers(scenario, name) : scenario,
   );
   for (const key of size.keys) {
-    const places = placesAt(changed, key, name);
+    const places = path.startsWith("databases.") ? placesAt(changed, path) : placesAt(changed, key, name);
     const isKept = keepsMax && key.endsWith(".scaling.max");
     const from = isKept
       ? Math.min(
@@ -129,7 +133,7 @@ export function resized(
     if (each === 0) return scenario;
     put(each);
   }
-  return changed;
+  return withDatabaseMachines(changed);
 }
 
 /** The additional cost of another number, by the scenario's own prices; undefined if it has none. */

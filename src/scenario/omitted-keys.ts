@@ -1,3 +1,4 @@
+import { withWrittenServices } from "../result/service-key.ts";
 import { isWritten, nodeAt, type SourceNode } from "./located.ts";
 import { activeFaults } from "./names.ts";
 import { customTraffic } from "./parts/traffic.ts";
@@ -11,7 +12,7 @@ const OF_SERVICE = ["health", "queue"];
 
 /** Adds the list of important keys that the file omits, if the scenario defines requests. */
 export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario {
-  const { requests, services = {}, sets } = scenario;
+  const { requests, services = {}, sets } = withWrittenServices(scenario);
   if (requests === undefined) return scenario;
   const ofServices = Object.keys(services).flatMap((name) =>
     OF_SERVICE.map((key) => `services.${name}.${key}`),

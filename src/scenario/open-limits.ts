@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { msg, plainText } from "../result/message.ts";
 import type { Need } from "../result/parts/need.ts";
 import { conditionsOf, keysSentence, needsSentence, roundedUp } from "../result/parts/needs.ts";
+import { serviceKey } from "../result/service-key.ts";
 import { busyCores, type LoadEstimate, type PartLoad } from "./flow/flow.ts";
 import type { Scenario } from "./scenario.ts";
 import { serverCount } from "./services/work.ts";
@@ -23,7 +24,12 @@ export function notesOnOpenLimits(scenario: Scenario, flow: LoadEstimate): strin
     ...Object.entries(services).flatMap(([name, service]) => {
       const part = flow.services.get(name);
       if (part === undefined || service.cores !== undefined) return [];
-      return [{ key: `services.${name}.cores`, most: busyCores(part) / serverCount(service, scenario) }];
+      return [
+        {
+          key: `${serviceKey(name, services[name])}.cores`,
+          most: busyCores(part) / serverCount(service, scenario),
+        },
+      ];
     }),
     ...(sets.storage.workers === undefined ? ofDatabase : []),
   ];

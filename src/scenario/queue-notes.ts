@@ -85,6 +85,6 @@ export function notesOnConsumersApart(scenario: Scenario): string[] {
     const busy = Math.min(1, inPlaces(part)) * (part?.places ?? 0);
     const service = called.find(({ cores }) => busy >= BURDEN * cores);
     if (service === undefined) return [];
-    return `queues.${name}: its consumers put no load on any service. If they use ${service.name}, for example, add their work to services.${service.name}.does, and name it in queues.${name}.calls`;
+    return `queues.${name}: its consumers put no load on any service. If they use ${service.name}, for example, add their work to ${scenario.databases?.[service.name] ? `databases.${service.name}.writes` : `services.${service.name}.does`}, and name it in queues.${name}.calls`;
   });
 }

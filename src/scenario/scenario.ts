@@ -11,6 +11,7 @@ import { carriersSchema } from "./parts/carriers.ts";
 import { chainSchema } from "./parts/chain.ts";
 import { clientSchema } from "./parts/client.ts";
 import { costsSchema } from "./parts/costs.ts";
+import { databasesSchema } from "./parts/databases.ts";
 import { faultsSchema } from "./parts/faults.ts";
 import { ladderSchema } from "./parts/ladder.ts";
 import { metricsSchema } from "./parts/metrics.ts";
@@ -60,6 +61,7 @@ export function architectureSchema(custom?: CustomNames) {
     items: itemsSchema(custom),
     partners: partnersSchema(custom),
     services: servicesSchema(custom),
+    databases: databasesSchema(custom),
     packets: packetsSchema,
     bank: bankSchema,
     client: clientSchema,

@@ -6,7 +6,7 @@ import { loadScenario } from "./load.ts";
 import { writtenScenario } from "./written.ts";
 
 /** Keys that describe a system, in the order that people expect. Each of their parts has its own line. */
-const PARTS = ["traffic", "requests", "services", "partners", "queues", "faults", "budgets"];
+const PARTS = ["traffic", "requests", "services", "databases", "partners", "queues", "faults", "budgets"];
 const FIRST = ["version", "name", "description", "defaults", "run", ...PARTS];
 const LINE_MAX = 110;
 

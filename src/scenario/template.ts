@@ -53,10 +53,20 @@ services:                     # called by gateways and each other; a request hol
     servers: {east: 4, west: 2}
     threads: 100
     cores: 4
-    does: {browse: [logic: 2ms, read: 2], order: [logic: 5ms, write: 1, publish: mails], pay: [call: provider, write: 1]}
-    calls: {provider: {timeout: 3s}}
-sets: {count: 6}              # databases with their caches
-queues: {mails: {consumers: {all: 4}, serviceTime: 50ms}}     # four workers send mails; "consumers: 4" would be four for each database
+    does:
+      browse: [logic: 2ms, {call: db/product, from: nearest}]
+      order: [logic: 5ms, call: db/order, publish: mails]
+      pay: [call: provider, call: db/order]
+    calls: {provider: {timeout: 3s}, db: {pool: 10, whenFull: wait, timeout: 2s}}
+databases:
+  db:
+    primary: east-1
+    replicas: [{in: east-2, sync: true}, {in: west-1}]
+    failover: 20s             # until a replica has taken over
+    ackTimeout: 10s           # until the primary goes on without its synchronous replica
+    reads: {product: [wait: 2ms]}
+    writes: {order: [wait: 5ms]}
+queues: {mails: {consumers: {all: 4}, serviceTime: 50ms}}     # four workers send mails
 partners: {provider: {serviceTime: {lognormal: {median: 300ms, p99: 1s}}}}       # external systems
 
 traffic:                      # requests over time; from a dashboard: {file: traffic.csv, unit: /s}
@@ -70,8 +80,9 @@ requests:
   pay: {does: [call: shop/pay]}
 
 faults:
-  - {kind: setDatabaseDown, set: set-02, at: 5min, for: 30s}
+  - {kind: loseServers, service: db, in: east-1, at: 5min, for: 1min}
 budgets:                      # limits that "hongbao check FILE" checks
-  - {id: order-fast, figure: latency, step: order, max: 1s}     # measured at the user; use "clock: service" for the latency on your dashboard
-  - {id: core, figure: availability, min: 99%}
+  - {id: order-fast, figure: latency, step: order, quantile: 90%, max: 1s}     # measured at the user; use "clock: service" for the latency on your dashboard
+  - {id: core, figure: availability, min: 98%}
+  - {id: writes-back, figure: rto, of: db, max: 30s}
 `;

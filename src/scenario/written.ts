@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { DistributionSpec } from "../kernel/distribution.ts";
+import { withWrittenServices } from "../result/service-key.ts";
 import { customNamesIn } from "./custom-names.ts";
 import type { TextContext } from "./parts/moment.ts";
 import type { ShareCounts } from "./parts/share-counts.ts";
@@ -34,7 +35,9 @@ interface WriteOptions {
  * @param isShort whether to leave out the schema's defaults even if `defaults` or `regions` may give them other values
  */
 export function writtenScenario(resolved: unknown, isShort = false): WrittenValue {
-  const scenario = resolved as Readonly<Record<string, unknown>> & { run?: { from?: string } };
+  const scenario = withWrittenServices(resolved) as Readonly<Record<string, unknown>> & {
+    run?: { from?: string };
+  };
   const from = parseDateTime(scenario.run?.from?.replace("T", " ") ?? "");
   const originMs = isQuantity(from) ? from : DEFAULT_CLOCK.originMs;
   const reading: TextContext = { clock: { ...DEFAULT_CLOCK, originMs } };

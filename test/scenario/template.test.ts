@@ -11,10 +11,10 @@ test("the template is a scenario of at most 25 lines and a few minutes, with a f
   expect(budgets.map(({ severity }) => severity)).toEqual(["error", "error", "error"]);
 });
 
-test("the template for an own system has 40 lines, no red packets, and meets its goals", async () => {
-  expect(ownTemplate().trimEnd().split("\n").length).toBeLessThanOrEqual(40);
+test("the template for an own system has 50 lines, no red packets, and meets its goals", async () => {
+  expect(ownTemplate().trimEnd().split("\n").length).toBeLessThanOrEqual(50);
   expect(ownTemplate()).not.toMatch(/packet|shake|grab|gala|hongbao (?!run|check|validate)|2g|money|yuan/i);
   const { goals, steps } = await run(load(ownTemplate(), ["run.to=20s", "faults=[]"]));
   expect(steps?.map(({ name }) => name)).toEqual(["browse", "order", "pay"]);
-  expect(goals?.map(({ isKept }) => isKept)).toEqual([true, true]);
+  expect(goals?.map(({ isKept }) => isKept)).toEqual([true, true, true]);
 });

@@ -11,7 +11,7 @@ export function keepsConnections(result: Result, from: string, to: string): bool
 
 /** Why a part runs out of connections although the pools of its callers are small, if these overrides raise its limit. */
 export function keptConnectionsText(result: Result, set: readonly string[]): Sentence[] {
-  const [, to = ""] = /^services\.([^.]+)\.maxConnections=[^,]+$/.exec(set.join()) ?? [];
+  const [, to = ""] = /^(?:services|databases)\.([^.]+)\.maxConnections=[^,]+$/.exec(set.join()) ?? [];
   const { incidents = [], timeline } = result;
   const first = timeline.find(
     (event) => event.kind === "connections" && connectionRefusers({ ...result, timeline: [event] })[0] === to,
@@ -36,12 +36,11 @@ export function keptConnectionsText(result: Result, set: readonly string[]): Sen
  * Of two such causes, the limit has the sentence.
  */
 export function refusedServersText(result: Result, [change = "", ...others]: readonly string[]): Sentence[] {
-  const [, name, key, value] = /^services\.([^.]+)\.(scaling\.max|maxConnections)=(.+)/.exec(change) ?? [];
+  const [, name, key, value] =
+    /^(?:services|databases)\.([^.]+)\.(scaling\.max|maxConnections)=(.+)/.exec(change) ?? [];
   if (name === undefined || others.length > 0) return [];
   const isLimitTried = (to: string) =>
-    result.reruns?.some(
-      ({ set }) => set.length === 1 && set[0]?.startsWith(`services.${to}.maxConnections=`),
-    );
+    result.reruns?.some(({ set }) => set.length === 1 && set[0]?.includes(`.${to}.maxConnections=`));
   const isMinimum = value === String(scenarioValue(result, "services", name, "scaling", "min"));
   const isAbout = (from: string, to: string) =>
     key === "maxConnections" ? to === name : from === name && isMinimum && !isLimitTried(to);

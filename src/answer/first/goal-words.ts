@@ -255,7 +255,15 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     text: msg`${atMost(of)} ${bound(of)} attempts for each of the ${requestsOf(of)}`,
   }),
   staleReads: (of) => maximumShare(of, ["pages out of date"]),
-  lag: (of) => ({ text: msg`copies ${atMost(of)} ${bound(of)} behind` }),
+  rto: (of) => ({
+    text: msg`${{ name: textMember(of.budget, "of") }} without writes for ${atMost(of)} ${bound(of)}`,
+  }),
+  rpo: (of) => ({
+    text: msg`${{ name: textMember(of.budget, "of") }} loses the writes of ${atMost(of)} ${bound(of)}`,
+  }),
+  lag: (of) => ({
+    text: msg`${of.budget.of === undefined ? ["copies"] : msg`replicas of ${{ name: textMember(of.budget, "of") }}`} ${atMost(of)} ${bound(of)} behind`,
+  }),
   queueAge: (of) => ({
     text: msg`${isMinimum(of) ? "some" : "no"} ${queueWord(of, "queue")} message older than ${bound(of)}`,
     value: withLost(of),

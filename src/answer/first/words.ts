@@ -69,6 +69,8 @@ export function partLabel(result: Result, part: string): string {
   if (line !== undefined && from !== undefined && to !== undefined)
     return `${partLabel(result, line)} from ${nameOf(from)} to ${nameOf(to)}`;
   const [service, within] = part.split(":");
+  if (service !== undefined && within !== undefined && result.databases?.[service] !== undefined)
+    return `${partLabel(result, service)} in ${within}`;
   if (
     service !== undefined &&
     scenarioList(result, "regions").some((one) => textMember(one, "id") === within)

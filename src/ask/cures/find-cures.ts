@@ -47,11 +47,11 @@ export async function quickCures(trials: Trials, scenario: Scenario): Promise<Cu
   const { list } = search;
   const standbysFor = await standbyAdvice(search);
   await trySingleChanges(search);
-  const isStuck = list.found.length === 0 && !list.isOutOfRuns;
+  const [isStuck, isComplete] = [list.found.length === 0, !list.isOutOfRuns];
   await addUnconditional(search);
   await addSecondChanges(search, curesOnTop);
   const cures = await stressed(search, shortRanking(search));
-  return report(search, [...cures, ...(isStuck ? await standbysFor(list.left) : [])]);
+  return report(search, [...cures, ...(isStuck ? await standbysFor(list.left, isComplete) : [])]);
 }
 
 /** The search of `hongbao ask cure`: it tunes each change to the smallest value that is enough, and tries many pairs. */
@@ -69,9 +69,8 @@ export async function cure(trials: Trials, scenario: Scenario): Promise<Cures> {
   const cures = await stressed(search, fullRanking(search), (outcome) => list.own.isQuick || outcome.isQuick);
   const staysDown =
     list.isOutageLeft && cures.every(({ cure }) => 2 * cure.unanswered > list.own.people("unanswered"));
-  // Without a complete search, something may still help.
-  if ((hasNoFix || staysDown) && !list.isOutOfRuns)
-    cures.push(...(await standbysFor(list.left, hasNoFix ? [] : list.left)));
+  if (hasNoFix || staysDown)
+    cures.push(...(await standbysFor(list.left, !list.isOutOfRuns, hasNoFix ? [] : list.left)));
   if (list.left.length > 0 && cures.length > 0) await trySizesAlone(search, cures);
   return { ...report(search, cures), values };
 }

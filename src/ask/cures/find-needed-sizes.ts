@@ -1,3 +1,4 @@
+import { serviceKey } from "../../result/service-key.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { extraCost, sizeParametersOf } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
@@ -20,7 +21,7 @@ export async function findNeededSizes({ trials, scenario, list }: CureSearch): P
   const needed = [...estimateLoad(scenario).services].flatMap(([name, load]) => {
     const factor = utilisationOf(load) / BUSY;
     const what = isDatabase(name, scenario) ? "cores" : "servers";
-    const size = sizes.find(({ key }) => key === `services.${name}.${what}`);
+    const size = sizes.find(({ key }) => key === `${serviceKey(name, scenario.services?.[name])}.${what}`);
     return factor <= BOUGHT_MAX || size === undefined ? [] : [{ size, to: amountOf(size, factor) }];
   });
   if (needed.length === 0) return;

@@ -12,17 +12,21 @@ import type { CureSearch, Found } from "./cure-list.ts";
  */
 export async function standbyAdvice(
   search: CureSearch,
-): Promise<(goals: readonly string[], missed?: string[]) => Promise<Found[]>> {
+): Promise<(goals: readonly string[], isComplete: boolean, missed?: string[]) => Promise<Found[]>> {
   const { scenario, list } = search;
   const hit = [...whollyHit(scenario, list.result)].filter(
     ([part]) => standbysOf(scenario, part).length === 0,
   );
   const faultless = hit.length === 0 ? undefined : await withOnly(search, []);
-  return async (goals, missed = []) => {
+  // Without a complete search, something may still help a part that runs. One that is down needs a standby anyway.
+  const down = hit.filter(([, faults]) => faults.every(({ kind }) => kind === "loseServers"));
+  const early = new Map<string, TrialOutcome | undefined>();
+  for (const [part, faults] of down) early.set(part, await withOnly(search, faults));
+  return async (goals, isComplete, missed = []) => {
     const ofFaults = goals.filter((goal) => faultless?.stateOf(goal) === "kept");
     const parts: string[] = [];
-    for (const [part, faults] of ofFaults.length === 0 ? [] : hit) {
-      const alone = await withOnly(search, faults);
+    for (const [part, faults] of ofFaults.length === 0 ? [] : isComplete ? hit : down) {
+      const alone = early.get(part) ?? (await withOnly(search, faults));
       if (ofFaults.some((goal) => alone?.stateOf(goal) === "missed")) parts.push(part);
     }
     const { own } = list;

@@ -2,6 +2,7 @@ import { groups } from "d3-array";
 import { listText } from "../../result/listed.ts";
 import { durationText, percentText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { lentThreads } from "../../scenario/services/lent-threads.ts";
 import { callsOfService, type ServiceSpec } from "../../scenario/services/work.ts";
@@ -174,7 +175,10 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const limits = calls.map((call) => timeoutFor(scenario, call));
   const changed = limits.find(({ sets }) => sets.length > 0);
   const sizes = `${places} concurrent ${places === 1 ? "call" : "calls"} instead of ${wholeText(threads)}, plus ${places} waiting`;
-  const sets = [`services.${to}.threads=${places}`, `services.${to}.queue=${places}`];
+  const sets = [
+    `${serviceKey(to, scenario.services?.[to])}.threads=${places}`,
+    `${serviceKey(to, scenario.services?.[to])}.queue=${places}`,
+  ];
   const alone = { what: `load shedding at each server of ${to} (at most ${sizes})`, sets };
   if (changed === undefined) return [alone];
   const what = [timeoutOfCallsTo(to, changed.ms), alone.what];

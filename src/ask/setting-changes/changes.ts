@@ -10,6 +10,7 @@ import { sharedCaches } from "./cold-caches.ts";
 import { connectionChanges } from "./connections.ts";
 import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
+import { databaseChanges } from "./databases.ts";
 import { campusFailovers, fasterFailovers } from "./failover.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
@@ -31,6 +32,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
   const [calls, queues] = [callChanges(scenario, result), queueAndRetryChanges(scenario, result)];
   const [operators, warmUp] = [operatorChanges(scenario, result), warmUpChanges(scenario)];
   return [
+    ...databaseChanges(scenario, result),
     ...badServerChanges(scenario, result),
     ...operators,
     // A higher minimum of servers comes with smaller pools, which may be enough alone.

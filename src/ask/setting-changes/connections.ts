@@ -3,6 +3,7 @@ import { listText } from "../../result/listed.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import type { Result } from "../../result/result.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import {
@@ -47,7 +48,7 @@ function higherLimit({ services = {} }: Scenario, { to, limit, pools }: Connecti
   );
   const at = (count: number): SettingChange => ({
     what: `a limit of ${wholeText(count)} connections at ${to} instead of ${wholeText(maxConnections)}`,
-    sets: [`services.${to}.maxConnections=${count}`],
+    sets: [`${serviceKey(to, services[to])}.maxConnections=${count}`],
     condition: onlyIf("takesConnections", to),
   });
   return Number.isFinite(enough) && enough > maxConnections

@@ -1,5 +1,6 @@
 import { throttledServices } from "../../answer/findings/moments/throttled.ts";
 import type { Result } from "../../result/result.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsForRequests } from "../../scenario/services/work.ts";
@@ -23,7 +24,7 @@ export const cpuLimitChanges = (scenario: Scenario, result: Result): SettingChan
     const whole = Math.ceil(cores);
     return {
       what: `${whole} core${whole === 1 ? "" : "s"} for each server of ${name} instead of a CPU limit of ${cores}`,
-      sets: [`services.${name}.cores=${whole}`],
+      sets: [`${serviceKey(name, scenario.services?.[name])}.cores=${whole}`],
     };
   });
 
@@ -38,7 +39,7 @@ export function fewerThreads(scenario: Scenario, result: Result): SettingChange[
     // Few threads are soon all blocked by a slow call.
     const called = callsForRequests(scenario, name);
     const condition = onlyIf("neverSlow", called);
-    const sets = [`services.${name}.threads=${enough}`];
+    const sets = [`${serviceKey(name, scenario.services?.[name])}.threads=${enough}`];
     return enough < threads ? [{ what, sets, ...(called.length > 0 && { condition }) }] : [];
   });
 }

@@ -9,10 +9,13 @@ import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Time that a prepared failover of a database takes [ms]. */
-const FAILOVER_MS = 30_000;
+export const FAILOVER_MS = 30_000;
 /** Factors by which a failover is made faster, and the shortest time that is tried [ms]. */
 const FASTER = [4, 10];
 const FASTEST_MS = 1000;
+
+export const shorterTimesMs = (ms: number): number[] =>
+  FASTER.map((factor) => ms / factor).filter((shorterMs) => shorterMs >= FASTEST_MS);
 
 /** Databases that another data centre serves when their own is lost. A failover of databases or users that exists is made faster. */
 export function campusFailovers(scenario: Scenario, { incidents = [] }: Result): SettingChange[] {
@@ -43,7 +46,9 @@ const sooner = (what: string, part: string, ms: number): SettingChange[] =>
 /** A new primary that takes over sooner, if the run had a failover that takes a fixed time. */
 export function fasterFailovers(scenario: Scenario, { timeline }: Result): SettingChange[] {
   const { detection, election } = scenario.sets.storage.failover;
-  const hasFailover = timeline.some(({ kind }) => kind === "failover") && hasOnlyCustomRequests(scenario);
+  const hasFailover =
+    timeline.some(({ kind, instance }) => kind === "failover" && instance === undefined) &&
+    hasOnlyCustomRequests(scenario);
   if (!hasFailover || detection.kind !== "constant" || election.kind !== "constant") return [];
   const takesMs = detection.value + election.value;
   return FASTER.filter((factor) => takesMs / factor >= FASTEST_MS).map((factor) => ({

@@ -21,7 +21,7 @@ export function olderAnswers(scenario: Scenario, result: Result): SettingChange[
     const [{ to = "" } = {}] = calls;
     const some = calls.filter(({ terms }) => terms?.cache === undefined);
     if (services[to] === undefined || partsInTrouble.has(to) || some.length === 0) return [];
-    if (some.some(({ from }) => callsChangeData(from, to, services))) return [];
+    if (some.some(({ from }) => callsChangeData(from, to, scenario))) return [];
     // A cache answers every kind of work, and some transactions of a database change data.
     const { does } = services[to];
     if (isDatabase(to, scenario) && !Array.isArray(does) && Object.keys(does).length > 1) return [];

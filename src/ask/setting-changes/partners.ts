@@ -55,7 +55,7 @@ export function callsOfSpares(scenario: Scenario, result: Result): SettingChange
     const spare = to in partners ? Object.keys(partners).find(isSpare) : Object.keys(services).find(isCopy);
     const some = calls.filter(
       ({ from, terms }) =>
-        (terms?.whenFailed ?? "fail") === "fail" && (to in partners || !callsChangeData(from, to, services)),
+        (terms?.whenFailed ?? "fail") === "fail" && (to in partners || !callsChangeData(from, to, scenario)),
     );
     if (!spared.has(to) || spare === undefined || some.length === 0) return [];
     const limits = some.map((call) => timeoutFor(scenario, call));

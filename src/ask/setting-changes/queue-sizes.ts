@@ -1,5 +1,6 @@
 import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
@@ -48,7 +49,7 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
 
 export const queueChange = ({ services }: Scenario, name: string, size: number): SettingChange => ({
   what: `a queue of ${wholeText(size)} ${size === 1 ? "call" : "calls"} at each server of ${name} instead of ${wholeText(services?.[name]?.queue ?? 0)}`,
-  sets: [`services.${name}.queue=${size}`],
+  sets: [`${serviceKey(name, services?.[name])}.queue=${size}`],
 });
 
 const placesWithin = (timeoutMs: number, eachMs: number): number =>

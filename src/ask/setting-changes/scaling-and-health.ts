@@ -2,6 +2,7 @@ import { listText } from "../../result/listed.ts";
 import { takesCampuses } from "../../result/lost-places.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { withWrittenServices } from "../../result/service-key.ts";
 import { harmfulScaleDowns } from "../../run/settling/scale-down.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
 import { sizeParametersOf } from "../../scenario/levers.ts";
@@ -83,7 +84,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
 
 /** Where servers are lost, a load balancer that checks more often sends them fewer requests. */
 function earlierChecks(scenario: Scenario): SettingChange[] {
-  const { services = {} } = scenario;
+  const { services = {} } = withWrittenServices(scenario);
   const lost = activeFaults(scenario).flatMap((fault) =>
     fault.kind === "loseServers" ? [fault.service] : [],
   );

@@ -3,6 +3,7 @@ import { RECOVERY_MS, windowsOf, windowsWithLosses } from "../../result/loss-win
 import { takesCampuses } from "../../result/lost-places.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { instancesHit } from "../../scenario/databases/instances.ts";
 import { activeActions, isActiveFault, setNames } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
 import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
@@ -86,6 +87,9 @@ const WHOLE = ["grayService", "loseServers", "grayPartner", "loseIdc", "isolateC
 /** Whether a fault hits every server of a part, so that more of them would fail, too. */
 function isWhole(fault: Fault, scenario: Scenario): boolean {
   if (!WHOLE.includes(fault.kind) || ("shards" in fault && fault.shards !== undefined)) return false;
+  const replicas = "service" in fault ? scenario.databases?.[fault.service]?.replicas : undefined;
+  if ("service" in fault && replicas !== undefined)
+    return instancesHit(scenario, fault).length > replicas.length;
   if (!("servers" in fault) || fault.servers === undefined) return true;
   const service = scenario.services?.[fault.service];
   return service !== undefined && fault.servers >= serverCount(service, scenario);

@@ -1,3 +1,4 @@
+import { instancesHit } from "../../scenario/databases/instances.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText, ofServers } from "../../scenario/parts/faults.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
@@ -318,6 +319,15 @@ function onServices(
   const service = Object.keys(params.scenario.services ?? {}).indexOf(fault.service);
   return edges.flatMap(({ name, users: { services } }, district) => {
     if (services === undefined || (fault.region ?? name) !== name) return [];
+    if (services.databases[service] !== undefined) {
+      const groups = instancesHit(params.scenario, fault).map((i) => services.firstGroup[service] + i);
+      return [
+        {
+          district,
+          ...effect(services, () => groups.flatMap((group) => services.servers.members[group]), groups),
+        },
+      ];
+    }
     const count = fault.servers && Math.max(1, Math.round(fault.servers / params.k));
     const some = () => services.someServers(service, fault.shards, count);
     return [{ district, ...effect(services, some, services.groupsOf(service, fault.shards)) }];

@@ -59,7 +59,7 @@ function coresOf(needs: DemandMeter, { users: { services }, sim }: RegionEdge): 
       const group = services.firstGroup[service] + shard;
       const worked = counterIncrease(() => servers.working.sumMs(group, sim.now));
       const there = counterIncrease(() => servers.inUseMs(group, sim.now));
-      needs.watch(`services.${plan.name}.cores`, () => {
+      needs.watch(`${services.databases[service] ? "databases" : "services"}.${plan.name}.cores`, () => {
         const [workedMs, thereMs] = [worked(), there()];
         return thereMs > 0 ? workedMs / thereMs : 0;
       });

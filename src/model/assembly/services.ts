@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { estimateLoad, type PartLoad } from "../../scenario/flow/flow.ts";
@@ -5,9 +6,11 @@ import { locationOfCampus } from "../../scenario/places/locations.ts";
 import { hostsAfar, namedCampuses, namedServers, serversIn } from "../../scenario/places/service-places.ts";
 import { overloadParams } from "../control/create-overload-control.ts";
 import type { TimelineSink } from "../control/timeline.ts";
+import { NamedDatabase } from "../database/database.ts";
 import { counterIncrease, PartRecorder, type PartSeries } from "../measure/part-series.ts";
 import { AccessCampuses } from "../places/access-campuses.ts";
 import { compileServices, type ServersAtScale } from "../service/compile.ts";
+import { LimitedPool } from "../service/connection-limit.ts";
 import { type ServicePlan, UNLIMITED } from "../service/graph.ts";
 import { OK } from "../service/link.ts";
 import type { Placement, ServicePlace } from "../service/placement.ts";
@@ -38,10 +41,17 @@ export function makeServices(
   const graph = compileServices({
     services,
     partners: scenario.partners ?? {},
+    databases: scenario.databases,
     ...(own === undefined ? {} : { visits: own.program.visits }),
     serversOf: (name, spec, total) =>
-      serversAtScale(serversIn(scenario, region, spec, total), k, workShareOf(asked.get(name))),
+      serversAtScale(
+        topologyOf(params, name)?.instances.map((instance) => Number(instance.region === region)) ??
+          serversIn(scenario, region, spec, total),
+        k,
+        workShareOf(asked.get(name)),
+      ),
     serversAfar: (name) => {
+      if (topologyOf(params, name) !== undefined) return undefined;
       const [host] = Object.hasOwn(services, name) ? hostsAfar(scenario, region, services[name]) : [];
       return host === undefined
         ? undefined
@@ -56,6 +66,10 @@ export function makeServices(
     sim,
     graph,
     placement: placementOf(params, region),
+    databaseOf: (name, host) => {
+      const topology = topologyOf(params, name);
+      return topology && new NamedDatabase({ ...host, topology, scenario, region, fromMs: params.fromMs });
+    },
     streams: graph.services.map(({ name }) => openStream(seed, `services/${name}/${id}`)),
     balancing: openStream(seed, `balancing/${id}`),
     salt: params.salt,
@@ -69,10 +83,15 @@ export function makeServices(
   });
 }
 
+const topologyOf = ({ databases }: WorldParams, name: string) =>
+  databases.find((database) => database.name === name);
+
 function placementOf(params: WorldParams, region: number): Placement {
   const { scenario, paths } = params;
   const access = new AccessCampuses(params, region);
-  const services = Object.values(scenario.services ?? {}).map((service): ServicePlace => {
+  const services = Object.entries(scenario.services ?? {}).map(([name, service]): ServicePlace => {
+    const instances = topologyOf(params, name)?.locations;
+    if (instances !== undefined) return { campuses: [], hosts: [], instances };
     const named = namedCampuses(scenario, region, service);
     const campuses = named.length === 0 ? scenario.regions[region].campuses : named.map(([campus]) => campus);
     return {
@@ -100,8 +119,8 @@ function workShareOf({ loads }: Pick<PartLoad, "loads"> = { loads: [] }): number
  * @param workShare share of a busy thread's time in which its own server works
  */
 export function serversAtScale(real: readonly number[], k: number, workShare = 0): ServersAtScale {
-  if (real[0] === 0) return { servers: real, size: 1, threadsSize: 1 };
-  const servers = real.map((count) => Math.max(1, Math.round(count / k)));
+  if (real.every((count) => count === 0)) return { servers: real, size: 1, threadsSize: 1 };
+  const servers = real.map((count) => Math.max(Math.min(1, count), Math.round(count / k)));
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   const size = sum(real) / k / sum(servers);
   return { servers, size, threadsSize: workShare + size * (1 - workShare) };
@@ -116,19 +135,23 @@ export function watchServices(
   series: PartSeries,
   services: Services,
   sim: Simulation,
-  { scenario, k }: WorldParams,
+  params: WorldParams,
   region: string,
 ): void {
-  // Names in the series: "front", or a part of it such as "front:east", "store:3", "store:east/3".
+  const { scenario, k } = params;
+  // Names in the series: "front", or a part of it such as "front:east", "store:3", "store:east/3", "db:east-1".
   const inRegion = scenario.regions.length === 1 ? [] : [region];
   const named = (name: string, ...part: (string | number)[]) =>
     [name, [...inRegion, ...part].join("/")].filter((text) => text !== "").join(":");
   const { graph, servers, firstGroup, links } = services;
   graph.services.forEach((plan, service) => {
-    // A partner, or a service of other regions.
-    if (plan.servers[0] === 0) return;
-    plan.servers.forEach((_, shard) => {
-      const part = plan.servers.length === 1 ? named(plan.name) : named(plan.name, shard);
+    const parts = topologyOf(params, plan.name)?.instances.map(({ name }, _, all) =>
+      all.length === 1 ? plan.name : `${plan.name}:${name}`,
+    );
+    plan.servers.forEach((count, shard) => {
+      // A partner, or servers of other regions.
+      if (count === 0) return;
+      const part = parts?.[shard] ?? (plan.servers.length === 1 ? named(plan.name) : named(plan.name, shard));
       const record = new PartRecorder(series, "services", part, k);
       watchShard(record, servers, firstGroup[service] + shard, plan, sim);
       series.watch(BACKLOGS, part, "calls", () => services.waitingIn(firstGroup[service] + shard));
@@ -150,7 +173,10 @@ export function watchServices(
     if (cache !== undefined) record.share("hitShare", () => [cache.hits, cache.asked]);
     const { pool } = link;
     if (pool !== undefined) {
-      const used = counterIncrease(() => pool.inUse.sumMs(0, sim.now));
+      const used =
+        pool instanceof LimitedPool && services.databases[link.plan.to] !== undefined
+          ? usedAsAtFullest(pool, sim)
+          : counterIncrease(() => pool.inUse.sumMs(0, sim.now));
       const there = counterIncrease(() =>
         groups.reduce((sum, group) => sum + servers.inUseMs(group, sim.now), 0),
       );
@@ -181,6 +207,16 @@ export function watchServices(
         ),
       );
   }
+}
+
+/** Idle pools to replicas must not hide a full one to the primary. So this counts as if all pools were as busy as the fullest [ms]. */
+function usedAsAtFullest(pool: LimitedPool, sim: Simulation): () => number {
+  const used = range(pool.shards).map((instance) =>
+    counterIncrease(() => pool.inUseTo.sumMs(instance, sim.now)),
+  );
+  return () =>
+    pool.shards *
+    Math.max(...used.map((usedMs, instance) => usedMs() / (pool.limit.shareCalling(pool, instance) || 1)));
 }
 
 function watchShard(

@@ -5,6 +5,7 @@ import { remember } from "../../scenario/remember.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { priorityOf, stepNames } from "../../scenario/steps.ts";
 import { Priorities } from "../control/priorities.ts";
+import type { Topology } from "../database/topology.ts";
 import type { Paths } from "../network/paths.ts";
 import type { Steps } from "../network/steps.ts";
 import type { ItemPlan } from "../own/item-plan.ts";
@@ -23,6 +24,7 @@ export interface WorldParams {
   plan: SitePlan;
   paths: Paths;
   lineTroubles: readonly LineTrouble[];
+  databases: readonly Topology[];
   /** By the location of a campus: where its sets are served. */
   setPlaces: readonly Steps[];
   /** The places of a queue, given the location of its set's campus. */

@@ -118,10 +118,11 @@ export class Line {
     return transmittedMs + this.delayMs;
   }
 
-  /** Sends bytes that take bandwidth but are not simulated as messages. */
-  fill(nowMs: number, bytes: number, use: number): void {
-    if (this.cuts.isCut || this.link.send(nowMs, bytes) === Number.POSITIVE_INFINITY) return;
-    this.bytesFor[use] = this.bytesFor[use] + bytes;
+  /** Sends bytes that take bandwidth but are not simulated as messages. Returns when they have left; Infinity if they are dropped [ms]. */
+  fill(nowMs: number, bytes: number, use: number): number {
+    const leftMs = this.cuts.isCut ? Number.POSITIVE_INFINITY : this.link.send(nowMs, bytes);
+    if (leftMs < Number.POSITIVE_INFINITY) this.bytesFor[use] = this.bytesFor[use] + bytes;
+    return leftMs;
   }
 
   /** Whether a message sent at sentMs and due at arriveMs was lost by a cut. To be called at delivery. */

@@ -2,12 +2,16 @@ import { min } from "d3-array";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { campusesOfSets, regionOfCampus } from "../../scenario/places/locations.ts";
 import type { WorldParams } from "../assembly/world-params.ts";
+import { Topology } from "../database/topology.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { makePaths } from "./make-paths.ts";
 import { placesOfQueues } from "./queue-places.ts";
 import { placesOfSets } from "./set-places.ts";
 
-type Places = Pick<WorldParams, "paths" | "lineTroubles" | "setPlaces" | "queuePlaces" | "regionsApartMs">;
+type Places = Pick<
+  WorldParams,
+  "paths" | "lineTroubles" | "databases" | "setPlaces" | "queuePlaces" | "regionsApartMs"
+>;
 
 /** The paths of a world, and the places of the parts that can move. */
 export function makePlaces(params: Pick<WorldParams, "scenario" | "seed" | "k" | "endMs">): Places {
@@ -29,6 +33,9 @@ export function makePlaces(params: Pick<WorldParams, "scenario" | "seed" | "k" |
     paths,
     lineTroubles,
     setPlaces,
+    databases: Object.entries(scenario.databases ?? {}).map(
+      ([name, spec]) => new Topology(name, spec, scenario, paths),
+    ),
     queuePlaces: placesOfQueues({ scenario, paths, setPlaces }),
     regionsApartMs: isAnyAbroad ? Math.min(lineMs, campusDelayMs) : lineMs,
   };

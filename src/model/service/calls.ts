@@ -3,6 +3,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
 import type { CircuitBreaker } from "../control/breaker.ts";
 import type { TimelineSink } from "../control/timeline.ts";
+import type { NamedDatabase } from "../database/database.ts";
 import { CallDeadlines } from "../workflow/call-deadlines.ts";
 import type { CallBreakers } from "./call-breakers.ts";
 import type { CallCache } from "./call-cache.ts";
@@ -19,6 +20,7 @@ import {
   BALANCED,
   CANCELS,
   CHECK,
+  COMMITS,
   CONNECTED,
   DEGRADED,
   GONE,
@@ -42,6 +44,9 @@ interface CallsOptions {
   /** Draws pauses before retries. */
   balancing: RandomStream;
   partners: readonly Partner[];
+  /** By service: the database that it is, if any. */
+  databases: readonly (NamedDatabase | undefined)[];
+
   /** Called when a task reaches its service. */
   arrive: (task: number) => void;
   /** Takes an answer over its path, to `deliver`; default: no path delays or loses it. */
@@ -157,6 +162,10 @@ export class Calls {
       servers,
       names: graph.services.map((service) => service.name),
       name,
+      service,
+      database: this.options.databases[service],
+      isAfar: shards.map((count) => count === 0),
+      dismiss: (task) => this.over(task, LOST),
       groups: shards.map((_, shard) => firstGroup[service] + shard),
       each: maxConnections * size,
       serve: (pool, server, shard) => {
@@ -188,6 +197,7 @@ export class Calls {
     tasks.call[task] = callNumber(tasks.call[caller], place);
     tasks.dueMs[task] = Number.POSITIVE_INFINITY;
     tasks.entry[task] = place;
+    tasks.source[task] = graph.source[place];
     tasks.origin[task] = this.options.servers.location[tasks.server[caller]];
     this.begin(task, graph.which[place], graph.link[place], graph.shard[place]);
   }
@@ -256,6 +266,8 @@ export class Calls {
     tasks.calledMs[task] = nowMs;
     tasks.server[task] = NOBODY;
     const caller = tasks.caller[task];
+    const database = this.options.databases[link.plan.to];
+    if (database !== undefined && !link.plan.isFromAfar) database.route(task);
     const first = tasks.twinOf(task);
     if (first === NOBODY) {
       this.setDeadline(task, link, caller, nowMs);
@@ -490,16 +502,22 @@ export class Calls {
   /** The caller closes the connection of a running call. A limited service keeps it until the call's work is done. */
   private leaveConnection(task: number, { pool }: ServiceLink, caller: number): void {
     const { tasks } = this;
-    if (!(pool instanceof LimitedPool) || (tasks.flags[task] & (CONNECTED | SILENT | CANCELS)) !== CONNECTED)
-      return;
-    pool.abandon(this.callerIndex(caller), this.shard(task));
-    tasks.flags[task] = tasks.flags[task] | LINGERS;
+    const flags = tasks.flags[task];
+    if (!(pool instanceof LimitedPool) || (flags & (CONNECTED | SILENT)) !== CONNECTED) return;
+    if ((flags & CANCELS) === 0) {
+      pool.abandon(this.callerIndex(caller), this.shard(task));
+      tasks.flags[task] = flags | LINGERS;
+    } else if ((flags & COMMITS) !== 0) {
+      // A statement's timeout does not end a commit that waits for a replica, so its connection stays in use.
+      pool.blocked.set(task, this.callerIndex(caller));
+      tasks.flags[task] = (flags & ~CONNECTED) | LINGERS;
+    }
   }
 
   /** The work of an abandoned call is done, and its service closes the connection. */
   private closeConnection(task: number): void {
     const { pool } = this.links[this.tasks.link[task]];
-    if (pool instanceof LimitedPool) pool.closeAbandoned(this.shard(task));
+    if (pool instanceof LimitedPool) pool.closeAbandoned(task, this.shard(task), this.sim.now);
   }
 
   private disconnect(task: number, link: ServiceLink, caller: number): void {

@@ -1,6 +1,7 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../kernel/distribution.ts";
-import type { ServiceWork } from "../../scenario/parts/services.ts";
+import { queryKind } from "../../scenario/databases/queries.ts";
+import { READ_SOURCES, type ReadSource, type ServiceWork } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fallbackOf, isOfSet, kindsCalled, listsOf, splitIntoVisits } from "../../scenario/services/work.ts";
 import type { OverloadParams } from "../control/create-overload-control.ts";
@@ -17,6 +18,8 @@ export type ServersAtScale = Pick<ServicePlan, "servers" | "size" | "threadsSize
 
 interface CompileOptions {
   services: Readonly<Record<string, ServiceSpec>>;
+  /** The databases whose machines are among the services. */
+  databases?: Scenario["databases"];
   /** Services run by third parties. */
   partners?: Readonly<Record<string, Pick<PartnerSpec, "made">>>;
   /** By the first step of a visit to a set: where the visit starts in the program of the sets. */
@@ -38,6 +41,7 @@ interface Place {
   which?: number;
   link?: number;
   shard?: number;
+  from?: ReadSource | undefined;
   share?: number;
   /** Share of the calls that the caller's cache answers, if it differs from the cache's. */
   hit?: number;
@@ -48,6 +52,7 @@ interface Place {
 /** Compiles the services of one region. */
 export function compileServices({
   services,
+  databases = {},
   partners = {},
   visits = new Map(),
   serversOf,
@@ -67,7 +72,8 @@ export function compileServices({
     const terms = services[names[from]]?.calls[name];
     const plan = withPoolAfar(linkPlan(terms), serversAfar?.(name));
     // The number of a partner's servers is unknown, so its pool is for the partner as a whole.
-    const poolToEachServer = plan.poolToEachServer && services[name] !== undefined;
+    const poolToEachServer =
+      plan.poolToEachServer && services[name] !== undefined && databases[name] === undefined;
     const number = links.push({ ...plan, poolToEachServer, from, to: names.indexOf(name) }) - 1;
     linkNumbers.set(key, number);
     const fallback = fallbackOf(terms);
@@ -90,9 +96,13 @@ export function compileServices({
     const named = ({ part, ...place }: Place): Place =>
       part === undefined ? place : { ...place, part: `${names[service]}/${part}` };
     for (const work of listsOf(spec)) {
+      const query = queryKind({ databases }, kinds[start.length]);
       serviceOf.push(service);
       start.push(places.length);
-      places.push(...placesOf(work, callOf, visits).map(named), { verb: verbs.END });
+      if (query === "reads") places.push({ verb: verbs.READ });
+      places.push(...placesOf(work, callOf, visits).map(named));
+      if (query === "writes") places.push({ verb: verbs.COMMIT });
+      places.push({ verb: verbs.END });
     }
   }
   for (const partner of Object.keys(partners).keys()) {
@@ -113,7 +123,7 @@ export function compileServices({
     }
     const serversFor = (servers: number) => serversOf(name, spec, servers).servers;
     const plan = { ...planOf(name, spec), ...serversOf(name, spec), serversFor };
-    if (serversAfar?.(name) !== undefined) return { ...plan, maxConnections: undefined };
+    if (serversAfar?.(name) !== undefined) return plan;
     return {
       ...plan,
       scaling: spec.scaling && scalingOf(spec.scaling, serversFor),
@@ -154,6 +164,7 @@ export function compileServices({
     which: Int32Array.from(places, ({ which = -1 }) => which),
     link: Int32Array.from(places, ({ link = -1 }) => link),
     shard: Int32Array.from(places, ({ shard = -1 }) => shard),
+    source: Uint8Array.from(places, ({ from = "primary" }) => READ_SOURCES.indexOf(from)),
     share: Float64Array.from(places, ({ share = 1 }) => share),
     hit: places.map(({ hit }) => hit),
     part: places.map(({ part = "" }) => part),
@@ -292,7 +303,7 @@ function linkPlan(terms?: CallSpec): Omit<LinkPlan, "from" | "to"> {
   };
 }
 
-type Verbs = Pick<ServiceWork, "logic" | "wait" | "call" | "times" | "hit" | "all">;
+type Verbs = Pick<ServiceWork, "logic" | "wait" | "call" | "from" | "times" | "hit" | "all">;
 
 function placesOf(
   work: readonly ServiceWork[],
@@ -313,15 +324,16 @@ function placesOf(
 }
 
 function placesOfVerb(
-  { logic, wait, call, times, hit, all }: Verbs,
+  { logic, wait, call, from, times, hit, all }: Verbs,
   callOf: (called: string) => Place,
 ): Place[] {
   if (logic !== undefined) return [{ verb: verbs.LOGIC, law: compileDistribution(logic) }];
   if (wait !== undefined) return [{ verb: verbs.WAIT, law: compileDistribution(wait) }];
-  if (call !== undefined) return repeated(hit === undefined ? callOf(call) : { ...callOf(call), hit }, times);
+  if (call !== undefined)
+    return repeated({ ...callOf(call), from, ...(hit !== undefined && { hit }) }, times);
   const calls = (all ?? []).flatMap((spec) =>
     Array.from({ length: spec.times ?? 1 }, (_, i) => {
-      const place = callOf(spec.call);
+      const place = { ...callOf(spec.call), from: spec.from };
       return spec.shards === "all" ? { ...place, shard: i } : place;
     }),
   );

@@ -1,7 +1,10 @@
+import { sum } from "d3-array";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { TimelineSink } from "../control/timeline.ts";
+import type { NamedDatabase } from "../database/database.ts";
 import type { LinkPlan } from "./graph.ts";
+import { Gauges } from "./levels.ts";
 import { ConnectionPool } from "./link.ts";
 import type { Servers } from "./servers.ts";
 
@@ -18,7 +21,13 @@ interface ConnectionLimitOptions {
   names: readonly string[];
   /** The limited service, and its groups of servers, one for each shard. */
   name: string;
+  service: number;
   groups: readonly number[];
+  /** By shard: whether its servers are in another region, which says how many connections this one may have. */
+  isAfar: readonly boolean[];
+  database: NamedDatabase | undefined;
+  /** Fails a call that waits for a connection to an instance which its caller no longer uses. */
+  dismiss: (task: number) => void;
   /** Connections that each simulated server takes. */
   each: number;
   /** Gives free connections of a calling server to its waiting calls. */
@@ -39,11 +48,14 @@ interface Caller {
  * they start. If some are refused, they get theirs as soon as others close.
  */
 export class ConnectionLimit {
+  readonly service: number;
   private readonly options: ConnectionLimitOptions;
   private readonly pools: LimitedPool[] = [];
   private callers: Caller[] = [];
   /** Open connections to each shard, in simulated servers of the callers. */
   private readonly open: Float64Array;
+  /** By shard in another region: the connections that this region may have. */
+  private readonly allowed: Float64Array;
   /** Whether a caller lacks connections, and whether `deal` is scheduled. */
   private isShort = false;
   private isDealing = false;
@@ -57,7 +69,10 @@ export class ConnectionLimit {
 
   constructor(options: ConnectionLimitOptions) {
     this.options = options;
-    const { sim, groups } = options;
+    const { sim, groups, database } = options;
+    this.service = options.service;
+    this.allowed = new Float64Array(groups.length).fill(Number.POSITIVE_INFINITY);
+    if (database !== undefined) database.endpoints.changed = () => this.scheduleDeal();
     this.open = new Float64Array(groups.length);
     this.dealHandler = sim.register(() => this.deal(), "connections opened");
     this.shrinkHandler = sim.register(() => this.shrink(), "idle connections closed");
@@ -81,7 +96,44 @@ export class ConnectionLimit {
 
   /** Connections that a shard takes. */
   private limitOf(shard: number): number {
-    return this.options.each * this.serversOf(shard);
+    return this.options.isAfar[shard] ? this.allowed[shard] : this.options.each * this.serversOf(shard);
+  }
+
+  /** The connections that this region's callers have or lack to a shard. */
+  wanted(shard: number): number {
+    return sum(this.callers, ({ pool, server }) => pool.size * pool.wanted(server, shard));
+  }
+
+  /** Sets the connections that this region may have to a shard in another one. */
+  allow(shard: number, connections: number): void {
+    this.allowed[shard] = connections;
+    if (this.isShort || this.open[shard] > connections) this.scheduleDeal();
+  }
+
+  /** Keeps connections open for the pools of other regions. A shard that is down sets them no limit, because their calls fail here anyway. */
+  keepForOthers(shard: number, wanted: number): { kept: number; free: number } {
+    const kept = (this.pools.find(({ isFromAfar }) => isFromAfar) as LimitedPool).reserve(
+      shard,
+      Math.ceil(wanted - ROUNDING),
+    );
+    const free =
+      this.serversOf(shard) === 0
+        ? Number.POSITIVE_INFINITY
+        : Math.max(0, this.limitOf(shard) - this.open[shard]);
+    return { kept, free };
+  }
+
+  /** Whether a calling server uses a shard now. Of a database it uses only some instances. */
+  isCalled(pool: LimitedPool, server: number, shard: number): boolean {
+    return (
+      pool.from < 0 || (this.options.database?.isCalled(pool.from, pool.locations[server], shard) ?? true)
+    );
+  }
+
+  /** The share of a pool's servers that use a shard now. */
+  shareCalling(pool: LimitedPool, shard: number): number {
+    const own = this.callers.filter((caller) => caller.pool === pool);
+    return own.filter(({ server }) => this.isCalled(pool, server, shard)).length / Math.max(1, own.length);
   }
 
   /** Opens or closes connections of a simulated server that stands for `size` real ones. Returns the change that was possible. */
@@ -104,7 +156,8 @@ export class ConnectionLimit {
   }
 
   /** A server of a calling service starts, and opens its pools. */
-  start(service: number, server: number): void {
+  start(service: number, server: number, location: number): void {
+    for (const pool of this.pools) if (pool.from === service) pool.locations[server] = location;
     for (const pool of this.pools)
       if (
         pool.from === service &&
@@ -135,6 +188,7 @@ export class ConnectionLimit {
     this.hasClosed = false;
     this.isShort = false;
     for (let shard = 0; shard < this.open.length; shard++) {
+      this.dismissStranded(shard);
       this.closeExcess(shard);
       let isShort = false;
       for (const { pool, server } of this.callers) if (!pool.fill(server, shard)) isShort = true;
@@ -144,6 +198,16 @@ export class ConnectionLimit {
     this.isDealing = false;
     if (this.hasClosed && this.isShort) this.scheduleDeal();
     this.report();
+  }
+
+  private dismissStranded(shard: number): void {
+    const { sim, dismiss } = this.options;
+    for (const { pool, server } of this.callers)
+      while (pool.first(server, shard) >= 0 && !this.isCalled(pool, server, shard)) {
+        const task = pool.first(server, shard);
+        pool.leave(server, shard, sim.now);
+        dismiss(task);
+      }
   }
 
   /** If the service has lost servers, the callers that started last lose their idle connections. */
@@ -167,10 +231,13 @@ export class ConnectionLimit {
 
   /** Reports how many servers of each caller have no connection, whenever there are more of them or none any more. */
   private report(): void {
-    const { sim, sink, k, name, names } = this.options;
+    const { sim, sink, k, name, names, database, isAfar } = this.options;
+    // The loss of an instance is told as such, not as a lack of connections.
+    const isTold = (shard: number) => database === undefined || isAfar[shard] || this.serversOf(shard) > 0;
     for (const pool of this.pools) {
       const servers = this.callers.filter((caller) => caller.pool === pool).map(({ server }) => server);
-      const isLacking = (server: number) => this.open.some((_, shard) => pool.isRefused(server, shard));
+      const isLacking = (server: number) =>
+        this.open.some((_, shard) => isTold(shard) && pool.isRefused(server, shard));
       const lacking = servers.filter(isLacking).length;
       const before = this.reported.get(pool) ?? 0;
       if (pool.from < 0 || (lacking > 0 && lacking <= before) || lacking === before) continue;
@@ -194,7 +261,16 @@ export class LimitedPool extends ConnectionPool {
   readonly from: number;
   /** Real servers that each simulated calling server represents, at the run's scale. */
   readonly size: number;
-  private readonly limit: ConnectionLimit;
+  /** Whether the pool stands for the callers of all other regions. */
+  readonly isFromAfar: boolean;
+  /** By calling server: its campus. */
+  readonly locations: number[] = [];
+  /** The calling server of each abandoned task that still uses its connection. */
+  readonly blocked = new Map<number, number>();
+  /** By shard: connections in use, and those that stay open for other regions. */
+  readonly inUseTo: Gauges;
+  private readonly reserved: Int32Array;
+  readonly limit: ConnectionLimit;
   private readonly min: number;
   private readonly staysOpen: boolean;
   /** By calling server and shard: open connections, and the most that were in use since `shrink`. */
@@ -206,6 +282,9 @@ export class LimitedPool extends ConnectionPool {
   constructor(shards: number, plan: LinkPlan, limit: ConnectionLimit, size: number) {
     super(shards, plan);
     this.from = plan.from;
+    this.isFromAfar = plan.isFromAfar === true;
+    this.inUseTo = new Gauges(shards);
+    this.reserved = new Int32Array(shards);
     this.size = size;
     this.limit = limit;
     this.staysOpen = plan.pool < Number.POSITIVE_INFINITY;
@@ -214,16 +293,37 @@ export class LimitedPool extends ConnectionPool {
   }
 
   override take(server: number, shard: number, nowMs: number): boolean {
-    return this.hasFree(server, shard) && super.take(server, shard, nowMs);
+    const isTaken = this.hasFree(server, shard) && super.take(server, shard, nowMs);
+    if (isTaken) this.inUseTo.change(shard, 1, nowMs);
+    return isTaken;
   }
 
   override takeTo(server: number, shard: number, called: number, nowMs: number): boolean {
-    return this.hasFree(server, shard) && super.takeTo(server, shard, called, nowMs);
+    const isTaken = this.hasFree(server, shard) && super.takeTo(server, shard, called, nowMs);
+    if (isTaken) this.inUseTo.change(shard, 1, nowMs);
+    return isTaken;
   }
 
   override giveBack(server: number, shard: number, called: number, nowMs: number): void {
     super.giveBack(server, shard, called, nowMs);
-    if (!this.staysOpen) this.resize(server, shard, this.used[server * this.shards + shard]);
+    this.inUseTo.change(shard, -1, nowMs);
+    if (!this.staysOpen)
+      this.resize(server, shard, Math.max(this.reserved[shard], this.used[server * this.shards + shard]));
+  }
+
+  /** Sets the connections that stay open for other regions. Returns how many are open. */
+  reserve(shard: number, count: number): number {
+    const at = this.placeOf(0, shard);
+    this.reserved[shard] = count;
+    this.resize(0, shard, Math.max(count, this.used[at]));
+    return this.open[at];
+  }
+
+  /** Connections of a calling server that stay open while they are idle. */
+  private idleMin(server: number, shard: number): number {
+    return this.limit.isCalled(this, server, shard)
+      ? this.min * this.placesIn(shard) + this.reserved[shard]
+      : 0;
   }
 
   /** Whether a connection is free. If all are in use, the pool opens another one. */
@@ -268,19 +368,23 @@ export class LimitedPool extends ConnectionPool {
 
   /** Opens the connections that a calling server keeps and those that its calls wait for. Returns whether all could be opened. */
   fill(server: number, shard: number): boolean {
+    return this.resize(server, shard, this.wanted(server, shard));
+  }
+
+  wanted(server: number, shard: number): number {
     const at = this.placeOf(server, shard);
-    const kept = this.min * this.placesIn(shard);
+    const kept = this.idleMin(server, shard);
     const wanted = Math.max(kept, this.open[at], this.used[at] + this.lengthOfQueue(server, shard));
-    return this.resize(server, shard, Math.min(wanted, Math.max(this.used[at], this.largest(shard))));
+    return Math.min(wanted, Math.max(this.used[at], this.largest(shard)));
   }
 
   /** Closes connections that were not in use since the last time. Returns whether the pool can shrink further. */
   shrink(server: number, shard: number): boolean {
     const at = this.placeOf(server, shard);
-    const kept = Math.min(this.open[at], Math.max(this.min * this.placesIn(shard), this.most[at]));
+    const kept = Math.min(this.open[at], Math.max(this.idleMin(server, shard), this.most[at]));
     this.most[at] = this.used[at];
     this.resize(server, shard, kept);
-    return kept > this.min * this.placesIn(shard);
+    return kept > this.idleMin(server, shard);
   }
 
   /** Closes idle connections, up to a number. */
@@ -295,8 +399,14 @@ export class LimitedPool extends ConnectionPool {
     this.open[at] = this.open[at] - 1;
   }
 
-  closeAbandoned(shard: number): void {
-    this.limit.change(shard, -1, this.size);
+  closeAbandoned(task: number, shard: number, nowMs: number): void {
+    const server = this.blocked.get(task);
+    if (server === undefined) this.limit.change(shard, -1, this.size);
+    else {
+      this.blocked.delete(task);
+      this.giveBack(server, shard, 0, nowMs);
+      this.limit.scheduleDeal();
+    }
   }
 
   override isRefused(server: number, shard: number): boolean {

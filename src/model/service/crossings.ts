@@ -17,6 +17,8 @@ export interface WayAbroad {
   hasPathTo(region: number): boolean;
   /** Sends a task's call to the services of a region. Its answer comes as `Crossings.answered`, or never. */
   send(task: number, region: number): void;
+  /** Puts bytes of a database's log on the line to a region. Returns when they have left; Infinity if it does not take them [ms]. */
+  transmit(region: number, bytes: number): number;
 }
 
 interface CrossingsOptions {
@@ -27,6 +29,8 @@ interface CrossingsOptions {
   calls: Calls;
   work: Work;
   placement: Placement;
+  /** First group of each service. */
+  firstGroup: readonly number[];
 }
 
 /** Whether a path can lose or delay any call of a region. Otherwise calls need not ask. */
@@ -42,6 +46,8 @@ export class Crossings {
   private readonly options: CrossingsOptions;
   private readonly arriveHandler: number;
   private abroad: WayAbroad | undefined;
+  /** By service and shard. */
+  private readonly hosts: readonly (readonly (readonly number[])[])[];
 
   constructor(options: CrossingsOptions) {
     const { sim, graph, tasks, work, placement } = options;
@@ -51,7 +57,12 @@ export class Crossings {
       (task) => work.arriveAt(task, tasks.server[task], graph.serviceOf[tasks.kind[task]]),
       "call reaches another campus",
     );
-    const routes = services.flatMap(({ hosts }) => hosts.map((host) => paths.between(region, host)));
+    this.hosts = services.map(
+      ({ hosts, instances }, service) =>
+        instances?.map((location) => [paths.regionOf[location]].filter((host) => host !== region)) ??
+        graph.services[service].servers.map(() => hosts),
+    );
+    const routes = [...new Set(this.hosts.flat(2))].map((host) => paths.between(region, host));
     const turnsMs = sort(new Set([...paths.campusTurnsMs, ...turnsOf(routes)]));
     // The second event comes after those of the same instant in which lines and routes change.
     for (const [beforeMs, atMs] of pairs([-NEVER, ...turnsMs]))
@@ -63,13 +74,30 @@ export class Crossings {
     this.abroad = abroad;
   }
 
+  /** The other regions that serve a shard, the nearest first; empty if this region does. */
+  hostsOf(service: number, shard: number): readonly number[] {
+    return this.hosts[service][shard];
+  }
+
+  /** The nearest of these regions to which a route is alive. */
+  hostOf(service: number, shard: number): number {
+    const hosts = this.hostsOf(service, shard);
+    let nearest = 0;
+    while (nearest < hosts.length && !this.abroad?.hasPathTo(hosts[nearest])) nearest++;
+    return hosts[nearest % hosts.length];
+  }
+
+  transmit(region: number, bytes: number): number {
+    return (this.abroad as WayAbroad).transmit(region, bytes);
+  }
+
   /** Sends a task to a server of this region, or to the nearest region that has servers. */
   send(task: number): void {
     const { sim, graph, tasks, servers, calls, work, placement } = this.options;
     const service = graph.serviceOf[tasks.kind[task]];
-    const { hosts } = placement.services[service];
-    if (hosts.length > 0) {
-      this.sendAbroad(task, hosts, this.abroad as WayAbroad);
+    const shard = tasks.group[task] - this.options.firstGroup[service];
+    if (this.hostsOf(service, shard).length > 0) {
+      this.sendAbroad(task, this.hostOf(service, shard), this.abroad as WayAbroad);
       return;
     }
     const server = work.serverFor(task, service);
@@ -110,11 +138,8 @@ export class Crossings {
     return this.connects(placement.region, servers.location[server], sim.now);
   }
 
-  private sendAbroad(task: number, hosts: readonly number[], abroad: WayAbroad): void {
+  private sendAbroad(task: number, host: number, abroad: WayAbroad): void {
     const { sim, tasks, placement } = this.options;
-    let nearest = 0;
-    while (nearest < hosts.length && !abroad.hasPathTo(hosts[nearest])) nearest++;
-    const host = hosts[nearest % hosts.length];
     tasks.target[task] = host;
     if (placement.paths.isPresent(tasks.origin[task], sim.now)) abroad.send(task, host);
     this.setAdrift(task);

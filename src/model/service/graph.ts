@@ -22,6 +22,9 @@ export const VISIT = 6;
 
 /** Waits until a lock ends. Work that needs a locked table starts here. */
 export const LOCKED = 7;
+/** The first step of a database's read, and the last one of its write. */
+export const READ = 8;
+export const COMMIT = 9;
 
 /** No limit on threads, cores or places. */
 export const UNLIMITED = 2 ** 30;
@@ -46,6 +49,8 @@ export interface ServiceGraph {
   readonly link: Int32Array;
   /** By place: the shard that a call goes to; -1: that of the user. */
   readonly shard: Int32Array;
+  /** By place: the `from` of a query, by its place in `READ_SOURCES`. */
+  readonly source: Uint8Array;
   /** By place: the share of the tasks that do a part. */
   readonly share: Float64Array;
   /** By place: the share of the calls that the caller's cache answers; undefined: the cache's own. */
@@ -57,7 +62,7 @@ export interface ServiceGraph {
 /** One service of a region. */
 export interface ServicePlan {
   readonly name: string;
-  /** Servers of each shard. The user decides which shard a task needs. */
+  /** Servers of each shard. The user decides which shard a task needs. A database has a shard for each instance, with no server if that is in another region. */
   readonly servers: readonly number[];
   /** Share of the users whose data is in the first shard; default: all shards are equal. */
   readonly largest?: number | undefined;

@@ -9,6 +9,8 @@ export interface ServicePlace {
   readonly weights?: readonly number[] | undefined;
   /** If the region has no servers: the regions that do, the nearest first. */
   readonly hosts: readonly number[];
+  /** Only for a database: the location of each instance, which may be in another region. */
+  readonly instances?: readonly number[];
 }
 
 /** Where the servers of a region's services are. */
@@ -34,9 +36,10 @@ export class CampusChoice {
   }
 
   /** The campus for a server that is built at `atMs`: one that is present, if the service has any. */
-  next(service: number, group: number, atMs: number): number {
+  next(service: number, shard: number, group: number, atMs: number): number {
     const { paths, services } = this.placement;
-    const { campuses, weights } = services[service];
+    const { campuses, weights, instances } = services[service];
+    if (instances !== undefined) return instances[shard];
     const all = [...campuses.keys()];
     const present = all.filter((i) => paths.isPresent(campuses[i], atMs));
     const among = present.length > 0 ? present : all;

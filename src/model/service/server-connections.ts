@@ -33,7 +33,8 @@ export class ServerConnections {
   start(server: number): void {
     this.stopping.delete(server);
     const { servers, limits, serviceOf } = this.options;
-    for (const limit of limits) limit.start(serviceOf(servers.group[server]), servers.index[server]);
+    for (const limit of limits)
+      limit.start(serviceOf(servers.group[server]), servers.index[server], servers.location[server]);
   }
 
   /**

@@ -3,6 +3,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { createOverloadControl } from "../control/create-overload-control.ts";
 import type { Priorities } from "../control/priorities.ts";
 import type { TimelineSink } from "../control/timeline.ts";
+import type { DatabaseHost, NamedDatabase } from "../database/database.ts";
 import { counterIncrease } from "../measure/part-series.ts";
 import { audit } from "./audit.ts";
 import { Autoscaler } from "./autoscaler.ts";
@@ -31,6 +32,8 @@ export interface ServicesOptions {
   graph: ServiceGraph;
   /** Default: all servers and callers are in one location. */
   placement?: Placement;
+  /** Builds the database with this name; undefined for a plain service. */
+  databaseOf?: (name: string, host: DatabaseHost) => NamedDatabase | undefined;
   /** By service: random stream for durations and chances of its tasks. */
   streams: readonly RandomStream[];
   /** Random stream for the choice of servers and for pauses before retries. */
@@ -63,6 +66,8 @@ export class Services {
   readonly cores: Cores;
   readonly frozen: FrozenServers;
   readonly calls: Calls;
+  /** By service: the database that it is, if any. */
+  readonly databases: readonly (NamedDatabase | undefined)[];
   /** Only if a path can lose or delay calls. */
   readonly crossings: Crossings | undefined;
   private readonly placement: Placement | undefined;
@@ -123,7 +128,17 @@ export class Services {
       isFrozen ? this.frozen.freeze(server) : this.frozen.thaw(server);
     servers.changesPace = (server, factorOf) =>
       this.cores.changePace(server, (task) => factorOf(graph.part[tasks.place[task] - 1]));
+    this.databases = services.map(({ name }, service) =>
+      options.databaseOf?.(name, {
+        sim,
+        tasks,
+        firstGroup: firstGroup[service],
+        goOn: (task) => this.work.step(task),
+        transmit: (region, bytes) => (this.crossings as Crossings).transmit(region, bytes),
+      }),
+    );
     this.calls = new Calls({
+      databases: this.databases,
       sim,
       graph,
       tasks,
@@ -150,6 +165,7 @@ export class Services {
       servers,
       cores: this.cores,
       frozen: this.frozen,
+      databases: this.databases,
       calls: this.calls,
       streams,
       balancing,
@@ -165,6 +181,7 @@ export class Services {
         servers,
         calls: this.calls,
         work: this.work,
+        firstGroup,
         placement,
       });
     for (const [service, plan] of services.entries()) checks.push(this.healthChecks(service, plan, sink));
@@ -216,7 +233,7 @@ export class Services {
     const control = overload && createOverloadControl(overload);
     const group = this.firstGroup[service] + shard;
     const server = this.servers.add(group, index, terms, control);
-    const location = this.campuses?.next(service, group, builtMs) ?? 0;
+    const location = this.campuses?.next(service, shard, group, builtMs) ?? 0;
     this.servers.location[server] = location;
     this.lostWithCampus.get(location)?.push(server);
     if (this.lostWithCampus.has(location)) this.servers.lose(server, 1, this.sim.now);
@@ -310,6 +327,7 @@ export class Services {
     tasks.step[task] = step;
     tasks.call[task] = number;
     tasks.caller[task] = OUTSIDE;
+    tasks.source[task] = 0;
     tasks.slot[task] = slot;
     tasks.tag[task] = tag;
     tasks.user[task] = user;

@@ -38,6 +38,8 @@ export const LINGERS = 512;
 export const ADRIFT = 1024;
 /** The balancer counts the call among the open calls of its server. */
 export const BALANCED = 4096;
+/** The task has committed a write, and waits for a synchronous replica. */
+export const COMMITS = 32768;
 
 /**
  * Tasks under way. A task is one try of a call, with the work that it causes; its number is the index of its record. If its
@@ -61,6 +63,8 @@ export class Tasks extends Table {
   /** The location of its caller, and that of its server or of the region that it is sent to. */
   origin = new Int32Array(this.room);
   target = new Int32Array(this.room);
+  /** For a query: the instances that may answer it, by their place in `READ_SOURCES`. */
+  source = new Uint8Array(this.room);
   /** What the task's request is about, as sets number it, or -1, and the number of its step. */
   about = new Float64Array(this.room);
   step = new Uint8Array(this.room);
@@ -126,6 +130,7 @@ export class Tasks extends Table {
     this.kind[next] = this.kind[task];
     this.group[next] = this.group[task];
     this.origin[next] = this.origin[task];
+    this.source[next] = this.source[task];
     this.entry[next] = this.entry[task];
     this.tries[next] = this.tries[task];
     return next;

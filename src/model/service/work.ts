@@ -3,11 +3,11 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import type { Priorities } from "../control/priorities.ts";
+import type { NamedDatabase } from "../database/database.ts";
 import type { Calls } from "./calls.ts";
 import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
-import type { ServiceGraph } from "./graph.ts";
-import { ALL, CALL, LOCKED, LOGIC, PART, VISIT, WAIT } from "./graph.ts";
+import { ALL, CALL, COMMIT, LOCKED, LOGIC, PART, READ, type ServiceGraph, VISIT, WAIT } from "./graph.ts";
 import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "./link.ts";
 import { callNumber, drawOfRequest } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
@@ -44,6 +44,9 @@ interface WorkOptions {
   /** By service: priorities for its overload control; default: all requests are equal. */
   priorities: readonly (Priorities | undefined)[];
   frozen: FrozenServers;
+  /** By service: the database that it is, if any. */
+  databases: readonly (NamedDatabase | undefined)[];
+
   /** Sends a task's request to a set, which answers with `visited`. */
   visit: (task: number, place: number, user: number, about: number, step: number, call: number) => void;
 }
@@ -243,6 +246,12 @@ export class Work {
         case ALL:
           this.callAll(task, place, flags);
           break;
+        case READ:
+          this.options.databases[graph.serviceOf[tasks.kind[task]]]?.read(task);
+          continue;
+        case COMMIT:
+          if (this.options.databases[graph.serviceOf[tasks.kind[task]]]?.commit(task)) continue;
+          return;
         case LOCKED:
           this.locked.join(tasks.kind[task], task);
           return;

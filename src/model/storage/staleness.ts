@@ -7,7 +7,7 @@ export interface Recorder {
 
 const VERSIONS_MAX = 16;
 /** Age from which users notice an old page [ms]. Nearly all stale pages are younger. */
-const OLD_MS = 1000;
+export const OLD_MS = 1000;
 
 /**
  * Counts of stale reads. A read is stale if it returns an older version than one that was acknowledged when it began. Staleness

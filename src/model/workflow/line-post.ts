@@ -176,6 +176,11 @@ export class LinePost {
     this.firstLine(to)?.send(nowMs, this.serviceBytes, this.stream, USE_COPIES);
   }
 
+  /** Puts bytes of a database's log on the first line of the current path. Returns when they have left, or Infinity [ms]. */
+  replicate(to: number, bytes: number): number {
+    return this.firstLine(to)?.fill(this.sim.now, bytes, USE_COPIES) ?? Number.POSITIVE_INFINITY;
+  }
+
   /** Sends keep-alives of connections to another region, which use bandwidth on the first line. */
   keepAlive(nowMs: number, to: number, bytes: number): void {
     this.firstLine(to)?.fill(nowMs, bytes, USE_KEEP_ALIVE);

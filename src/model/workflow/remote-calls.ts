@@ -82,6 +82,10 @@ export class RemoteCalls implements WayAbroad {
     return this.options.post.hasPathTo(region);
   }
 
+  transmit(region: number, bytes: number): number {
+    return this.options.post.replicate(region, bytes);
+  }
+
   send(task: number, to: number): void {
     const { post, region, services, serviceBytes } = this.options;
     const { tasks, sim, graph, firstGroup } = services;

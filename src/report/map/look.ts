@@ -68,7 +68,8 @@ export function sizeText({ kind, label, settings = {}, members = [] }: MapPart):
   if (label !== undefined) return label;
   if (kind === "campus") return counted(members.length, "set");
   if (kind !== "service" && kind !== "database") return "";
-  const { shards, servers, maxConnections, scaling } = settings;
+  const { shards, servers, maxConnections, scaling, replicas } = settings;
+  if (Array.isArray(replicas) && replicas.length > 0) return counted(1 + replicas.length, "instance");
   if (isJsonRecord(scaling) && typeof scaling.max === "number")
     return `${scaling.min ?? 1} to ${wholeText(scaling.max)} servers`;
   return typeof shards === "number" && shards > 1

@@ -1,5 +1,6 @@
 import { isDatabaseName } from "../../result/database-name.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
+import { withWrittenServices } from "../../result/service-key.ts";
 import {
   BUILT_IN_DATABASE,
   type MapLink,
@@ -49,9 +50,10 @@ function withResizes(scenario: unknown, part: MapPart): MapPart {
 /**
  * The parts and links that a scenario describes with `requests`, `services`, `queues` and `partners`. Other systems have none.
  *
- * @param scenario the parsed YAML file, which may be incomplete or wrong, or the resolved scenario of a result
+ * @param given the parsed YAML file, which may be incomplete or wrong, or the resolved scenario of a result
  */
-export function systemOfScenario(scenario: unknown): SystemParts {
+export function systemOfScenario(given: unknown): SystemParts {
+  const scenario = withWrittenServices(given);
   const parts = new Map<string, MapPart>();
   const links = new Map<string, MapLink>();
   const add = (family: string, kindOf: (name: string, settings: JsonRecord) => MapPartKind): void => {
@@ -62,6 +64,7 @@ export function systemOfScenario(scenario: unknown): SystemParts {
   };
   add("requests", () => "users");
   add("services", serviceKind);
+  add("databases", () => "database");
   for (const [id, part] of parts) parts.set(id, withResizes(scenario, part));
   add("partners", (_, { is }) => kindIn(is) ?? "partner");
   const queues = memberOf(scenario, "queues");
@@ -73,7 +76,7 @@ export function systemOfScenario(scenario: unknown): SystemParts {
   };
   const call = (from: string, target: unknown, calls: JsonRecord): void => {
     const [name = ""] = String(target).split("/");
-    const to = parts.has(`partners/${name}`) ? `partners/${name}` : `services/${name}`;
+    const to = [`partners/${name}`, `databases/${name}`].find((id) => parts.has(id)) ?? `services/${name}`;
     link(from, to, "call", memberOf(calls, name));
   };
   const publish = (from: string, queue: unknown): void => {

@@ -23,6 +23,8 @@ const EVENT_WORDS: Readonly<Record<TimelineEvent["kind"], string>> = {
   switch: "route switched",
   switchBack: "route switched back",
   failover: "leader lost",
+  lag: "replica lag",
+  alone: "primary alone",
   rung: "rung",
   moneyWrong: "payments late",
   moneyRight: "payments caught up",

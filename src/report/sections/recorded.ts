@@ -185,6 +185,7 @@ export const reactions = ({ result }: View): Markup =>
 export const namedParts = ({ result }: View): Markup =>
   foldedTables(
     schemaTable(result, "services", { caption: "services" }),
+    schemaTable(result, "databases", { caption: "databases" }),
     schemaTable(result, "partners", { caption: "partners" }),
     schemaTable(result, "items", { caption: "items" }, { "sold out at": "soldOutAtMs" }),
     schemaTable(result, "bank", { caption: "the bank" }),

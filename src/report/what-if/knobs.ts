@@ -3,6 +3,7 @@ import { capitalised } from "../../result/message.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";
 import type { Result } from "../../result/result.ts";
+import { writtenKey } from "../../result/service-key.ts";
 import { rooms } from "../sections/capacity.ts";
 import type { View } from "../view.ts";
 
@@ -91,7 +92,13 @@ function sizes(view: View): Knob[] {
   return short.flatMap(({ load }) => {
     const knobs = load.kind.larger.flatMap(({ keys, what, alone = what }) => {
       const put = (text: string) => withName(text, load.name);
-      return sizeOf(view.result, put(keys[0]), capitalised(put(alone))) ?? [];
+      return (
+        sizeOf(
+          view.result,
+          writtenKey(view.result.scenario.resolved, put(keys[0])),
+          capitalised(put(alone)),
+        ) ?? []
+      );
     });
     return knobs.slice(0, 1);
   });

@@ -1,3 +1,5 @@
+import { withWrittenServices } from "../service-key.ts";
+
 /** A value of the scenario that differs between two sides, as text. */
 export interface ScenarioChange {
   readonly path: string;
@@ -65,7 +67,10 @@ export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenari
   const [saidA, saidB] = [valuesByPath(before), valuesByPath(after)];
   // Equal texts may hide a small difference, which the members show.
   const isWhole = (path: string) => saidA.get(path) !== saidB.get(path);
-  const [a, b] = [leaves(before.resolved, isWhole), leaves(after.resolved, isWhole)];
+  const [a, b] = [
+    leaves(withWrittenServices(before.resolved), isWhole),
+    leaves(withWrittenServices(after.resolved), isWhole),
+  ];
   const paths = [...b.keys(), ...[...a.keys()].filter((path) => !b.has(path))];
   // An empty list is not a difference of its own, because the members of the other side are listed.
   const isNothing = (path: string) => {

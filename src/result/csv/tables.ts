@@ -187,6 +187,7 @@ const COUNTS = {
   items: "item-totals.csv",
   partners: "partner-totals.csv",
   services: "service-totals.csv",
+  databases: "database-totals.csv",
   grabs: "grabs.csv",
   staleness: "staleness-totals.csv",
   caches: "caches.csv",

@@ -39,7 +39,19 @@ export const BUDGET_FIGURES = {
   failed: figure("share", "less", "Share of the requests that got no good reply in time", WHETHER),
   goodput: figure("1/s", "more", "Rate of answered requests", WHETHER),
   amplification: figure("factor", "less", "Mean number of attempts for each request", BY_MINUTE),
-  staleReads: figure("share", "less", "Share of the reads that missed a write", BY_MINUTE),
+  rto: figure(
+    "ms",
+    "less",
+    "Longest time from the failure of a database's primary, or from a try to write, until the next acknowledged write",
+  ),
+  rpo: figure("ms", "less", "Longest period of acknowledged writes that a database lost with its primary"),
+  lostWrites: figure("count", "less", "Number of acknowledged writes that a database lost"),
+  staleReads: figure(
+    "share",
+    "less",
+    "Share of the reads that missed a write; in `databases`, a write of the same user",
+    BY_MINUTE,
+  ),
   staleAge: figure("ms", "less", "A quantile of the time from a write to a read that missed it"),
   lag: figure("ms", "less", "Longest replication lag of any copy in any 10 s", BY_MINUTE),
   queueAge: figure("ms", "less", "Highest age of the oldest message; a lost message counts as too old", {

@@ -307,7 +307,7 @@ export function sizeAt(path: string): { size: Size; name: string } | undefined {
   for (const size of PART_KINDS.flatMap(({ larger }) => larger)) {
     const [before = "", ...after] = size.keys[0].split("*");
     const pattern = [before, ...after].map(escaped).join("(.+?)");
-    const found = new RegExp(`^${pattern}$`).exec(path);
+    const found = new RegExp(`^${pattern}$`).exec(path.replace(/^databases\./, "services."));
     if (found !== null) return { size, name: found.slice(1).join(" > ") };
   }
   return undefined;

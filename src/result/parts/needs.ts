@@ -22,7 +22,13 @@ const having = (who: string): Words => ({ who, has: "has", would: "would need", 
  */
 const KINDS = [
   // A laptop has 4 cores; the usual sizes of rented machines end at 64.
-  { key: /^services\.(.+)\.cores$/, any: 4, few: 64, what: "cores", ...having("each server of *") },
+  {
+    key: /^(?:services|databases)\.(.+)\.cores$/,
+    any: 4,
+    few: 64,
+    what: "cores",
+    ...having("each server of *"),
+  },
   // Published databases do 200,000 reading and 40,000 writing transactions a second on 32 cores; small ones a hundredth.
   { key: /^sets\.storage\.reads$/, any: 5000, few: 200_000, what: "reads", ...OF_DATABASE },
   { key: /^sets\.storage\.commits$/, any: 500, few: 50_000, what: "writes", ...OF_DATABASE },

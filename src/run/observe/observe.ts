@@ -20,8 +20,12 @@ import type { Span } from "../../result/span.ts";
 import { budgetSpan, inPartWindows, inStepWindows, isMisfit } from "../../scenario/budgets/budget-span.ts";
 import { faultInWords, faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { needsSets } from "../../scenario/services/work.ts";
 import { share } from "../../scenario/units/unit.ts";
 import { Histogram } from "../../stats/histogram.ts";
+import { staleAges } from "../collect-money.ts";
+import { collectDatabases } from "../databases/collect-databases.ts";
+import { observeDatabase } from "../databases/database-budgets.ts";
 import { ageOfLost, withLastAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
@@ -91,6 +95,10 @@ function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetMeasurem
       return observeLevels(budget, seen, span);
     case "blastRadius":
       return observeRadius(budget, seen, span);
+    case "rto":
+    case "rpo":
+    case "lostWrites":
+      return observeDatabase(budget, seen.result, span);
     case "staleReads":
       return observeStaleReads(budget, seen, span);
     case "staleAge":
@@ -164,12 +172,22 @@ function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
     case "queueAge":
       return { of: queueAgeOf(budget.queue), text: `age of the oldest ${budget.queue} message` };
     case "lag":
-      return { of: REPLICA_LAG, text: "longest lag of a copy" };
+      return {
+        of: REPLICA_LAG,
+        text: `longest lag of ${budget.of === undefined ? "a copy" : `a replica of ${budget.of}`}`,
+      };
   }
 }
 
 function askedParts(budget: LevelBudget, scenario: Scenario): readonly string[] {
   if (budget.figure === "utilisation") return budget.parts ?? namesOfParts(budget.of, scenario);
+  if (budget.figure === "lag" && budget.sets === undefined)
+    return budget.of === undefined
+      ? [
+          ...(needsSets(scenario) ? namesOfParts("sets", scenario) : []),
+          ...Object.keys(scenario.databases ?? {}),
+        ]
+      : [budget.of];
   return budget.sets ?? namesOfParts("sets", scenario);
 }
 
@@ -198,16 +216,20 @@ function observeStaleReads(
 ): BudgetMeasurements {
   const everything = budget.when === undefined && budget.slices === undefined;
   const span = inPartWindows(whole, world.params.fromMs);
-  const { reads, staleReads } = result.staleness;
+  const { reads, staleReads } = result.databases?.[budget.of ?? ""] ?? result.staleness;
   const slices = everything
     ? [readsRatio(staleReads, reads, result)]
-    : slicesOf(span, budget.slices?.each).map((slice) => readsIn(result, slice));
-  return { text: "stale reads", span, parts: [{ part: "", slices }] };
+    : slicesOf(span, budget.slices?.each).map((slice) => readsIn(result, slice, budget.of));
+  return {
+    text: `stale reads${budget.of === undefined ? "" : ` of ${budget.of}`}`,
+    span,
+    parts: [{ part: "", slices }],
+  };
 }
 
-function readsIn(result: Result, { fromMs, toMs }: Span): Observation {
+function readsIn(result: Result, { fromMs, toMs }: Span, database = ""): Observation {
   const { series } = result;
-  const all = series.parts.staleness?.all;
+  const all = series.parts.databases?.[database] ?? series.parts.staleness?.all;
   const first = (fromMs - series.fromMs) / series.partWindowMs;
   const end = (toMs - series.fromMs) / series.partWindowMs;
   const sum = (values: readonly (number | null)[] = []) =>
@@ -223,8 +245,7 @@ function readsRatio(part: number, whole: number, { scale }: Result): Observation
 
 /** Age of the data that stale reads returned, over the whole run. */
 function observeStaleAge({ quantile }: AgeBudget, { world }: ObservedRun, span: Span): BudgetMeasurements {
-  const ages = new Histogram();
-  for (const idc of world.idcs) ages.merge(Histogram.fromJSON(idc.staleness));
+  const ages = staleAges(world, collectDatabases(world));
   return {
     take: quantile,
     text: `${quantileText(quantile)} of how old stale reads are`,

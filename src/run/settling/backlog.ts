@@ -61,7 +61,7 @@ function longestQueueMs(part: PartLoad, scenario: Scenario): number {
   const places =
     family === "access"
       ? accessServers(scenario) * access.queueMax
-      : family === "services" && service !== undefined
+      : (family === "services" || family === "databases") && service !== undefined
         ? serverCount(service, scenario) * service.queue
         : Number.POSITIVE_INFINITY;
   // Messages wait until they are processed, but callers of a partner or a database give up.

@@ -30,6 +30,7 @@ import {
 } from "../../scenario/services/work.ts";
 import { type Demand, demandsOf } from "./demand.ts";
 import { isHelped } from "./helped.ts";
+import { replicasAsked } from "./replication.ts";
 import { serversWanted } from "./scale-down.ts";
 
 /** A sentence for each overloaded part of a lab, with its maximum load. Empty for an architecture. */
@@ -87,14 +88,16 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
   const wasFull = (id: string) => (run?.services?.[id]?.refused ?? 0) >= REPORTED_MIN * (run?.scale.k ?? 1);
   const minimumLoad = estimateLoad(scenario, window);
   const calledForUsers = traverseCalls(callsOfAccess(scenario), callGraphOf(scenario)).met;
-  const overloaded = [
+  const asks: Overload[] = [
     ...accessAsked(scenario, minimumLoad),
     // If only consumers call a service, it is their queue that grows.
     ...servicesAsked(scenario, minimumLoad).filter(({ id }) => calledForUsers.has(id)),
     ...partnersAsked(scenario, minimumLoad),
     ...refusingQueuesAsked(scenario, minimumLoad),
     ...itemsAsked(scenario, minimumLoad),
-  ].find(
+    ...replicasAsked(scenario, minimumLoad),
+  ];
+  const overloaded = asks.find(
     ({ id, leastRps, capacityRps, room }) =>
       leastRps >= capacityRps &&
       (1000 * room) / (leastRps - capacityRps) >= window.toMs - window.fromMs &&
@@ -210,6 +213,13 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
     const isFedByQueue = Array.from(queuesByName(scenario.queues).values()).some(
       ({ calls }) => calls !== undefined && serviceOf(calls) === id,
     );
+    const labelled = (loads: readonly OfferedLoad[], servers: number, label: string) =>
+      askedOf(loads, { ...places, servers })
+        .filter(({ leastRps, capacityRps }) => !isFedByQueue || leastRps > CERTAINLY_MORE * capacityRps)
+        .map((overload) => ({ ...overload, label }));
+    const { busiest } = flow.databases.get(id) ?? {};
+    if (busiest !== undefined)
+      return labelled(serviceLoad, 1, `${busiest === 0 ? "the primary" : "a replica"} of ${id}`);
     // Calls go to the nearest region with servers, and to the shard with their user's data.
     return scenario.regions.flatMap(({ id: regionId }, region) =>
       serversIn(scenario, region, service, most).flatMap((servers, shard) => {
@@ -217,11 +227,9 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
         const here = serviceLoad.flatMap((load) =>
           sharedBy([load], (inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0)),
         );
-        const asked = askedOf(here, { ...places, servers });
+
         const label = `${shares.length > 1 ? "a shard of " : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
-        return asked
-          .filter(({ leastRps, capacityRps }) => !isFedByQueue || leastRps > CERTAINLY_MORE * capacityRps)
-          .map((overload) => ({ ...overload, label }));
+        return labelled(here, servers, label);
       }),
     );
   });

@@ -7,7 +7,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { repetitionMs } from "./repetition.ts";
 
 /** Events that do not change the capacity of a part. */
-const HARMLESS: readonly Result["timeline"][number]["kind"][] = ["phase", "detect", "clear", "probe"];
+const HARMLESS: readonly Result["timeline"][number]["kind"][] = ["phase", "detect", "clear", "probe", "lag"];
 /** Traffic that differs by less than this share has not changed. */
 const ALIKE = 0.02;
 /** Minimum length of a steady period, as a share of the run. Shortly after a change, waits may grow only temporarily. */

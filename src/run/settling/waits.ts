@@ -209,4 +209,4 @@ export class Waits {
 
 /** The queue whose backlog leaves a budget without a verdict; a name of no queue for other budgets. */
 const queueBehind = (budget: Budget): string =>
-  "queue" in budget ? budget.queue : "book" in budget ? budget.book : "of" in budget ? budget.of : "";
+  "queue" in budget ? budget.queue : "book" in budget ? budget.book : "of" in budget ? (budget.of ?? "") : "";

@@ -44,7 +44,7 @@ export function figureOfEveryRun(budget: Budget): string | undefined {
     case "amplification":
       return ofSteps(budget.steps, "attempts");
     case "staleReads":
-      return "reads.stale";
+      return budget.of === undefined ? "reads.stale" : undefined;
     case "lateCredits":
       return budget.book === "wallet" ? "credits.late" : undefined;
     case "moneyRight":
@@ -56,7 +56,7 @@ export function figureOfEveryRun(budget: Budget): string | undefined {
     case "queueAge":
       return budget.queue === "wallet" ? "queues.age" : undefined;
     case "lag":
-      return "replicas.lag";
+      return budget.of === undefined ? "replicas.lag" : undefined;
     case "blastRadius":
       return budget.of === "sets" && budget.hurt === 0.01 ? "sets.hurt" : undefined;
     // Standard figures also include answers after the last arrivals, so they differ from the remaining budget figures.

@@ -110,6 +110,9 @@ const WITHOUT_TIME: readonly Budget["figure"][] = [
   "soldOut",
   "lapsed",
   "ledgerError",
+  "rto",
+  "rpo",
+  "lostWrites",
   "count",
   "recovery",
 ];

@@ -3,6 +3,7 @@ import type { Scenario } from "../scenario.ts";
 import { share } from "../units/unit.ts";
 import { checkActions } from "./actions.ts";
 import { checkBudgets } from "./budgets.ts";
+import { checkDatabases } from "./databases.ts";
 import { checkFaults } from "./faults.ts";
 import { contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkLimits, checkOverload, checkPrices } from "./limits.ts";
@@ -33,6 +34,7 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkTraffic(scenario),
     ...checkRequests(scenario),
     ...checkServices(scenario),
+    ...checkDatabases(scenario),
     ...checkQueuePlaces(scenario),
     ...checkStepCalls(scenario),
     ...checkFaults(scenario),

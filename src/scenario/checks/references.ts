@@ -139,6 +139,11 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
     names: [...new Set([...Object.keys(services), ACCESS])],
     uses: [["services"]],
   }),
+  database: ({ databases = {} }) => ({
+    what: "name of a database",
+    names: Object.keys(databases),
+    uses: [["databases"]],
+  }),
   item: ({ items = {} }) => ({ what: "name of an item", names: Object.keys(items), uses: [["items"]] }),
   record: ({ items = {}, queues }) => ({
     what: "name of an item or a queue",

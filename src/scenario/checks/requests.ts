@@ -3,6 +3,7 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { STEPS } from "../../result/result.ts";
+import { withWrittenServices } from "../../result/service-key.ts";
 import { choiceText } from "../leaf.ts";
 import type { RequestSpec, Scenario } from "../scenario.ts";
 import { itemsOfWork, kindsOfWork, type ServiceSpecs } from "../services/work.ts";
@@ -71,7 +72,7 @@ export const RESERVED: readonly string[] = ["shake", "send", "core", "whole", "l
 /** Steps that only packets cause. Without packets, requests may have these names. */
 const OF_PACKETS: readonly string[] = STEPS.filter((step) => !RESERVED.includes(step));
 
-const NAMED = ["requests", "items", "partners", "services", "queues"] as const;
+const NAMED = ["requests", "items", "partners", "services", "databases", "queues"] as const;
 
 /**
  * Names that every JavaScript object has, such as "constructor", in a file that may be invalid. They have to be refused before the file is
@@ -87,8 +88,15 @@ export function inheritedNames(file: unknown): Finding[] {
 }
 
 function checkNames(scenario: Scenario): Finding[] {
-  const { requests = {}, items = {}, partners = {}, services = {}, queues } = scenario;
-  return Object.entries({ requests, items, partners, services, queues }).flatMap(([kind, parts]) =>
+  const {
+    requests = {},
+    items = {},
+    partners = {},
+    services = {},
+    databases = {},
+    queues,
+  } = withWrittenServices(scenario);
+  return Object.entries({ requests, items, partners, services, databases, queues }).flatMap(([kind, parts]) =>
     Object.keys(parts).flatMap((name): Finding[] => {
       const path = [kind, name];
       if (!NAME.test(name))

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { withWrittenServices } from "../../result/service-key.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf } from "../flow/operations.ts";
 import { quoted } from "../located.ts";
@@ -26,6 +27,7 @@ const VERBS = ["logic", "wait", "call", "all", "part", ...SET_VERBS];
 /** Keys that belong to some verbs. */
 const WITH = {
   times: ["call", "publish"],
+  from: ["call"],
   share: ["part"],
   does: ["part"],
   hit: ["read", "call"],
@@ -40,7 +42,7 @@ const ENTRIES_MAX = 1e8;
 
 /** Services must have valid work and calls, and their work must end. */
 export function checkServices(scenario: Scenario): Finding[] {
-  const { services = {} } = scenario;
+  const { services = {} } = withWrittenServices(scenario);
   const findings = Object.entries(services).flatMap(([name, service]) => [
     ...works(service).flatMap(({ kind, work }) =>
       work.flatMap((step, i) => [

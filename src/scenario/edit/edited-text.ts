@@ -22,7 +22,7 @@ import { endOf, keepingComment, lineEndAt, lineStartAt, newLineOf, type Splice, 
 export type Path = readonly (string | number)[];
 
 /** The order of a scenario's sections. A new section stands behind those before it. */
-const SECTIONS = ["traffic", "requests", "services", "queues", "partners", "faults", "budgets"];
+const SECTIONS = ["traffic", "requests", "services", "databases", "queues", "partners", "faults", "budgets"];
 
 interface ParsedText {
   readonly document: Document;

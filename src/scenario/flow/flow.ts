@@ -1,7 +1,9 @@
-import { group, sum } from "d3-array";
+import { group, maxIndex, range, sum } from "d3-array";
 import { STEPS } from "../../result/result.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import type { Span } from "../../result/span.ts";
 import { accessServers, coresOf } from "../campus-weights.ts";
+import { queryKind } from "../databases/queries.ts";
 import { activeActions } from "../names.ts";
 import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
 import { retriesOf, triesOfUser } from "../patience.ts";
@@ -11,6 +13,7 @@ import { accessTimeOf } from "../steps.ts";
 import { traverseCalls } from "./call-graph.ts";
 import { callsOf, commitsOf, logicMs, messagesTo, readsOf, type WorkStep } from "./operations.ts";
 import { begunIn } from "./rates.ts";
+import { regionShares } from "./region-shares.ts";
 import { meanMs, timesHeld } from "./times.ts";
 
 /** The load that a kind of request puts on a part. */
@@ -51,7 +54,10 @@ export interface LoadEstimate {
   readonly storage: PartLoad;
   /** Reads that miss the caches. This is an upper bound, because requests may share a read, so it proves no overload. */
   readonly reads: PartLoad;
+  /** For a database, the load of its busiest instance. */
   readonly services: ReadonlyMap<string, PartLoad<WorkLoad>>;
+  /** The number of that instance, and the rate of writes. */
+  readonly databases: ReadonlyMap<string, { readonly busiest: number; readonly writesRps: number }>;
   /** Load by caller: the names of queues, and "" for all other callers together. */
   readonly partners: ReadonlyMap<string, PartLoad>;
   /** The queues that the scenario defines. */
@@ -107,6 +113,27 @@ export function estimateLoad(scenario: Scenario, during?: Span): LoadEstimate {
 }
 
 function computeLoad(scenario: Scenario, during?: Span): LoadEstimate {
+  const whole = wholeLoad(scenario, during);
+  const shares = scenario.databases && regionShares(scenario, whole);
+  const services = new Map(whole.services);
+  const databases = mapped(scenario.databases ?? {}, (name, { replicas }) => {
+    const part = services.get(name) as PartLoad<WorkLoad>;
+    const instances = range(1 + replicas.length).map((i) => ({
+      ...part,
+      loads: part.loads.map((load) => ({
+        ...load,
+        rateRps: load.rateRps * (shares?.get(load.kind)?.[i] ?? 0),
+      })),
+    }));
+    const busiest = maxIndex(instances, utilisationOf(part) > 0 ? utilisationOf : busyPlaces);
+    services.set(name, instances[busiest] ?? part);
+    const writes = part.loads.filter(({ kind }) => queryKind(scenario, kind) === "writes");
+    return { busiest, writesRps: sum(writes, ({ rateRps }) => rateRps) };
+  });
+  return { ...whole, services, databases };
+}
+
+function wholeLoad(scenario: Scenario, during?: Span): Omit<LoadEstimate, "databases"> {
   const { access, sets, services = {}, partners = {} } = scenario;
   const queues = [...queuesByName(scenario.queues)].filter(([name, spec]) => !isBuiltIn(name, spec));
   const { atAccess, atServices, calledRps } = withConsumers(scenario, during, queues);
@@ -152,7 +179,7 @@ function computeLoad(scenario: Scenario, during?: Span): LoadEstimate {
       const count = serverCount(service, scenario);
       return {
         ...unlimited,
-        key: `services.${name}`,
+        key: serviceKey(name, service),
         loads: atServices.filter((load) => load.service === name),
         places: threads === "none" ? NO_LIMIT : count * threads,
         cores: count * cores,

@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
+import type { ReadSource } from "../parts/services.ts";
 
 /** A step of the work of a request or a service. */
 export interface Operation {
@@ -13,6 +14,7 @@ export interface Operation {
   readonly keep?: string | undefined;
   readonly publish?: string | undefined;
   readonly call?: string | undefined;
+  readonly from?: ReadSource | undefined;
   /** Number of successive calls, or of messages; 1 by default. */
   readonly times?: number | DistributionSpec | undefined;
   readonly all?: readonly ParallelCall[] | undefined;
@@ -20,6 +22,7 @@ export interface Operation {
 
 interface ParallelCall {
   readonly call: string;
+  readonly from?: ReadSource | undefined;
   readonly times?: number | undefined;
   readonly shards?: "all" | "one" | undefined;
 }
@@ -33,6 +36,7 @@ export interface WorkStep extends Operation {
 /** A call, and how often some work makes it on average. */
 interface MeanCall {
   readonly to: string;
+  readonly from?: ReadSource | undefined;
   readonly times: number;
   /** Share of the calls that the caller's cache answers; by default that of the cache. */
   readonly hit?: number | undefined;
@@ -55,19 +59,28 @@ export function operationsOf(work: readonly WorkStep[]): { share: number; operat
 /** The calls of an operation, with the number made one after another. Calls in `all` are made in parallel. */
 export function callsOfOperation({
   call,
+  from,
   times,
   hit,
   all = [],
 }: Operation): (MeanCall & { inTurn: number })[] {
   if (call === undefined)
-    return all.map((parallel) => ({ to: parallel.call, times: parallel.times ?? 1, inTurn: 1 }));
-  return [{ to: call, times: timesOf(times), inTurn: timesOf(times), hit }];
+    return all.map((parallel) => ({
+      to: parallel.call,
+      from: parallel.from,
+      times: parallel.times ?? 1,
+      inTurn: 1,
+    }));
+  return [{ to: call, from, times: timesOf(times), inTurn: timesOf(times), hit }];
 }
+
+/** An operation, or each of its parallel calls. */
+export const singleCalls = (operation: Operation): readonly Operation[] => operation.all ?? [operation];
 
 /** The calls that some work makes. The same service may occur several times. */
 export function callsOf(work: readonly WorkStep[]): MeanCall[] {
   return operationsOf(work).flatMap(({ share, operation }) =>
-    callsOfOperation(operation).map(({ to, times, hit }) => ({ to, times: times * share, hit })),
+    callsOfOperation(operation).map(({ to, from, times, hit }) => ({ to, from, times: times * share, hit })),
   );
 }
 

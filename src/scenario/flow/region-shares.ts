@@ -1,36 +1,62 @@
 import { sum } from "d3-array";
 import type { QueueSpec } from "../parts/queues.ts";
 import { queuesByName } from "../parts/queues.ts";
+import type { ReadSource } from "../parts/services.ts";
 import { campusesOfQueue } from "../places/locations.ts";
 import { hostOf } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { callsOfKinds, serviceOf } from "../services/work.ts";
 import { traverseCalls } from "./call-graph.ts";
-import type { LoadEstimate, WorkLoad } from "./flow.ts";
-import { callsOf } from "./operations.ts";
+import { instanceShares } from "./instance-shares.ts";
+
+import { callsOf, type WorkStep } from "./operations.ts";
+
+interface WorkLoad {
+  readonly kind: string;
+  readonly service: string;
+  readonly rateRps: number;
+  readonly work: readonly WorkStep[];
+}
+
+/** The part of a `LoadEstimate` that says who calls whom. */
+interface Callers {
+  readonly access: { readonly loads: readonly WorkLoad[] };
+  readonly services: ReadonlyMap<string, { readonly loads: readonly WorkLoad[] }>;
+  readonly queues: ReadonlyMap<string, { readonly loads: readonly { readonly rateRps: number }[] }>;
+}
 
 /**
  * By kind of work: the share of its calls that the servers of each region get, while all parts work. Calls begin where users and consumers
- * are. They stay in a region until they need a service that has no servers there.
+ * are. They stay in a region until they need a service that has no servers there. For a query, the shares are by instance of its database.
  */
-export function regionShares(scenario: Scenario, flow: LoadEstimate): ReadonlyMap<string, readonly number[]> {
+export function regionShares(scenario: Scenario, flow: Callers): ReadonlyMap<string, readonly number[]> {
   const { regions, services = {} } = scenario;
   const users = regions.map((region) => region.users);
   const calledRps = new Map<string, number[]>();
-  const call = (kind: string, rateRps: number, from: readonly number[]) => {
+  const call = (kind: string, rateRps: number, from: readonly number[], caller = "", source?: ReadSource) => {
     const service = services[serviceOf(kind)];
     if (service === undefined) return;
     const byRegion = calledRps.get(kind) ?? regions.map(() => 0);
+    const database = scenario.databases?.[serviceOf(kind)];
     from.forEach((share, region) => {
-      const host = hostOf(scenario, region, service);
-      byRegion[host] = (byRegion[host] ?? 0) + share * rateRps;
+      const hosts =
+        database === undefined
+          ? [[hostOf(scenario, region, service), 1] as const]
+          : instanceShares(scenario, database, region, services[caller], source);
+      for (const [host, part] of hosts) byRegion[host] = (byRegion[host] ?? 0) + part * share * rateRps;
     });
     calledRps.set(kind, byRegion);
   };
   const callAll = ({ work, rateRps, service }: WorkLoad, from: readonly number[]) => {
-    for (const { to, times, hit } of callsOf(work)) {
+    for (const { to, times, hit, from: source } of callsOf(work)) {
       const { cache, made = 1 } = services[service]?.calls[serviceOf(to)] ?? {};
-      call(to, rateRps * times * made * (cache === undefined ? 1 : 1 - (hit ?? cache.hit)), from);
+      call(
+        to,
+        rateRps * times * made * (cache === undefined ? 1 : 1 - (hit ?? cache.hit)),
+        from,
+        service,
+        source,
+      );
     }
   };
   for (const load of flow.access.loads) callAll(load, users);

@@ -4,9 +4,15 @@ import type { Scenario } from "../scenario.ts";
 
 /** A note on a primary with one standby that never takes over, because one copy of two is no majority. */
 export function notesOnFailover({ sets }: Scenario, { storage: { loads } }: LoadEstimate): string[] {
-  const { mode, replicas, failover } = sets.storage;
-  if (mode !== "leader" || replicas !== 2 || failover.decidedBy === "outside") return [];
+  const { mode, replicas, failover, write, ackTimeout } = sets.storage;
+  if (mode !== "leader" || replicas !== 2) return [];
   if (sum(loads, ({ rateRps }) => rateRps) === 0) return [];
+  if (failover.decidedBy === "outside")
+    return write === 2 && ackTimeout === undefined
+      ? [
+          "sets.storage.write: each write needs both replicas, so none succeeds while one is lost, also after a failover. Set sets.storage.ackTimeout, or describe the database in `databases`",
+        ]
+      : [];
   return [
     "sets.storage.replicas: if the primary of two copies is lost, the other never takes over, because one of two is no majority. " +
       "For a standby that a separate system lets take over, as with managed databases, set sets.storage.failover.decidedBy=outside",

@@ -1,4 +1,5 @@
 import { listText } from "../../result/listed.ts";
+import { withWrittenServices } from "../../result/service-key.ts";
 import type { ScenarioSource } from "../load.ts";
 import { childOf, isWritten } from "../located.ts";
 import { activeFaults, isActiveFault } from "../names.ts";
@@ -48,7 +49,7 @@ const faultsOfCampuses = (scenario: Scenario) =>
 /** Servers go to the campuses in turn, so a service with few of them survives the loss of some campuses only. */
 function onSingleServers(scenario: Scenario): string[] {
   return faultsOfCampuses(scenario).flatMap(({ place, region, campuses }) => {
-    const single = Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
+    const single = Object.entries(withWrittenServices(scenario).services ?? {}).flatMap(([name, service]) =>
       service.scaling === undefined &&
       namedCampuses(scenario, region, service).length === 0 &&
       serversIn(scenario, region, service).every((servers) => servers === 1)

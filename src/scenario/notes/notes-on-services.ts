@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import type { ScenarioSource } from "../load.ts";
@@ -175,7 +176,7 @@ export function notesOnBursts(scenario: Scenario): KindOfNote {
     const batch = Math.max(0, ...crowds.filter(({ parts }) => parts.has(name)).map((crowd) => crowd.batch));
     if (cores === undefined || nodeCores !== undefined || batch <= cores * serverCount(service, scenario))
       return [];
-    const text = `services.${name}.cores: ${countText(batch)} requests arrive together, but no more than ${countText(cores)} cores of a server work at once. If that is a CPU limit, a server may use all cores of its node for a moment: set services.${name}.nodeCores`;
+    const text = `${serviceKey(name, services[name])}.cores: ${countText(batch)} requests arrive together, but no more than ${countText(cores)} cores of a server work at once. If that is a CPU limit, a server may use all cores of its node for a moment: set ${serviceKey(name, services[name])}.nodeCores`;
     return [{ text, weight: batch / cores }];
   });
   return worstFirst(found);

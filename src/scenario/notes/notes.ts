@@ -27,6 +27,7 @@ import { notesOnWaiting, notesOnWorkers } from "../services/notes-on-waiting.ts"
 import { notesOnUntested } from "../tested/untested.ts";
 import { type KindOfNote, lineFor } from "./kind-of-note.ts";
 import { notesOnClosedClients } from "./notes-on-clients.ts";
+import { notesOnDatabases } from "./notes-on-databases.ts";
 import { notesOnFailover } from "./notes-on-failover.ts";
 import { notesOnQuotas } from "./notes-on-partners.ts";
 import { notesOnPlaces } from "./notes-on-places.ts";
@@ -79,6 +80,7 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnGrowingPools) },
   { notes: oneKind(notesOnCallsToShards), alsoIn: ["check"] },
   { notes: notesOnWaiting },
+  { notes: notesOnDatabases, alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnFailover), alsoIn: ["summary", "check"] },
   {
     notes: oneKind((scenario, _flow, source) => notesOnQuotas(scenario, source)),

@@ -97,6 +97,15 @@ const inSets = {
   ),
 };
 
+const ofDatabase = { of: reference("database", "The database that the budget covers") };
+
+const ofAnyDatabase = {
+  of: reference(
+    "database",
+    "The database that the budget covers; all databases and sets by default",
+  ).optional(),
+};
+
 const ofParts = {
   parts: leaf(z.array(z.string()).min(1), "The parts that the budget covers; all by default", {
     unit: "names",
@@ -153,11 +162,14 @@ export const budgetsSchema = z
       budget("failed", ofRequests),
       budget("goodput", ofRequests),
       budget("amplification", ofRequests),
-      budget("staleReads", inTime),
+      budget("rto", ofDatabase),
+      budget("rpo", ofDatabase),
+      budget("lostWrites", ofDatabase),
+      budget("staleReads", { ...ofAnyDatabase, ...inTime }),
       budget("staleAge", {
         quantile: quantileLeaf(),
       }),
-      budget("lag", { ...inSets, ...inTime }),
+      budget("lag", { ...ofAnyDatabase, ...inSets, ...inTime }),
       budget("queueAge", {
         queue: queueLeaf(),
         ...inSets,

@@ -23,6 +23,7 @@ export const costsSchema = z
     accessServer: priceOf("Price of an access server").optional(),
     logicServer: priceOf("Price of a logic server").optional(),
     serviceServer: priceOf("Price of a server of a service").optional(),
+    databaseInstance: priceOf("Price of a primary or a replica in `databases`").optional(),
     set: priceOf(
       "Price of a set without its logic servers: its database copies, caches and queues",
     ).optional(),

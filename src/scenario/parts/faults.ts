@@ -148,10 +148,16 @@ const KINDS = {
     },
     ["slower", "delay", "failures", "silent"],
   ),
-  loseServers: kind([], ({ servers = 0 }) => `${serversText(servers)} lost`, OLDER.loseServers, {
-    service: service(),
-    ...someServers(),
-  }),
+  loseServers: kind(
+    [],
+    ({ servers = 0, in: campus }) =>
+      `${campus === undefined ? serversText(servers) : `instance in ${campus}`} lost`,
+    OLDER.loseServers,
+    {
+      service: service(),
+      ...someServers(),
+    },
+  ),
   restartServers: kind(
     [],
     ({ batches }) =>
@@ -547,7 +553,13 @@ function someServers() {
     ).optional(),
     servers: positive(
       count,
-      whatIf("Number of servers affected in each region; by default, all servers of these shards"),
+      whatIf(
+        "Number of servers affected in each region; by default, all servers of these shards. Of a database, its first instances: 1 is the one that begins as the primary",
+      ),
+    ).optional(),
+    in: reference(
+      "campus",
+      whatIf("For a database, the campus of the affected instances; all campuses by default"),
     ).optional(),
     region: reference("region", whatIf("The region of the servers; all regions by default")).optional(),
   };

@@ -43,9 +43,13 @@ import { scaleDownSchema, scaleUpSchema } from "./scaling-policies.ts";
 /** Maximum number of calls in a step of a service's work. */
 const CALLS_MAX = 1000;
 
+/** The instances of a database that a call can ask for. The first is the default. */
+export const READ_SOURCES = ["primary", "replica", "nearest"] as const;
+export type ReadSource = (typeof READ_SOURCES)[number];
+
 /** The services of a scenario, which can call each other. A request keeps its thread until all its calls are answered. */
 export function servicesSchema(custom: CustomNames | undefined) {
-  const members = membersOf(custom);
+  const members = serviceMembers(custom);
   const list = z.array(work(custom)).min(1);
   if (custom === undefined) return mapOf(undefined, service(members, list, undefined)).optional();
   const each = Object.entries(custom.services).map(
@@ -57,7 +61,7 @@ export function servicesSchema(custom: CustomNames | undefined) {
 
 /** @param kinds names of the service's kinds of work; undefined for editors, which do not know them */
 function service(
-  { made, calls, ...members }: ReturnType<typeof membersOf>,
+  { made, calls, ...members }: ReturnType<typeof serviceMembers>,
   list: WorkList,
   kinds: readonly string[] | undefined,
 ) {
@@ -65,7 +69,7 @@ function service(
 }
 
 /** Keys that all services share. Built only once, because `calls` has an entry for each pair of services. */
-function membersOf(custom: CustomNames | undefined) {
+export function serviceMembers(custom: CustomNames | undefined) {
   return {
     is: partKind.optional(),
     servers: serverCounts(
@@ -149,7 +153,7 @@ function membersOf(custom: CustomNames | undefined) {
     overload: overloadSchema.optional(),
     made: madeOfAll("service"),
     calls: mapOf(
-      custom && [...Object.keys(custom.services), ...custom.partners],
+      custom && [...Object.keys({ ...custom.services, ...custom.databases }), ...custom.partners],
       callTerms.extend({ whenFailed: whenFailed(custom).prefault("fail") }).optional(),
     ).prefault({}),
   };
@@ -163,7 +167,7 @@ function workOf(list: WorkList, kinds: readonly string[] | undefined) {
 }
 
 /** The times between which the real work lies. */
-const workRange = (kinds: readonly string[] | undefined) =>
+export const workRange = (kinds: readonly string[] | undefined) =>
   z
     .array(
       mapOf(
@@ -202,8 +206,12 @@ function verbsOf(custom: CustomNames | undefined) {
   const call = customName(
     custom && [...calledNames(custom), ...custom.partners],
     "a service or partner",
-    "The service or partner to call and wait for; cards/visa is the work visa of the service cards",
+    "The service, database or partner to call and wait for; cards/visa is the work visa of the service cards",
   );
+  const from = enumLeaf(
+    READ_SOURCES,
+    "The instance of a database that answers a read: its primary, its healthy replicas in turn (replica), or the healthy instance with the least delay (nearest); `primary` by default",
+  ).optional();
   const times = positive(
     quantityOfMany,
     "Mean number of calls to make, one after another, or of messages to publish; one by default",
@@ -213,12 +221,14 @@ function verbsOf(custom: CustomNames | undefined) {
     logic: distribution(duration, "Computing time, which needs a thread and a core").optional(),
     wait: distribution(duration, "Waiting time, which needs a thread, but no core").optional(),
     call: call.optional(),
+    from,
     times,
     ...setVerbsOf(custom),
     all: z
       .array(
         z.strictObject({
           call,
+          from,
           times,
           shards: enumLeaf(
             ["one", "all"],

@@ -66,9 +66,12 @@ export const linesBetween = ([a, b]: readonly [string, string], { lines }: Scena
   lines.filter(({ between }) => between.includes(a) && between.includes(b));
 
 /** One-way delay of the main line between two regions [ms]. */
-export function mainDelayMs({ regions, routes, lines }: Scenario, from: number, to: number): number {
-  if (from === to) return 0;
+export const mainDelayMs = (scenario: Scenario, from: number, to: number): number =>
+  mainLine(scenario, from, to)?.delay ?? 0;
+
+export function mainLine({ regions, routes, lines }: Scenario, from: number, to: number) {
+  if (from === to) return undefined;
   const ends = [from, to].map((region) => regions[region]?.id ?? "");
   const route = routes.find(({ between }) => ends.every((id) => between.includes(id)));
-  return lines.find(({ id }) => id === route?.lines[0])?.delay ?? 0;
+  return lines.find(({ id }) => id === route?.lines[0]);
 }

@@ -1,9 +1,13 @@
-import { sum } from "d3-array";
+import { greatest, range, sum } from "d3-array";
+import { sourcesOfCalls } from "../databases/queries.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
+import { campusShares, usualInstances } from "../flow/instance-shares.ts";
 import { callsOf } from "../flow/operations.ts";
 import { meanMs, timesNeeded } from "../flow/times.ts";
 import { activeActions } from "../names.ts";
+import type { DatabaseSpec } from "../parts/databases.ts";
 import { ofServers } from "../parts/faults.ts";
+import { serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { callsOfService, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
 
@@ -47,19 +51,23 @@ export function connectionDemands(
   return Object.entries(services).flatMap(([to, called]): ConnectionDemand[] => {
     const limit = limitOf(called);
     if (limit === undefined) return [];
-    const pools = Object.entries(services).flatMap(([from, caller]): PoolDemand[] => {
+    const database = scenario.databases?.[to];
+    const all = Object.entries(services).flatMap(([from, caller]): PoolDemand[] => {
       const { pool, poolMin = pool, poolTo } = caller.calls[to] ?? {};
       if (pool === undefined || poolMin === undefined || !callsOfService(caller).includes(to)) return [];
       const usual = usualServers(from, caller, scenario);
       const most = Math.max(usual, ...serversInUpdates(from, caller, scenario));
       const servers = Math.ceil(moreServers * most);
       const places =
-        poolTo === "server" ? serverCount(called, scenario) / scenario.regions.length : called.shards;
+        poolTo === "server" && database === undefined
+          ? serverCount(called, scenario) / scenario.regions.length
+          : called.shards;
       const poolEach = pool * places;
       const used = connectionsUsed(scenario, flow, from, to);
       const openEach = Math.min(poolEach, Math.max(poolMin * places, likelyMaximum(used / servers)));
       return [{ from, servers, isUpdated: most > usual, poolEach, openEach, used }];
     });
+    const pools = database === undefined ? all : toFullestInstance(all, to, database, scenario);
     return [
       {
         to,
@@ -69,6 +77,33 @@ export function connectionDemands(
       },
     ];
   });
+}
+
+/** A server keeps a pool to each instance of a database that it sends queries to. Returns the pools of the instance that has most. */
+function toFullestInstance(
+  pools: readonly PoolDemand[],
+  name: string,
+  database: DatabaseSpec,
+  scenario: Scenario,
+): PoolDemand[] {
+  const byInstance = range(1 + database.replicas.length).map((instance) =>
+    pools.flatMap((pool) => {
+      const caller = scenario.services?.[pool.from] as ServiceSpec;
+      const sources = [...sourcesOfCalls(scenario, pool.from, name)];
+      const calls = (campus: string) =>
+        sources.some((source) => usualInstances(scenario, database, source, campus).includes(instance));
+      const calling = sum(
+        scenario.regions.keys(),
+        (region) =>
+          sum(serversIn(scenario, region, caller)) *
+          sum(campusShares(scenario, region, caller), ([campus, share]) => (calls(campus) ? share : 0)),
+      );
+      return calling === 0
+        ? []
+        : { ...pool, servers: Math.round((pool.servers * calling) / serverCount(caller, scenario)) };
+    }),
+  );
+  return greatest(byInstance, (some) => sum(some, ({ servers, openEach }) => servers * openEach)) ?? [];
 }
 
 /** Whether callers open more connections than a service takes. */

@@ -1,6 +1,7 @@
 import { sort, sum } from "d3-array";
 import { listText } from "../../result/listed.ts";
 import { countText } from "../../result/number-text.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import type { Scenario } from "../scenario.ts";
 import {
@@ -105,7 +106,10 @@ function curesOf(demand: ConnectionDemand, scenario: Scenario): string[] {
   const sets = fittingPools(demand, scenario);
   const used = sum(demand.pools, (pool) => pool.used);
   return sets.length === 0 || used > BUSY_MAX * demand.limit
-    ? ["let servers share connections, as through PgBouncer", `raise services.${demand.to}.maxConnections`]
+    ? [
+        "let servers share connections, as through PgBouncer",
+        `raise ${serviceKey(demand.to, scenario.services?.[demand.to])}.maxConnections`,
+      ]
     : [`set ${listText(sets)}`];
 }
 

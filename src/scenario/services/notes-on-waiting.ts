@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import { serviceKey } from "../../result/service-key.ts";
 import { accessServers } from "../campus-weights.ts";
 import { peakRps } from "../checks/traffic.ts";
 import { type CallGraph, callCycles, traverseCalls } from "../flow/call-graph.ts";
@@ -357,7 +358,7 @@ function queueTooLong(
   const waitMs = queue * Math.max(meanMs("heldMs") / threads, meanMs("workMs") / cores);
   if (waitMs <= timeout) return [];
   const usefulQueue = Math.floor((queue * timeout) / waitMs);
-  const text = `the last of ${countText(queue)} requests in the queue of ${to} waits ${durationText(rounded(waitMs))}, but ${name} gives up after ${durationText(timeout)}: set services.${to}.queue=${usefulQueue}`;
+  const text = `the last of ${countText(queue)} requests in the queue of ${to} waits ${durationText(rounded(waitMs))}, but ${name} gives up after ${durationText(timeout)}: set ${serviceKey(to, services[to])}.queue=${usefulQueue}`;
   return [{ text, weight: waitMs / timeout }];
 }
 
@@ -391,8 +392,8 @@ function fewThreads(
   const needed = busyPlaces({ loads });
   if (needed <= free) return [];
   const text =
-    `services.${name}.threads: at the peak, requests need ${countText(Math.ceil(needed))} threads, but there are ${countText(free)}: ` +
-    `set services.${name}.threads=${Math.ceil(withReserve(needed, scenario) / servers + reservedForPeers(service, servers, scenario))}${perServer(servers)}`;
+    `${serviceKey(name, service)}.threads: at the peak, requests need ${countText(Math.ceil(needed))} threads, but there are ${countText(free)}: ` +
+    `set ${serviceKey(name, service)}.threads=${Math.ceil(withReserve(needed, scenario) / servers + reservedForPeers(service, servers, scenario))}${perServer(servers)}`;
   return [{ text, weight: needed / free }];
 }
 
@@ -407,7 +408,7 @@ function threadsOfAllServers(
   const [{ threads }, needed] = [service, busyPlaces({ loads })];
   if (threads === "none" || threads < THREADS_MIN || servers < SERVERS_MIN) return [];
   if (needed === 0 || needed > free || threads < TOO_MANY * needed) return [];
-  const text = `services.${name}.threads is the number per server: a single one of its ${countText(servers)} servers has threads for ${countText(threads / needed, 1)} times the total load`;
+  const text = `${serviceKey(name, service)}.threads is the number per server: a single one of its ${countText(servers)} servers has threads for ${countText(threads / needed, 1)} times the total load`;
   return [{ text, weight: threads / needed }];
 }
 
@@ -441,20 +442,21 @@ function fewCores(
   // A job takes what there is, so more cores are not the first thing to try.
   const orFewer = job === undefined ? "" : `, or lower traffic.${job[0]}.closed.clients`;
   const text =
-    `services.${name}.cores: at the peak, requests need ${countText(Math.ceil(needed))} cores, but there are ${countText(servers * cores)}: ` +
-    `set services.${name}.cores=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(servers)}${orFewer}`;
+    `${serviceKey(name, service)}.cores: at the peak, requests need ${countText(Math.ceil(needed))} cores, but there are ${countText(servers * cores)}: ` +
+    `set ${serviceKey(name, service)}.cores=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(servers)}${orFewer}`;
   return [{ text, weight: needed / (servers * cores) }];
 }
 
 /** A CPU limit below the work of a single request, which then waits for the next period even on an idle server. */
-function lowCpuLimit(name: string, { cores = 1 }: ServiceSpec, loads: readonly WorkLoad[]): WeighedNote[] {
+function lowCpuLimit(name: string, service: ServiceSpec, loads: readonly WorkLoad[]): WeighedNote[] {
+  const { cores = 1 } = service;
   const workMs = Math.max(0, ...loads.map((load) => load.workMs));
   const limitMs = cores * PERIOD_MS;
   if (cores >= 1 || workMs <= limitMs) return [];
   const enough = Math.min(1, Math.ceil(workMs / 10) / 10);
   const text =
-    `services.${name}.cores: a request works for ${durationText(workMs)}, but the CPU limit allows ${durationText(limitMs)} of each 100 ms, ` +
-    `so it takes about ${durationText(timeWithLimit(workMs, cores), 2)}: set services.${name}.cores=${enough}`;
+    `${serviceKey(name, service)}.cores: a request works for ${durationText(workMs)}, but the CPU limit allows ${durationText(limitMs)} of each 100 ms, ` +
+    `so it takes about ${durationText(timeWithLimit(workMs, cores), 2)}: set ${serviceKey(name, service)}.cores=${enough}`;
   return [{ text, weight: workMs / limitMs }];
 }
 

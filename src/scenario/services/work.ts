@@ -81,7 +81,11 @@ export function needsSets(scenario: Scenario): boolean {
     Object.values(requests).some(({ does }) => does.some(({ call }) => call === undefined)) ||
     [...kindsOfWork(services).values()].some(({ work }) => asksSet(work)) ||
     faults.some((fault) => faultTarget(fault).to === "set") ||
-    budgets.some((budget) => budget.figure === "lag" || ("of" in budget && budget.of === "sets"))
+    budgets.some(
+      (budget) =>
+        (budget.figure === "lag" && scenario.databases === undefined) ||
+        ("of" in budget && budget.of === "sets"),
+    )
   );
 }
 
@@ -183,15 +187,22 @@ export function itemsOfWork(work: readonly WorkStep[], services: ServiceSpecs): 
 }
 
 /** Whether calls of one service to another change any data, directly or through further calls. */
-export function callsChangeData(from: string, to: string, services: ServiceSpecs): boolean {
+export function callsChangeData(
+  from: string,
+  to: string,
+  { services = {}, databases = {} }: Pick<Scenario, "services" | "databases">,
+): boolean {
   const [kinds, calls] = [kindsOfWork(services), callsOfKinds(services)];
   const called = [...calls].flatMap(([kind, all]) => (serviceOf(kind) === from ? [...all] : []));
-  return [
-    ...traverseCalls(
-      called.filter((kind) => serviceOf(kind) === to),
-      calls,
-    ).met,
-  ]
+  const { met } = traverseCalls(
+    called.filter((kind) => serviceOf(kind) === to),
+    calls,
+  );
+  const writes = Object.entries(databases).flatMap(([name, { writes = {} }]) =>
+    Object.keys(writes).map((query) => `${name}/${query}`),
+  );
+  if (writes.some((write) => met.has(write))) return true;
+  return [...met]
     .flatMap((kind) => operationsOf(kinds.get(kind)?.work ?? []))
     .some(({ operation: { write, take, keep, publish } }) =>
       [write, take, keep, publish].some((change) => change !== undefined),

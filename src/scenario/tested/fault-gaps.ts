@@ -1,3 +1,5 @@
+import { isOfDatabase } from "../../result/service-key.ts";
+import { stopsAnswers } from "../databases/instances.ts";
 import { operationsOf } from "../flow/operations.ts";
 import { activeFaults, setNames } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
@@ -8,6 +10,7 @@ import type { Fault } from "../scenario.ts";
 import { kindsOfWork } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
+import { withoutQueries } from "./database-gaps.ts";
 import type { Gap } from "./gaps.ts";
 import {
   gapUnless,
@@ -56,7 +59,10 @@ const ACTS_ON: {
     use.hasPackets && isBuiltInBank(partner, use.scenario) ? undefined : withoutCalls(partner, use),
   loseServers: onServers,
   restartServers: onServers,
-  grayService: (fault, use) => onServers(fault, use) ?? onOwnWork(fault, use),
+  grayService: (fault, use) =>
+    onServers(fault, use) ??
+    onOwnWork(fault, use) ??
+    (stopsAnswers(fault) ? undefined : withoutQueries(fault, use)),
   degradeCalls: ({ from, to, region }, use) =>
     withoutCalls(to, use) ??
     (Object.hasOwn(use.scenario.services ?? {}, from)
@@ -66,6 +72,7 @@ const ACTS_ON: {
     const kind = `${fault.service}/${fault.work}`;
     return (
       onServers(fault, use) ??
+      withoutQueries(fault, use) ??
       (fault.work === undefined || use.kinds.has(kind) ? undefined : withoutCalls(kind, use))
     );
   },
@@ -170,7 +177,7 @@ function onReplication({ replica }: FaultOf<"slowReplicas">, use: PartsInUse) {
 function onServers({ service, region }: { service: string; region?: string | undefined }, use: PartsInUse) {
   const { scenario } = use;
   const spec = scenario.services?.[service];
-  if (region === undefined || spec === undefined) return withoutCalls(service, use);
+  if (region === undefined || spec === undefined || isOfDatabase(spec)) return withoutCalls(service, use);
   const number = regionOfPlace(scenario, region);
   return (
     withoutCalls(service, use) ??

@@ -1,4 +1,11 @@
 import type { Budget } from "../scenario.ts";
+import {
+  inAnyDatabase,
+  withoutOutageOf,
+  withoutReplicasOf,
+  withoutRereadsOf,
+  withoutWritesTo,
+} from "./database-gaps.ts";
 import type { Gap } from "./gaps.ts";
 import {
   gapUnless,
@@ -14,11 +21,18 @@ import { crossingsInUse } from "./parts-in-use.ts";
 /** What a file lacks if the figure of a budget cannot move in it; undefined if it can. The compiler requires a case for each figure. */
 export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
   switch (budget.figure) {
+    case "rto":
+    case "rpo":
+    case "lostWrites":
+      return withoutOutageOf(budget.of, use);
     case "staleReads":
+      return withoutStaleReads(use, budget.of);
     case "staleAge":
-      return withoutSharedRow(use);
+      return withoutStaleReads(use);
     case "lag":
-      return withoutReplication(use);
+      return budget.sets === undefined
+        ? inAnyDatabase(use, withoutReplicasOf, withoutReplication(use), budget.of)
+        : withoutReplication(use);
     case "count":
       return OF_COUNTS[budget.of]?.(use);
     case "queueAge":
@@ -77,14 +91,17 @@ function withoutSharedRow(use: PartsInUse): Gap | undefined {
   return gapUnless(
     isShared,
     "no request reads a row that a request writes",
-    "an item in `items`, with `read: ITEM` and `write: ITEM`",
+    "`databases` with a replica that users read after their writes, or an item in `items`, with `read: ITEM` and `write: ITEM`",
   );
 }
 
+const withoutStaleReads = (use: PartsInUse, only?: string) =>
+  inAnyDatabase(use, withoutRereadsOf, withoutSharedRow(use), only);
+
 const OF_COUNTS: Readonly<Record<string, (use: PartsInUse) => Gap | undefined>> = {
-  "staleness.staleReads": withoutSharedRow,
-  "staleness.lostWrites": withoutWrites,
-  "staleness.aloneWrites": withoutReplication,
+  "staleness.staleReads": withoutStaleReads,
+  "staleness.lostWrites": (use) => inAnyDatabase(use, withoutWritesTo, withoutWrites(use)),
+  "staleness.aloneWrites": (use) => inAnyDatabase(use, withoutReplicasOf, withoutReplication(use)),
 };
 
 function withoutFamily(family: string, use: PartsInUse): Gap | undefined {

@@ -13,11 +13,15 @@ export const withoutDatabase = ({ reads, writes }: PartsInUse): Gap | undefined 
   gapUnless(
     reads || writes,
     "no request reads or writes the database of a set",
-    "`read` or `write` in `does`",
+    "`read` or `write` in `does`. A database that services call belongs in `databases`, and its faults are `loseServers` and `grayService`",
   );
 
 export const withoutWrites = ({ writes }: PartsInUse): Gap | undefined =>
-  gapUnless(writes, "no request writes to the database of a set", "`write` in `does`");
+  gapUnless(
+    writes,
+    "no request writes to the database of a set",
+    "`databases` with `writes`, or `write` in `does`",
+  );
 
 export const withoutReplication = (use: PartsInUse): Gap | undefined =>
   withoutWrites(use) ??
@@ -45,5 +49,5 @@ export const withoutCrossing = (isThere: boolean, where: string): Gap | undefine
   gapUnless(
     isThere,
     `no call, replica or message travels ${where}`,
-    `\`sets.storage.regions\`, \`queues.NAME.in\`, ${KEYS_OF_CALLS_ABROAD}`,
+    `\`databases.NAME.replicas\`, \`sets.storage.regions\`, \`queues.NAME.in\`, ${KEYS_OF_CALLS_ABROAD}`,
   );

@@ -1,4 +1,6 @@
 import { cross } from "d3-array";
+import { isOfDatabase } from "../../result/service-key.ts";
+import { instancesOf } from "../databases/instances.ts";
 import { traverseCalls } from "../flow/call-graph.ts";
 import type { Operation, WorkStep } from "../flow/operations.ts";
 import { callsOf, operationsOf } from "../flow/operations.ts";
@@ -98,7 +100,15 @@ const usesItems = ({ operations }: PartsInUse): boolean =>
   );
 
 const servicesInUse = ({ scenario, called }: PartsInUse): ServiceSpec[] =>
-  Object.entries(scenario.services ?? {}).flatMap(([name, service]) => (called.has(name) ? [service] : []));
+  Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
+    called.has(name) && !isOfDatabase(service) ? [service] : [],
+  );
+
+/** The instances of each database that is called. */
+const instancesInUse = ({ scenario, called }: PartsInUse) =>
+  Object.entries(scenario.databases ?? {}).flatMap(([name, database]) =>
+    called.has(name) ? [instancesOf(scenario, database)] : [],
+  );
 
 const queuesInUse = ({ scenario, queues }: PartsInUse): QueueSpec[] =>
   [...queuesByName(scenario.queues)].flatMap(([name, queue]) => (queues.has(name) ? [queue] : []));
@@ -140,6 +150,9 @@ export function campusesInUse(use: PartsInUse): { called: string[]; replicas: st
   return {
     called: [
       ...homes,
+      ...instancesInUse(use)
+        .flat()
+        .map(({ campus }) => campus),
       ...ofServices.filter((campus) => regions.has(regionOfCampus(scenario, campus))),
       ...queuesInUse(use).flatMap((queue) => (queue.isShared ? campusesOfQueue(scenario, queue) : [])),
     ],
@@ -166,6 +179,11 @@ export function crossingsInUse(use: PartsInUse): { calls: RegionPair[]; streams:
       ]),
     ),
   );
+  // The log of a named database takes a line's bandwidth as calls do.
+  for (const instances of instancesInUse(use)) {
+    const hosts = instances.map(({ region }) => region);
+    calls.push(...cross([...regions, ...hosts], hosts));
+  }
   const replicated = (use.reads || use.writes ? homes : []).map((home) =>
     regionsOf([home, ...campusesOfReplicas(scenario, home)]),
   );

@@ -5,7 +5,7 @@ import { perSecond } from "../fields/typed-values.ts";
 import { BLUEPRINTS, NEW_CACHE, NEW_NAMES, NEW_RATE, type NewPart, SECTION_OF } from "./blueprints.ts";
 import { connect, needsOf, type PartPath, partPath, setNeed } from "./calls.ts";
 
-const SECTIONS = ["requests", "services", "queues", "partners"];
+const SECTIONS = ["requests", "services", "databases", "queues", "partners"];
 
 /** A name that no part has: "database", "database2". */
 export function freeName(file: EditedText, wanted: string): string {
@@ -70,7 +70,7 @@ function connectFirst(file: EditedText, service: string): void {
   const named = (section: string): PartPath[] =>
     file.keys(section).flatMap((name) => (isSetting(file, section, name) ? [] : [[section, name]]));
   for (const users of named("requests")) connect(file, users, ["services", service]);
-  for (const part of ["services", "queues", "partners"].flatMap(named))
+  for (const part of ["services", "databases", "queues", "partners"].flatMap(named))
     if (part[1] !== service) connect(file, ["services", service], part);
 }
 

@@ -66,6 +66,9 @@ const BREAKS: Readonly<Record<MapPartKind, (part: MapPart) => Break[]>> = {
         ]
       : [
           fault("Ten times as slow", { kind: "grayService", service, slower: 10 }),
+          ...(partPath(id)[0] === "databases"
+            ? [fault("The primary fails", { kind: "loseServers", service, servers: 1 })]
+            : []),
           fault("Down", { kind: "loseServers", service }),
           fault("Stands still", { kind: "grayService", service, frozen: true }),
         ],

@@ -42,21 +42,21 @@ export function connect(file: EditedText, from: PartPath, to: PartPath): void {
 
 function addCall(file: EditedText, path: Path, from: PartPath, to: PartPath): void {
   const [section, target] = to;
-  const called = section === "services" ? workFor(file, target, from[1]) : target;
+  const called = section === "requests" ? target : workFor(file, to, from[1]);
   const step = section === "queues" ? { publish: target } : { call: called };
   const steps = file.value(path);
   const [first] = Array.isArray(steps) && steps.length === 1 ? steps : [];
   const isPlaceholder = from[0] === "requests" && isJsonRecord(first) && first.logic === PLACEHOLDER.logic;
   if (isPlaceholder) file.set(path, [step]);
   else file.add(path, step);
-  const isDatabase = file.value([...to, "maxConnections"]) !== undefined;
+  const isDatabase = section === "databases" || file.value([...to, "maxConnections"]) !== undefined;
   const terms = [...from, "calls", target];
   if (from[0] === "services" && isDatabase && file.value(terms) === undefined) file.set(terms, DATABASE_CALL);
 }
 
 /** A service may do different work for different requests: the work with the caller's name, or else the first. */
-function workFor(file: EditedText, service: string, caller: string): string {
-  const kinds = file.keys("services", service, "does");
+function workFor(file: EditedText, [section, service]: PartPath, caller: string): string {
+  const kinds = ["does", "reads", "writes"].flatMap((key) => file.keys(section, service, key));
   const [first] = kinds;
   return first === undefined ? service : `${service}/${kinds.includes(caller) ? caller : first}`;
 }

@@ -38,6 +38,8 @@ export function renamePart(file: EditedText, [section, name]: PartPath, next: st
     if (isKey) return isOwnKey(path) ? next : word;
     const key = String(path.findLast((each) => typeof each === "string"));
     if (key === "set" && word.startsWith(setting)) return `${section}.${next}.${word.slice(setting.length)}`;
+    // The `from` of a query names a role, even if a part has the same name.
+    if (key === "from" && path[0] === "services") return word;
     return NAMING.has(key) || path[0] === "chain" ? renamed(word) : word;
   });
 }

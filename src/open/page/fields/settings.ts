@@ -29,6 +29,16 @@ const DATABASE: readonly Row[] = [
   ["cores", "Cores", "cores"],
   ["maxConnections", "Connections at most", "count"],
 ];
+const NAMED_DATABASE: readonly Row[] = [
+  ["cores", "Cores of each instance", "cores"],
+  ["maxConnections", "Connections at most", "count", "97"],
+];
+
+const REPLICATION: readonly Row[] = [
+  ["failover", "A replica takes over after", "length", "never"],
+  ["ackTimeout", "Commits wait for a replica", "length", "forever"],
+];
+
 const QUEUE: readonly Row[] = [
   ["consumers", "Consumers", "count", "64"],
   ["serviceTime", "Time for one message", "time"],
@@ -99,6 +109,15 @@ export function partFields({ id, kind, name, settings = {} }: MapPart, rate: unk
         ...fieldsOf(path, SERVICE, settings, BLUEPRINTS.service),
       ];
     case "database":
+      if (path[0] === "databases")
+        return [
+          ...["reads", "writes"].flatMap((key) => workFields(path, settings, "A query", key)),
+          ...fieldsOf(
+            path,
+            Array.isArray(settings.replicas) ? [...NAMED_DATABASE, ...REPLICATION] : NAMED_DATABASE,
+            settings,
+          ),
+        ];
       return path[0] === "services"
         ? [
             ...workFields(path, settings, "A query"),
@@ -123,7 +142,8 @@ export function linkFields({ from, to, settings = {} }: MapLink): Field[] {
 }
 
 /** The time that a service works on a request, for each kind of request if they differ. */
-function workFields(path: Path, { does }: JsonRecord, label: string): Field[] {
+function workFields(path: Path, settings: JsonRecord, label: string, key = "does"): Field[] {
+  const does = settings[key];
   const works = Array.isArray(does) ? [["", does] as const] : isJsonRecord(does) ? Object.entries(does) : [];
   return works.flatMap(([kind, steps]): Field[] => {
     const place = Array.isArray(steps)
@@ -132,7 +152,7 @@ function workFields(path: Path, { does }: JsonRecord, label: string): Field[] {
     if (!Array.isArray(steps) || place < 0) return [];
     const { logic } = steps[place] as JsonRecord;
     const hasMean = isJsonRecord(logic) && typeof logic.exponential === "string";
-    const own = [...path, "does", ...(kind === "" ? [] : [kind]), place, "logic"];
+    const own = [...path, key, ...(kind === "" ? [] : [kind]), place, "logic"];
     const value = hasMean ? logic.exponential : logic;
     const isGuess = value === "10ms" || value === "5ms";
     const of = `${label} on ${kind === "" ? "a request" : kind}`;

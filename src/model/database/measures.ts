@@ -1,0 +1,124 @@
+import { bisectLeft, min } from "d3-array";
+import type { Span } from "../../result/span.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import type { History } from "./history.ts";
+import type { Journal } from "./journal.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** A write that fails this shortly before the traffic ends may just have had no successor [ms]. */
+const LAST_MS = 1000;
+
+/** The highest age of anything that is pending, in each window of the parts' series [ms]. */
+class Ages {
+  readonly values: number[];
+  private readonly run: Span;
+  private coveredMs: number;
+
+  constructor(run: Span) {
+    this.run = run;
+    this.coveredMs = run.fromMs;
+    this.values = new Array<number>(Math.max(0, Math.ceil((run.toMs - run.fromMs) / PART_WINDOW_MS))).fill(0);
+  }
+
+  /** Periods come in the order of their starts. @param counts whether the age at a time counts */
+  add(fromMs: number, toMs: number, counts?: (atMs: number) => boolean): void {
+    const { run, values } = this;
+    const [startMs, endMs] = [Math.max(fromMs, this.coveredMs), Math.min(toMs, run.toMs)];
+    if (startMs >= endMs) return;
+    this.coveredMs = endMs;
+    const last = Math.ceil((endMs - run.fromMs) / PART_WINDOW_MS) - 1;
+    for (let i = Math.floor((startMs - run.fromMs) / PART_WINDOW_MS); i <= last; i++) {
+      const atMs = Math.min(endMs, run.fromMs + (i + 1) * PART_WINDOW_MS);
+      if (counts?.(atMs) !== false) values[i] = Math.max(values[i], atMs - fromMs);
+    }
+  }
+}
+
+/** By window: the highest age of a write that an instance did not show, unless the instance was down [ms]. */
+export function lagOf(
+  { commitMs, visibleMs, lostMs, topology }: History,
+  instance: number,
+  run: Span,
+): number[] {
+  const ages = new Ages(run);
+  const isUp = (atMs: number) => topology.down[instance].at(atMs) === 0;
+  for (const [write, atMs] of commitMs.entries())
+    ages.add(atMs, Math.min(visibleMs[instance][write], lostMs[write]), isUp);
+  return ages.values;
+}
+
+/** By window: the highest age of an acknowledged write that only the primary had. Its loss would have cost that period [ms]. */
+export function unreplicatedOf({ logs, lostMs, topology }: History, run: Span): number[] {
+  const ages = new Ages(run);
+  let write = 0;
+  for (const { ackMs, arrivalMs, term } of logs)
+    for (const [i, atMs] of ackMs.entries())
+      ages.add(
+        atMs,
+        Math.min(min(arrivalMs, (all) => all[i]) ?? NEVER, lostMs[write++], topology.terms[term].toMs),
+      );
+  return ages.values;
+}
+
+/** Calls `found` for each read that missed an acknowledged write of its user, with the time since the oldest such write. */
+export function findStaleReads(
+  { user, ackMs, visibleMs, lostMs }: History,
+  journals: readonly Journal[],
+  found: (atMs: number, ageMs: number) => void,
+): void {
+  const newest = new Map<number, number>();
+  const previous = new Int32Array(user.length);
+  for (const [write, writer] of user.entries()) {
+    previous[write] = newest.get(writer) ?? -1;
+    newest.set(writer, write);
+  }
+  for (const { rereads } of journals)
+    for (const [read, atMs] of rereads.atMs.entries()) {
+      const visible = visibleMs[rereads.instance[read]];
+      let missedMs = NEVER;
+      for (
+        let write = newest.get(rereads.user[read]) ?? -1;
+        write >= 0 && atMs < visible[write];
+        write = previous[write]
+      )
+        if (ackMs[write] <= atMs && atMs < lostMs[write]) missedMs = ackMs[write];
+      if (missedMs < NEVER) found(atMs, atMs - missedMs);
+    }
+}
+
+/**
+ * By window: the longest time without an acknowledged write, counted from a caller's try or from the failure of a primary [ms].
+ *
+ * @param trafficEndMs an outage that no write ends is counted until then, and `isDown`
+ */
+export function writeOutagesOf(
+  { ackMs, topology }: History,
+  journals: readonly Journal[],
+  run: Span,
+  trafficEndMs: number,
+): { outageMs: number[]; isDown: boolean } {
+  const acks = Float64Array.from(ackMs).sort();
+  const nextAckMs = (atMs: number) => acks[bisectLeft(acks, atMs)] ?? NEVER;
+  const failures = topology.terms
+    .flatMap((term) => [
+      { fromMs: term.failedMs, toMs: term.fromMs },
+      ...topology.usable[term.primary].periodsOf(0).map(({ fromMs, toMs }) => ({
+        fromMs: Math.max(fromMs, term.fromMs),
+        toMs: Math.min(toMs, term.toMs),
+      })),
+    ])
+    .filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, trafficEndMs));
+  // Writes that a cut-off primary still takes do not end its failure.
+  const endsMs = new Map(failures.toReversed().map(({ fromMs, toMs }) => [fromMs, toMs]));
+  const ages = new Ages(run);
+  let isDown = false;
+  for (const fromMs of Float64Array.from(
+    journals.flatMap(({ triedMs }) => triedMs).concat([...endsMs.keys()]),
+  ).sort()) {
+    const toMs = nextAckMs(endsMs.get(fromMs) ?? fromMs);
+    isDown ||= toMs === NEVER && (endsMs.has(fromMs) || fromMs + LAST_MS < trafficEndMs);
+    ages.add(fromMs, toMs === NEVER ? trafficEndMs : toMs);
+  }
+  return { outageMs: ages.values, isDown };
+}

@@ -1,0 +1,109 @@
+import { max, range, sum } from "d3-array";
+import { History } from "../../model/database/history.ts";
+import { findStaleReads, lagOf, unreplicatedOf, writeOutagesOf } from "../../model/database/measures.ts";
+import type { Topology } from "../../model/database/topology.ts";
+import { OLD_MS } from "../../model/storage/staleness.ts";
+import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import type { Result } from "../../result/result.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { Histogram } from "../../stats/histogram.ts";
+import { databaseEvents } from "./database-events.ts";
+
+export type CollectedDatabase = ReturnType<typeof collectDatabase>;
+
+/** The totals, series and events of each named database, in real-world units. */
+export const collectDatabases = (world: WorldSnapshot): CollectedDatabase[] =>
+  world.params.databases.map((topology, number) => collectDatabase(world, topology, number));
+
+function collectDatabase({ params, edges, nowMs }: WorldSnapshot, topology: Topology, number: number) {
+  const { k, fromMs, toMs } = params;
+  const run = { fromMs, toMs: nowMs };
+  const journals = edges.flatMap(({ services }) => services?.journals[number] ?? []);
+  const history = new History(topology, journals, nowMs, k);
+  const { outageMs, isDown } = writeOutagesOf(history, journals, run, toMs);
+  const lags = topology.instances.map((_, instance) => lagOf(history, instance, run));
+  const zeros = () => outageMs.map(() => 0);
+  const [writes, lostWrites, staleReads, oldReads] = [zeros(), zeros(), zeros(), zeros()];
+  const count = (series: number[], atMs: number) => {
+    const window = Math.floor((atMs - fromMs) / PART_WINDOW_MS);
+    if (window in series) series[window] = (series[window] ?? 0) + k;
+  };
+  for (const [write, atMs] of history.ackMs.entries()) {
+    count(writes, atMs);
+    if (Number.isFinite(atMs)) count(lostWrites, history.lostMs[write] as number);
+  }
+  const ages = new Histogram();
+  findStaleReads(history, journals, (atMs, ageMs) => {
+    ages.add(ageMs);
+    count(staleReads, atMs);
+    if (ageMs > OLD_MS) count(oldReads, atMs);
+  });
+  const reads = outageMs.map((_, window) => k * sum(journals, (journal) => journal.reads[window]));
+  const losses = history.losses.filter(({ failedMs, term }) => (term?.fromMs ?? failedMs) >= fromMs);
+  const isWritten = journals.some(({ triedMs }) => triedMs.length > 0);
+  const totals: NonNullable<Result["databases"]>[string] = {
+    ...countWrites(history, fromMs, k),
+    reads: sum(reads),
+    staleReads: sum(staleReads),
+    failovers: losses.filter(({ term }) => term !== undefined && term.fromMs <= nowMs).length,
+    rtoMs: isWritten ? (max(outageMs) ?? null) : null,
+    rpoMs: max(losses, ({ periodMs }) => periodMs) ?? 0,
+    lagMaxMs: max(lags.flat()) ?? 0,
+    unappliedMs: max(losses, ({ unappliedMs }) => unappliedMs) ?? 0,
+    isDown: isWritten && isDown,
+    isLost: history.keepers.length === 0,
+  };
+  const hasReplicas = lags.length > 1;
+  return {
+    name: topology.name,
+    totals,
+    ages,
+    oldReads,
+    series: {
+      writesRps: writes.map((all) => (1000 * all) / PART_WINDOW_MS),
+      lostWrites,
+      reads,
+      staleReads,
+      outageMs,
+      ...(hasReplicas && { unreplicatedMs: unreplicatedOf(history, run) }),
+    },
+    lags: hasReplicas
+      ? topology.instances.map(({ name }, i) => ({ instance: name, lagMaxMs: lags[i] ?? [] }))
+      : [],
+    events: databaseEvents(history, lags, run, k),
+  };
+}
+
+/** A write of the warm-up counts only if it is lost afterwards. */
+function countWrites(history: History, fromMs: number, k: number) {
+  const counts = { writes: 0, keptWrites: 0, lostWrites: 0, aloneWrites: 0, unacknowledgedWrites: 0 };
+  const alone = history.logs.flatMap((log) => log.alone);
+  for (const [write, ackMs] of history.ackMs.entries()) {
+    const isLost = Number.isFinite(history.lostMs[write]);
+    if (((isLost ? history.lostMs : history.commitMs)[write] as number) < fromMs) continue;
+    const isKept = history.isOnAny(history.keepers, write);
+    if (Number.isFinite(ackMs)) {
+      counts.writes += k;
+      if (isKept) counts.keptWrites += k;
+      if (isLost) counts.lostWrites += k;
+      if (alone.some((period) => period.fromMs <= ackMs && ackMs < period.toMs)) counts.aloneWrites += k;
+    } else if (isKept) counts.unacknowledgedWrites += k;
+  }
+  return counts;
+}
+
+/** The databases' series, by family and part. Their replicas and stale reads join those of the sets. */
+export function seriesOfDatabases(databases: readonly CollectedDatabase[], windows: number) {
+  const entry = (family: string, part: string, metrics: Readonly<Record<string, readonly number[]>>) => ({
+    family,
+    part,
+    metrics: Object.fromEntries(
+      Object.entries(metrics).map(([metric, values]) => [metric, range(windows).map((i) => values[i] ?? 0)]),
+    ),
+  });
+  return databases.flatMap(({ name, series, oldReads, lags }) => [
+    entry("databases", name, series),
+    entry("staleness", `databases.${name}`, { reads: series.reads, staleReads: series.staleReads, oldReads }),
+    ...lags.map(({ instance, lagMaxMs }) => entry("replicas", `${name}/${instance}`, { lagMaxMs })),
+  ]);
+}

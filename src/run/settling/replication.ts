@@ -1,0 +1,29 @@
+import { sum } from "d3-array";
+import { instancesOf } from "../../scenario/databases/instances.ts";
+import type { LoadEstimate } from "../../scenario/flow/flow.ts";
+import { mainLine } from "../../scenario/places/locations.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+
+/** The writes that each replica gets, and those that it can apply and that its line can carry. The log has room for any backlog. */
+export function replicasAsked(scenario: Scenario, flow: LoadEstimate) {
+  const streams = Object.entries(scenario.databases ?? {}).flatMap(([id, database]) => {
+    const [primary, ...replicas] = instancesOf(scenario, database);
+    const leastRps = flow.databases.get(id)?.writesRps ?? 0;
+    return replicas.map(({ name, region }, i) => ({
+      asked: { id, label: `the replica of ${id} in ${name}`, leastRps, room: Number.POSITIVE_INFINITY },
+      applyRps: database.replicas[i]?.applyRate ?? Number.POSITIVE_INFINITY,
+      line: mainLine(scenario, primary?.region ?? 0, region),
+      region,
+      bitsPerSecond: 8 * database.logBytes * leastRps,
+    }));
+  });
+  return streams.flatMap(({ asked, applyRps, line, region }) => {
+    const ofReplica = { ...asked, capacityRps: applyRps };
+    if (line === undefined || asked.leastRps === 0) return [ofReplica];
+    const all = sum(streams, (other) =>
+      other.line === line && other.region === region ? other.bitsPerSecond : 0,
+    );
+    const label = `the stream over ${line.id} to ${asked.label}`;
+    return [ofReplica, { ...asked, label, capacityRps: (asked.leastRps * line.bandwidth) / all }];
+  });
+}

@@ -1,0 +1,125 @@
+import { isJsonRecord } from "../../result/resolved.ts";
+import { instancesHit, instancesOf } from "../databases/instances.ts";
+import { callsWithSource, queryKind } from "../databases/queries.ts";
+import { idcIds } from "../names.ts";
+import type { DatabaseSpec } from "../parts/databases.ts";
+import type { Fault, Scenario } from "../scenario.ts";
+import { serviceOf } from "../services/work.ts";
+import { contradiction, type Finding, type KeyPath } from "./finding.ts";
+import { checkVerbs } from "./verbs.ts";
+
+/** Databases need queries, and the replicas that their keys, their callers and their faults rely on. */
+export const checkDatabases = (scenario: Scenario): Finding[] => [
+  ...Object.entries(scenario.databases ?? {}).flatMap(([name, database]) => [
+    ...checkQueries(database, ["databases", name]),
+    ...checkReplicas(database, ["databases", name]),
+  ]),
+  ...checkSources(scenario),
+  ...scenario.faults.flatMap((fault, i) => (fault.off ? [] : checkFault(fault, ["faults", i], scenario))),
+  ...scenario.budgets.flatMap((budget, i) =>
+    budget.figure === "lag" && budget.of !== undefined && budget.sets !== undefined
+      ? contradiction(["budgets", i, "sets"], "either of or sets", [], "both")
+      : [],
+  ),
+];
+
+function checkQueries({ reads = {}, writes = {} }: DatabaseSpec, at: KeyPath): Finding[] {
+  if (Object.keys({ ...reads, ...writes }).length === 0)
+    return [contradiction(at, "reads or writes, as in writes: {order: [wait: 10ms]}", [], "no query")];
+  return Object.entries({ reads, writes }).flatMap(([kind, queries]) =>
+    Object.entries(queries).flatMap(([query, steps]) => {
+      const path = [...at, kind, query];
+      if (/[./]/.test(query)) return contradiction(path, "a name without . and /", [], `"${query}"`);
+      if (kind === "writes" && Object.hasOwn(reads, query))
+        return contradiction(path, "a unique name", [], `"${query}", which is a read`);
+      return steps.flatMap((step, i) => checkVerbs(step, [...path, i], ["logic", "wait"], {}));
+    }),
+  );
+}
+
+function checkReplicas({ replicas, failover, ackTimeout }: DatabaseSpec, at: KeyPath): Finding[] {
+  if (replicas.length > 0) return [];
+  return Object.entries({ failover, ackTimeout }).flatMap(([key, value]) =>
+    value === undefined
+      ? []
+      : contradiction(
+          [...at, key],
+          "replicas, too, as in replicas: [{in: CAMPUS, sync: true}]",
+          [[...at, "replicas"]],
+          `${key} without a replica`,
+        ),
+  );
+}
+
+function checkSources(scenario: Scenario): Finding[] {
+  return callsWithSource(scenario).flatMap(({ call, from, path }) => {
+    const name = serviceOf(call);
+    const wrong = (expected: string, found?: string) =>
+      contradiction(
+        path,
+        expected,
+        [
+          [...path.slice(0, -1), "call"],
+          ["databases", name],
+        ],
+        found,
+      );
+    const database = scenario.databases?.[name];
+    if (database === undefined) return wrong("a call to one of the databases", `from with a call to ${name}`);
+    if (from !== "primary" && queryKind(scenario, call) === "writes")
+      return wrong(`primary, because ${call} is a write, which no replica takes`);
+    return from === "replica" && !database.replicas.some(({ reads }) => reads)
+      ? wrong(`primary or nearest, because ${name} has no replica that serves reads`)
+      : [];
+  });
+}
+
+function checkFault(fault: Fault, at: KeyPath, scenario: Scenario): Finding[] {
+  if (!("service" in fault) || !Object.hasOwn(scenario.services ?? {}, fault.service)) return [];
+  const database = scenario.databases?.[fault.service];
+  const campus = "in" in fault ? fault.in : undefined;
+  const uses = [[...at, "service"], ["databases"], ["regions"]];
+  if (database === undefined)
+    return campus === undefined
+      ? []
+      : [
+          contradiction(
+            [...at, "in"],
+            "a database in service, or the fault loseIdc",
+            uses,
+            "in with a service",
+          ),
+        ];
+  if (fault.kind === "restartServers")
+    return [
+      contradiction(
+        [...at, "service"],
+        "a service; to restart an instance of a database, use loseServers with in and for",
+        uses,
+      ),
+    ];
+  // Unknown campuses are reported by `checkReferences`.
+  const campuses = [...new Set(instancesOf(scenario, database).map(({ campus }) => campus))];
+  if (instancesHit(scenario, fault).length > 0 || !campuses.every((id) => idcIds(scenario).includes(id)))
+    return [];
+  const expected = `a place with an instance of ${fault.service}, which runs in ${campuses.join(", ")}`;
+  return [contradiction([...at, campus === undefined ? "region" : "in"], expected, uses)];
+}
+
+/** Services and partners that have the name of a database, in a file that may be invalid. A call could mean either. */
+export function namesOfDatabases(file: unknown): Finding[] {
+  const namesIn = (key: string) =>
+    Object.keys(isJsonRecord(file) && isJsonRecord(file[key]) ? file[key] : {});
+  return ["services", "partners"].flatMap((key) =>
+    namesIn(key)
+      .filter((name) => namesIn("databases").includes(name))
+      .map((name) =>
+        contradiction(
+          [key, name],
+          `another name, or these keys in databases.${name}`,
+          [],
+          `"${name}", which is a database`,
+        ),
+      ),
+  );
+}

@@ -1,0 +1,37 @@
+# Measured on PostgreSQL 15.18: 199 and 202.
+# Each budget's id is its right verdict.
+# The cut ends after the primary is lost, so that the client can reach the new one.
+version: 1
+name: 4-async-promote
+defaults: neutral
+run: {from: 2026-11-27 20:00, to: 40s}
+client: {retries: 0}
+network: {campusDelay: 0.1ms}
+regions: [{id: a, users: 100%, campuses: [a-1]}, {id: b, users: 0%, campuses: [b-1]}]
+lines:
+  - {id: ab, between: [a, b], bandwidth: 1Gbps, delay: 40ms}
+routes: [{id: to-b, between: [a, b], lines: [ab], hello: {every: 100ms, dead: 3}, switchTime: 1ms}]
+traffic:
+  write: {background: [{from: 0s, to: 40s, rate: 20/s}]}
+  read: {background: [{from: 0s, to: 40s, rate: 30/s}]}
+requests: {write: {does: [call: web/write]}, read: {does: [call: web/read]}}
+services:
+  web:
+    servers: {a: 1}
+    threads: none
+    does: {write: [call: db/put], read: [call: db/get]}
+    calls: {db: {pool: 10, whenFull: wait, timeout: 2s}}
+databases:
+  db:
+    primary: a-1
+    replicas: [{in: b-1}]
+    failover: 5s
+    maxConnections: 97
+    reads: {get: [wait: 1ms]}
+    writes: {put: [wait: 3ms]}
+faults:
+  - {kind: cutLine, line: ab, at: 10s, for: 11s}
+  - {kind: loseServers, service: db, servers: 1, at: 20s}
+budgets:
+  - {id: must-pass, figure: count, of: staleness.lostWrites, max: 260}
+  - {id: must-fail, figure: count, of: staleness.lostWrites, max: 150}
