@@ -27,8 +27,8 @@ export interface Judgement {
 interface Doubt {
   readonly tone: Tone;
   readonly why: Sentence;
-  /** How to get a verdict, or what is shown without one. */
-  readonly but?: Sentence;
+  /** Whether it only leaves a goal undecided. */
+  readonly isOfGoal?: boolean;
 }
 
 /** Other harm: degraded or slow answers, or late messages, of which a goal allows fewer. */
@@ -48,13 +48,13 @@ export function judgementOf(result: Result): Judgement {
     if (hasCollapsed(result)) return { ...found, tone: "bad" };
     return without({
       tone: "warn",
-      why: msg`No verdict: scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse, use ${{ name: `--scale ${decides}` }}`,
-      but: msg`At a scale coarser than ${{ name: decides }}, chance moves the figures.`,
+      why: msg`scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse, use ${{ name: `--scale ${decides}` }}`,
     });
   }
   const tone = toneOf(result, found);
   const undecided = isMuch(found) ? undefined : openIn(result, tone);
-  if (undecided !== undefined) return without({ tone: "warn", why: msg`No verdict: ${undecided}` });
+  if (undecided !== undefined)
+    return without({ tone: "warn", why: undecided, isOfGoal: Boolean(result.goals?.length) });
   // Unprocessed work at the end turns a good result into a warning.
   const isOwed = tone === "good" && (undeliveredText(result) !== undefined || hasLateWithoutGoal(result));
   return { ...found, tone: isOwed ? "warn" : tone };
@@ -69,18 +69,16 @@ function missingVerdict(result: Result): Doubt | undefined {
   if (!complete)
     return {
       tone: "bad",
-      why: msg`No verdict because the run is incomplete: ${{ name: incompleteBecause.join("; ") || "no reason was given" }}`,
-      but: msg`What was simulated so far is shown.`,
+      why: msg`the run is incomplete: ${{ name: incompleteBecause.join("; ") || "no reason was given" }}`,
     };
   if (money.violations.length > 0)
     return {
       tone: "bad",
-      why: msg`The books do not balance: ${{ name: money.violations.join("; ") }}`,
-      but: msg`Money was lost or created.`,
+      why: msg`the books do not balance: ${{ name: money.violations.join("; ") }}`,
     };
-  if (undecided !== undefined) return { tone: "warn", why: msg`No verdict: ${{ name: undecided }}` };
+  if (undecided !== undefined) return { tone: "warn", why: [{ name: undecided }] };
   return stepsOf(result).every((step) => result.totals[step].offered === 0)
-    ? { tone: "warn", why: msg`No verdict: there were no requests` }
+    ? { tone: "warn", why: msg`there were no requests` }
     : undefined;
 }
 

@@ -15,11 +15,13 @@ export interface Experiment {
   readonly scenario: Scenario;
   /** Returns the command that runs the scenario with these overrides, by default with its first seed. */
   readonly commandOf: (sets: readonly string[], seed?: string) => string;
+  /** The notes on the scenario's file that belong to the answer of its run. */
+  readonly notes?: Result["notes"];
   /** The alerting rules, for the question on alerts. */
   readonly alerts?: AlertInputs | undefined;
 }
 
-interface Try extends Pick<Tried, "leftOut" | "enlarged"> {
+interface Try extends Pick<Tried, "leftOut" | "enlarged" | "isIntermediate"> {
   readonly what: string;
   readonly outcome: TrialOutcome;
   /** Indexes in the result's `incidents` of the faults that were left out. */
@@ -31,8 +33,6 @@ export interface AnswerDetails {
   readonly tone: AskResult["tone"];
   /** The most important one first: it is the headline. */
   readonly findings: readonly AnswerFinding[];
-  /** Causes or fixes of harm that misses no goal. They follow the warning about that harm. */
-  readonly beyondGoals?: readonly AnswerFinding[];
   readonly tries: readonly Try[];
   /** For `why` and `cure`: the unchanged run, with the causes or fixes that were found. */
   readonly explained?: Result;
@@ -54,7 +54,7 @@ export interface AnswerDetails {
 
 /** A trial as the answer's document records it. */
 export function trialRecord(
-  { what, outcome, without = [], leftOut, enlarged }: Try,
+  { what, outcome, without = [], leftOut, enlarged, isIntermediate }: Try,
   commandOf: (set: readonly string[]) => string,
 ): Tried {
   const { trial, replications, readings } = outcome;
@@ -67,6 +67,7 @@ export function trialRecord(
     set,
     ...(without.length === 0 ? {} : { without: [...without] }),
     ...(leftOut && enlarged && { leftOut, enlarged }),
+    ...(isIntermediate && { isIntermediate }),
     k: trial.k,
     seeds: replications.map(({ seed }) => seed),
     goals: Object.fromEntries([...readings.keys()].map((id) => [id, outcome.stateOf(id)])),

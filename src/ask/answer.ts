@@ -1,5 +1,5 @@
-import { type AnswerFinding, answerRecords, mainHarmOf } from "../answer/findings/answer-text.ts";
-import { doMostRunsMiss } from "../answer/findings/chance-text.ts";
+import { askedForm } from "../answer/ask/asked-form.ts";
+import { type AnswerFinding, answerRecords } from "../answer/findings/answer-text.ts";
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import type { Result } from "../result/result.ts";
@@ -20,50 +20,32 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky);
   const { trials, scenario, commandOf } = experiment;
   const { answer } = await QUESTIONS[question].load();
-  const { tone, findings, beyondGoals = [], tries, more } = await answer(experiment);
-  const assumed = question === "alerts" ? [] : addedGoals(scenario);
-  const isCounted = ({ kind }: AnswerFinding) => count !== undefined && kind === "undecided";
-  const found = [...(count ? [count] : []), ...findings.filter((one) => !isCounted(one))].flatMap(
-    answerRecords,
-  );
-  const harm = beyondGoals.length > 0 ? mainHarmOf(await trials.result()).flatMap(answerRecords) : [];
-  const isQuiet = found.length === 0;
-  const hasNoGoal =
-    assumed.length === scenario.budgets.length && harm.some(({ kind }) => kind !== "unanswered");
-  const noneMissed = { kind: "noneMissed", isClear: tone === "good", isAfterHarm: harm.length > 0 } as const;
-  if (isQuiet) found.push(...answerRecords(hasNoGoal ? { kind: "noGoal" } : noneMissed));
-  const isReassuring = tone !== "bad" && question !== "alerts";
-  const doubts = isReassuring
-    ? (await doubtsAboutOwnRun(trials, [...harm, ...found])).flatMap(answerRecords)
-    : [];
-  const isMissed = doubts.some(({ kind }) => kind === "otherSeeds");
-  const wasLucky = isMissed && doMostRunsMiss(await unluckyRuns(trials));
-  const comesFirst = ({ kind }: { kind: string }) => wasLucky && kind === "otherSeeds";
-  // "No goal was missed" must not be the first word on a run that did harm.
-  const isHarmFirst = harm.length > 0 && isQuiet && !isMissed;
-  const records = [
-    ...(isHarmFirst ? harm : []),
-    ...(unlucky && tries.length > 0 ? answerRecords({ kind: "unlucky", ...unlucky }) : []),
-    // Whatever the question, its answer says little if the run was lucky.
-    ...doubts.filter(comesFirst),
-    ...found.filter(({ kind }) => !(isMissed && ["noneMissed", "undecided"].includes(kind))),
-    ...doubts.filter((doubt) => !comesFirst(doubt)),
-    // No goal has told of this harm.
-    ...(isHarmFirst ? [] : harm),
-    ...beyondGoals.flatMap(answerRecords),
-  ];
+  const { tone, findings, explained, tries, more } = await answer(experiment);
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
-  for (const { id, min = 0 } of assumed) {
-    // The scenario file does not have this goal, so the first cause or fix that names it needs the explanation.
-    const first = isAboutRun ? records.findIndex(({ text }) => text.includes(`“${id}”`)) : -1;
-    const next = records.findIndex(({ kind }, at) => first >= 0 && at > first && kind !== "alike");
-    records.splice(
-      next < 0 ? records.length : next,
-      0,
-      ...answerRecords({ kind: "assumedGoal", goal: id, min, isOfCore }),
-    );
-  }
-  const [headline = "", ...told] = records.map(({ text }) => text);
+  const assumed = (question === "alerts" ? [] : addedGoals(scenario)).map(
+    ({ id, min = 0 }): AnswerFinding => ({ kind: "assumedGoal", goal: id, min, isOfCore }),
+  );
+  const found: AnswerFinding[] = [
+    ...(unlucky && tries.length > 0 ? [{ kind: "unlucky", ...unlucky } as const] : []),
+    ...(count ? [count, ...findings.filter(({ kind }) => kind !== "undecided")] : findings),
+  ];
+  const doubts = tone === "bad" || question === "alerts" ? [] : await doubtsAboutOwnRun(trials, found);
+  // A search keeps what it has found when it is interrupted.
+  const cut = trials.end === "interrupted" && { search: { ...more?.search, isInterrupted: true as const } };
+  const worded = explained
+    ? askedForm({ ...explained, ...cut, notes: asked.notes }, question === "why" ? "why" : "help", [
+        ...found,
+        ...assumed,
+      ])
+    : {
+        findings: [
+          ...(cut ? [{ kind: "incomplete" } as const] : []),
+          ...withDoubts(found, doubts, tone),
+          ...assumed,
+        ].flatMap(answerRecords),
+      };
+  const isHarmed = tone === "good" && explained !== undefined && tries.length > 1;
+  const [headline = "", ...told] = (worded.findings ?? []).map(({ text }) => text);
   return {
     format: ASKED_FORMAT,
     version: ASKED_VERSION,
@@ -74,15 +56,31 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
       sha256: scenarioHash(scenario),
     },
     question,
-    tone: doubts.length === 0 && !unlucky && !count && !isHarmFirst ? tone : "warn",
+    tone: doubts.length === 0 && !unlucky && !count && !isHarmed && !cut ? tone : "warn",
     headline,
     told,
-    findings: records,
+    ...worded,
     ...more,
+    ...cut,
     tries: tries.map((attempt) => trials.withEvidence(trialRecord(attempt, commandOf))),
     runs: trials.runs,
     events: trials.events,
   };
+}
+
+/** The findings of an answer in sentences, with the doubts about the scenario's own run. */
+function withDoubts(
+  found: readonly AnswerFinding[],
+  doubts: readonly AnswerFinding[],
+  tone: AskResult["tone"],
+): AnswerFinding[] {
+  const missed = doubts.find((doubt) => doubt.kind === "otherSeeds");
+  const isQuiet = found.flatMap(answerRecords).length === 0;
+  if (missed === undefined)
+    return [...(isQuiet ? [{ kind: "noneMissed", isClear: tone === "good" } as const] : found), ...doubts];
+  const others = found.filter(({ kind }) => kind !== "noneMissed" && kind !== "undecided");
+  // Whatever the question, its answer says little if the run was lucky.
+  return 2 * missed.runs > missed.of ? [...doubts, ...others] : [...others, ...doubts];
 }
 
 async function otherSeedsOf({ trials, scenario }: Experiment): ReturnType<typeof closeGoalsOf> {

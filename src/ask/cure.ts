@@ -1,8 +1,7 @@
-import { type AnswerFinding, findingsOn, growingIn } from "../answer/findings/answer-text.ts";
-import { outlastedGoals } from "../answer/findings/goals-text.ts";
+import { type AnswerFinding, growingIn, remedyFindings } from "../answer/findings/answer-text.ts";
 import { goalsText } from "../answer/findings/verdict-text.ts";
 import { sizesText } from "../answer/sizes-text.ts";
-import { triedText, UNTRIED } from "../answer/trial-text.ts";
+import { UNTRIED } from "../answer/trial-text.ts";
 import { plainText } from "../result/message.ts";
 import { scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
@@ -54,11 +53,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ];
   const untried = done.untried.map((kind) => UNTRIED[kind]);
   const findings: AnswerFinding[] = [
-    // After a fix, this sentence would seem to be about the fix.
     growingIn(result, missed),
-    ...cures.flatMap((found) =>
-      remedyOf(result, { ...found, others: (found.others ?? []).filter(isUntold) }),
-    ),
+    ...shown.map((found) => alikeOf(result, { ...found, others: (found.others ?? []).filter(isUntold) })),
     ...maybe.map(({ goals, ...way }) => {
       const at = `in a first run with ${moreText(way)}`;
       return {
@@ -66,8 +62,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         fails: { at, missed: [], met: missed.filter((goal) => goals.includes(goal)) },
       } as const;
     }),
-    { kind: "unmet", all: cures.some(({ cure }) => cure.standby !== undefined) ? [] : never },
-    { kind: "outlasted", all: outlastedGoals(result, never) },
+    { kind: "unmet", all: shown.length === 0 ? [] : never },
     // A retry that is advised for a part's errors must not be advised against as well.
     ...riskyFindings(
       risky.filter(({ set }) => !shown.some(({ cure }) => shareKey(cure.set, [set]))),
@@ -76,14 +71,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     { kind: "unprovable", all: left.filter((goal) => own.isUnprovable(goal)) },
     ...undecidedIn(own),
     { kind: "unseen", all: own.goalsThatAre("unseen") },
-    {
-      kind: "tried",
-      all: [
-        ...tried.filter(({ drawback }) => left.length > 0 || drawback).map(triedText),
-        ...(values && left.length > 0 ? [UNTRIED.values] : []),
-      ],
-    },
-    { kind: "untried", all: untried },
+    { kind: "tried", all: values && left.length > 0 ? [UNTRIED.values] : [] },
   ];
   const hasHarmWithinGoals =
     missed.length + cures.length === 0 && own.isShort && trials.hasRunsToSpare && wentWrong(result);
@@ -99,7 +87,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     explained: { ...result, cures: [...cures, ...fixesOfHarm].map(({ cure }) => cure), search },
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    beyondGoals: fixesOfHarm.flatMap((found) => remedyOf(result, found)),
     tries: [{ what: "as it was", outcome: own }, ...[...shown, ...fixesOfHarm].map(tryOf)],
     more: {
       search,
@@ -111,16 +98,17 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
 }
 
 /** What a change would do, and other sizes that do as much. */
-export function remedyOf(
-  result: Result,
-  { cure, others = [] }: Pick<Found, "cure" | "others">,
-): AnswerFinding[] {
-  const found = findingsOn("help", { ...result, cures: [cure] });
+export function remedyOf(result: Result, found: Pick<Found, "cure" | "others">): AnswerFinding[] {
+  const own = remedyFindings(result, found.cure);
+  return own.length === 0 ? [] : [...own, alikeOf(result, found)];
+}
+
+function alikeOf(result: Result, { cure, others = [] }: Pick<Found, "cure" | "others">): AnswerFinding {
   const all = (cure.goals.length === 0 ? [] : others).map(
     (way) =>
       `about ${moreText(way)}${minimumText(result, way)}${way.condition === undefined ? "" : ` (if ${conditionText(way.condition)})`}`,
   );
-  return found.length === 0 ? [] : [...found, { kind: "alike", all, tried: goalsText(cure.goals) }];
+  return { kind: "alike", all, tried: goalsText(cure.goals) };
 }
 
 /** A scaling rule would stop the added servers again. */

@@ -1,12 +1,11 @@
 import { groups, mean, median, range, sum } from "d3-array";
-import { type AnswerFinding, findingsOn } from "../answer/findings/answer-text.ts";
+import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import { warningText } from "../answer/findings/caveat.ts";
-import { hasLastingOutage } from "../answer/findings/harms.ts";
+import { hasLastingOutage } from "../answer/findings/outage.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import type { Cure } from "../result/cures.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
-import { capitalised } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS, SEEDS_MAX } from "./base-run.ts";
@@ -23,21 +22,16 @@ export const OWN_RUN = "the run without changes";
  */
 export async function doubtsAboutOwnRun(
   trials: Trials,
-  told: readonly { readonly kind: string; readonly text: string }[],
+  told: readonly AnswerFinding[],
 ): Promise<AnswerFinding[]> {
   const own = await runUnchanged(trials, 1);
   if (own === undefined || own.goalsMissedIn(0).length > 0) return [];
   const missedByChance = await unluckyRuns(trials);
-  const isTold = (clause: string) =>
-    told.some(({ text }) => text.includes(capitalised(clause)) || text.includes(clause));
-  // The sentence on the late messages of an only queue counts the missing ones.
-  const areMissingTold =
-    told.some(({ kind }) => kind === "late") && Object.keys((await trials.result()).books ?? {}).length === 1;
   const caveat = warningText(
-    own.caveats.filter(({ kind, text }) => !isTold(text) && !(kind === "missing" && areMissingTold)),
+    own.caveats.filter(({ kind }) => kind !== "blocked" || !told.some((one) => one.kind === kind)),
   );
   return [
-    ...(missedByChance ? findingsOn("sure", { ...(await trials.result()), missedByChance }) : []),
+    ...(missedByChance ? [{ kind: "otherSeeds", ...missedByChance } as const] : []),
     ...(caveat ? [{ kind: "caveat", run: OWN_RUN, caveat } as const] : []),
   ];
 }

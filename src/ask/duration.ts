@@ -95,7 +95,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ],
     tries: [
       { what: "without it", outcome: without },
-      ...limit.tries.map(({ ms, outcome }) => ({ what: `for ${durationText(ms)}`, outcome })),
+      ...limit.tries.map(({ ms, outcome }) => ({
+        what: `for ${durationText(ms)}`,
+        outcome,
+        ...(![longestMs, missedMs, limit.shorter?.ms].includes(ms) && { isIntermediate: true as const }),
+      })),
     ],
     more: {
       duration: { fault: faultText(fault), part: faultTarget(fault).part, longestMs, missedMs, missed },

@@ -1,7 +1,7 @@
 import { hasRetries } from "../answer/findings/caveat.ts";
 import { comparisonOf, type Finding } from "../answer/findings/finding.ts";
 import { findingsOf, firstFindings } from "../answer/findings/findings.ts";
-import { hasLastingOutage } from "../answer/findings/harms.ts";
+import { hasLastingOutage } from "../answer/findings/outage.ts";
 import type { Cure } from "../result/cures.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result } from "../result/result.ts";

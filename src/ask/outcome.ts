@@ -133,7 +133,7 @@ export class TrialOutcome {
     const ofOneKind =
       alone &&
       `${goalsText([id])} is met only by all requests together, not by the ${alone.step} requests alone`;
-    return ofOneKind === undefined ? caveats : [{ kind: "harm", text: ofOneKind }, ...caveats];
+    return ofOneKind === undefined ? caveats : [{ kind: "one-kind", text: ofOneKind }, ...caveats];
   }
 
   /** Whether a part is saturated at the end of a run with any seed. */

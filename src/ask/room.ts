@@ -1,10 +1,8 @@
 import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import { warningText } from "../answer/findings/caveat.ts";
-import { findingsOf as findingsOfRun } from "../answer/findings/findings.ts";
 import type { Tested } from "../answer/findings/limit-text.ts";
 import { listText } from "../result/listed.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
-import { plainText } from "../result/message.ts";
 import { factorText, percentText } from "../result/number-text.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { OWN_RUN } from "./doubts.ts";
@@ -43,11 +41,12 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     tone: toneOf(as),
     findings: [
       ...withFaults,
-      // Threads that a fault has blocked for good may be why no load is safe.
-      ...findingsOfRun(await trials.result(), ["what"]).flatMap((one) =>
-        one.kind === "unfinished"
-          ? [{ kind: "caveat", run: OWN_RUN, caveat: `at the end, ${plainText(one.what)}` } as const]
-          : [],
+      // Threads that a fault has blocked for good may be why no load is safe. Without a missed goal, every answer has the caveats.
+      ...(toneOf(as) === "bad" || as.own.goalsMissedIn(0).length > 0 ? as.own.caveats : []).flatMap(
+        ({ kind, text }) =>
+          kind === "blocked" || kind === "missing"
+            ? [{ kind: "caveat", run: OWN_RUN, caveat: text } as const]
+            : [],
       ),
       ...(without === undefined
         ? []

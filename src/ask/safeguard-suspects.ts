@@ -1,4 +1,4 @@
-import { hasLastingOutage } from "../answer/findings/harms.ts";
+import { hasLastingOutage } from "../answer/findings/outage.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { sumAt } from "../result/message.ts";

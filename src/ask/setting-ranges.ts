@@ -1,6 +1,6 @@
 import { group, groups, least } from "d3-array";
 import type { AnswerFinding } from "../answer/findings/answer-text.ts";
-import { hasLastingOutage } from "../answer/findings/harms.ts";
+import { hasLastingOutage } from "../answer/findings/outage.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { isClearlyMore } from "../result/significance.ts";

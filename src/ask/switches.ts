@@ -1,4 +1,4 @@
-import { requestFindings } from "../answer/findings/harms.ts";
+import { lossesOf } from "../answer/findings/outage.ts";
 import { timeOfDay } from "../result/clock-text.ts";
 import { listText } from "../result/listed.ts";
 import { windowsWithLosses } from "../result/loss-windows.ts";
@@ -94,7 +94,7 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
   const lastMs = Math.max(firstMs, ...starts.filter((atMs) => atMs < troubleMs));
   const usual = [...new Set([lastMs, firstMs, troubleMs])];
   // An earlier fault may have cost only a few requests. A switch that is thrown then degrades answers for nothing.
-  const [outage] = requestFindings(own).flatMap((lost) => (lost.kind === "unanswered" ? lost.spells : []));
+  const [outage] = lossesOf(own)?.spells ?? [];
   const mainMs = Math.max(lastMs, ...starts.filter((atMs) => atMs <= (outage?.fromMs.value ?? 0)));
   const atOutage = usual.includes(mainMs) ? [] : switches.map((one) => ({ switch: one, atMs: mainMs }));
   const atOwnFault = switches.flatMap((one) => {

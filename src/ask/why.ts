@@ -1,31 +1,26 @@
-import { flatGroup } from "d3-array";
-import { type AnswerFinding, findingsOn, growingIn } from "../answer/findings/answer-text.ts";
+import { type AnswerFinding, growingIn } from "../answer/findings/answer-text.ts";
 import { hasRetries } from "../answer/findings/caveat.ts";
 import { comparisonOf } from "../answer/findings/finding.ts";
-import { findingText } from "../answer/findings/finding-text.ts";
-import { momentsOf } from "../answer/findings/findings.ts";
-import { hasLastingOutage } from "../answer/findings/harms.ts";
+import { findingsOf, momentsOf } from "../answer/findings/findings.ts";
 import { brokeFirst } from "../answer/findings/moments/broke-first.ts";
+import { hasLastingOutage } from "../answer/findings/outage.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
 import { listText } from "../result/listed.ts";
-import { plainText } from "../result/message.ts";
+import { joined, plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
-import { isClearlyMore } from "../result/significance.ts";
-import { stepsOf } from "../result/steps.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, trialRecord } from "./answer-details.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "./base-run.ts";
-import { sameGroup } from "./causes.ts";
 import { undecidedIn } from "./doubts.ts";
 import { seedsForChance } from "./event-budget.ts";
 import { type Why, type Without, why } from "./find-causes.ts";
-import { reducedHarms, type TrialOutcome } from "./outcome.ts";
+import { reducedHarms } from "./outcome.ts";
 import type { Suspect } from "./suspects.ts";
 import { goalsMetIn } from "./together.ts";
 import { type Trials, unlessRunLimit } from "./trials.ts";
 import { wentWrong } from "./went-wrong.ts";
 
-/** The causes among the run's findings, then goals that none of them explains. */
+/** The run with its causes, and the goals that the search could not judge. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const found = await why(trials, scenario);
   const { own, result, suspects, causes } = found;
@@ -43,11 +38,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ...trials.unchanged,
   };
   if (causes.length === 0) {
-    const causesOfHarm = findingsOn("why", { ...result, reruns }).filter(isProven);
     return {
       tone: "good",
       findings: [...edge, unseen],
-      beyondGoals: causesOfHarm,
       tries,
       explained: { ...result, reruns, search },
       more: { search },
@@ -59,63 +52,11 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     goal.isKept === null && own.stateOf(goal.id) === "missed" ? { ...goal, isKept: false } : goal,
   );
   const explained = { ...result, reruns, search, ...(goals && { goals }) };
-  // The goals without a cause have a sentence of their own.
-  const ofRun = findingsOn("why", explained).filter(
-    (one) => open.length === 0 || one.kind !== "ofRun" || one.finding.kind !== "notFound",
-  );
-  const isOnlyOpen = ofRun.some(isProven) && open.length === causes.length;
-  // A cause of the slow answers by which a goal is missed is a cause for that goal, even if it leaves too many of them.
-  const hasPartialCause = (goal: string) =>
-    isOnlyOpen || ofRun.some((one) => one.kind === "ofRun" && comparisonOf(one.finding)?.limit?.id === goal);
-  const isNamed = (goal: string) =>
-    ofRun.some((one) => one.kind === "ofRun" && "goals" in one.finding && one.finding.goals.includes(goal));
-  const provable = open.filter((goal) => !own.isUnprovable(goal) && !isNamed(goal));
-  const close = open.filter(
-    (goal) => hasPartialCause(goal) && found.without.some(({ outcome }) => outcome.stateOf(goal) === "edge"),
-  );
-  const isTold = (goal: string) =>
-    ofRun.some(
-      (one) => one.kind === "ofRun" && one.finding.kind === "cause" && one.finding.missed.includes(goal),
-    );
-  // The search with one seed may have found causes without which other seeds still miss a goal.
-  const unconfirmed = causes.flatMap(({ goal, ways: [way] }) => {
-    const run = way && found.without.find((one) => sameGroup(one.suspects, way));
-    if (run?.outcome.stateOf(goal) !== "edge" || isNamed(goal)) return [];
-    const tried = wordsOf(suspects, run.suspects);
-    const isCause = ofRun.some(
-      (one) =>
-        one.kind === "ofRun" &&
-        one.finding.kind === "cause" &&
-        one.finding.without.set.join() === run.outcome.trial.sets.join(),
-    );
-    if (isCause || reducedHarms(own, run.outcome).length > 0 || hasPartialCause(goal))
-      return { kind: "mayMissAnyway", goal, tried } as const;
-    // A change that spares nobody has met the goal by chance.
-    return sparesOneKind(result, own, run.outcome)
-      ? ({ kind: "metInSome", goal, tried } as const)
-      : ({ kind: "unexplained", goal, tried: "" } as const);
-  });
-  const growing = growingIn(result, own.goalsThatAre("missed"));
-  const isOnlyUndecided = result.goals?.every(({ isKept }) => isKept !== false);
   return {
     tone: "bad",
     findings: [
-      // "Would have been met" puzzles a reader who does not know yet that the goal counts as missed.
-      ...(isOnlyUndecided ? [growing] : []),
-      ...ofRun,
-      ...(isOnlyTraffic(ofRun) ? firstOverload(result) : []),
-      ...(isOnlyUndecided ? [] : [growing]),
-      {
-        kind: "anyway",
-        all: provable.filter((goal) => hasPartialCause(goal) && !close.includes(goal) && !isTold(goal)),
-      },
-      { kind: "unexplained", all: provable.filter((goal) => !hasPartialCause(goal)) },
-      { kind: "perhapsAnyway", all: close.filter((goal) => !isTold(goal)) },
-      ...flatGroup(
-        unconfirmed,
-        ({ kind }) => kind,
-        ({ tried }) => tried,
-      ).map(([kind, tried, same]) => ({ kind, tried, all: same.map(({ goal }) => goal) })),
+      ...(isOnlyTraffic(explained) ? firstOverload(result) : []),
+      growingIn(result, own.goalsThatAre("missed")),
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
       ...edge,
       unseen,
@@ -132,13 +73,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   };
 }
 
-const isProven = (one: AnswerFinding): boolean =>
-  one.kind === "ofRun" && ["cause", "tooSmall"].includes(one.finding.kind);
-
 /** A burst and retries as causes do not say which part was too small for them. */
-function isOnlyTraffic(findings: readonly AnswerFinding[]): boolean {
-  const sets = findings.flatMap(
-    (one) => (one.kind === "ofRun" && isProven(one) && comparisonOf(one.finding)?.set) || [],
+function isOnlyTraffic(result: Result): boolean {
+  const sets = findingsOf(result, ["why"]).flatMap(
+    (one) => (one.kind !== "harmless" && comparisonOf(one)?.set) || [],
   );
   const others = sets.filter((set) => !set.endsWith(".retries=0"));
   return others.length > 0 && others.every((set) => set.startsWith("traffic."));
@@ -151,16 +89,9 @@ function firstOverload(result: Result): AnswerFinding[] {
     momentsOf(result).filter(({ role, part }) => role === "broke" && part !== undefined),
   );
   if (first === undefined) return [];
-  const words = plainText(findingText(result, first)).slice(first.at.text.length + 1);
+  const words = plainText(joined([first.text, first.detail].filter(({ length }) => length > 0)));
   return [{ kind: "brokeFirst", all: [words], tried: first.at.text }];
 }
-
-/** Whether a change ends most losses of some kind of requests, which may be too rare to count among all losses. */
-const sparesOneKind = (result: Result, before: TrialOutcome, after: TrialOutcome): boolean =>
-  stepsOf(result).some((step) => {
-    const [was, is] = [before.people("unanswered", step), after.people("unanswered", step)];
-    return 2 * is < was && isClearlyMore(was, is, before.trial.k);
-  });
 
 /** The unchanged run, then those without suspects. */
 export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetails["tries"] => [

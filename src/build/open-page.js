@@ -5,10 +5,11 @@ import { startingSystems } from "./starting-systems.js";
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const hashOf = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
-/** The colours and the map are those of reports. */
+/** The colours, the map and the form are those of reports. */
 const STYLES = [
   "../report/style/tokens.css",
   "../report/style/system-map.css",
+  "../report/style/form.css",
   "../open/page/style.css",
   "../open/page/rehearsal/style.css",
 ];

@@ -1,4 +1,5 @@
 import { max as greatest } from "d3-array";
+import { CHANCE_DECIDES } from "../result/figure-text.ts";
 import type { Figure, Observation, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { worstIn } from "../result/figures/worst.ts";
@@ -133,7 +134,7 @@ function farMissesText(
   });
   const missed = used.filter((share) => share > FAR).length;
   return missed > 0 && used.some((share) => share < 1 / FAR)
-    ? `chance decides: the limit is missed by far in ${missed} of ${figures.length} runs`
+    ? `${CHANCE_DECIDES}: the limit is missed by far in ${missed} of ${figures.length} runs`
     : undefined;
 }
 

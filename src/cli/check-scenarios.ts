@@ -176,7 +176,14 @@ function conditionOf(replications: readonly Replication[], verdicts: readonly Ve
 /** The warning of the first run that has one, and the number of runs with a warning. */
 function caveatOf(replications: readonly Replication[]): string | undefined {
   const warned = replications.flatMap(({ seed, caveats }) =>
-    caveats ? { seed, caveat: warningText(caveats) } : [],
+    caveats
+      ? {
+          seed,
+          caveat: warningText(
+            caveats.map(({ kind, text }) => ({ kind, text: `${text} (warning[${kind}])` })),
+          ),
+        }
+      : [],
   );
   const [first] = warned;
   if (first === undefined) return undefined;

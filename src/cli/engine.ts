@@ -38,8 +38,8 @@ export interface LoadedScenario {
   finerK?: number | undefined;
   /** A sentence for each permanently overloaded part. */
   overloads: readonly string[];
-  /** Notes for users, a sentence each: by default all that `validate` prints, else those before a run or below its summary. */
-  notes(place?: "run" | "summary"): readonly string[];
+  /** Notes for users, a sentence each: by default all that `validate` prints, else those before a run . */
+  notes(place?: "run"): readonly string[];
   /** Notes on faults before the start of a run that begins at `fromMs`, whose effects it does not simulate. */
   forgotten(fromMs: number): readonly string[];
   run(options: RunOptions): Promise<Result>;

@@ -93,7 +93,7 @@ async function loadedArchitecture(
   { input, sets }: { input: ScenarioInput; sets: readonly string[] },
 ): Promise<LoadedScenario> {
   const { finerScale } = await import("../scenario/scale-notes.ts");
-  const { notesOn } = await import("../scenario/notes/notes.ts");
+  const { notesOfResult, notesOn } = await import("../scenario/notes/notes.ts");
   const { forgottenFaults } = await import("../run/settling/earlier-faults.ts");
   const { overloadMessage } = await import("../run/settling/overload.ts");
   const { begin, to } = scenario.run;
@@ -114,7 +114,10 @@ async function loadedArchitecture(
     notes: (teller) => notesOn(scenario, source, teller),
     run: async (options) => {
       const { runWithWorkRange } = await import("../ask/work-range.ts");
-      return withPosition(source, runWithWorkRange(scenario, options));
+      return {
+        ...(await withPosition(source, runWithWorkRange(scenario, options))),
+        ...notesOfResult(scenario, source),
+      };
     },
     checkProbe: async (options) => void (await triggerOf(scenario, options)),
     probeRecovery: async (options, result, onTry) => {

@@ -1,4 +1,4 @@
-import { findingRecords } from "../answer/findings/records.ts";
+import { findingRecords } from "../answer/form/records.ts";
 import { csvText } from "../result/csv/table.ts";
 import { tables } from "../result/csv/tables.ts";
 import { decodeResult } from "../result/decode.ts";

@@ -1,8 +1,5 @@
-import type { Finding } from "../answer/findings/finding.ts";
-import { findingText } from "../answer/findings/finding-text.ts";
-import { findingsOf, firstFindings, momentsOf } from "../answer/findings/findings.ts";
-import { headline } from "../answer/findings/headline.ts";
-import { judgementOf } from "../answer/judgement.ts";
+import { brief, formOf } from "../answer/form/form.ts";
+import { titleOf } from "../answer/form/title.ts";
 import { searchedEvents } from "../ask/event-budget.ts";
 import { explain, type Wanted } from "../ask/explain.ts";
 import { withGoals } from "../ask/goals.ts";
@@ -19,11 +16,12 @@ import { unansweredRequests } from "../result/unanswered.ts";
 import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import type { FilesRead } from "../scenario/files-read.ts";
 import { InputError } from "../scenario/input-error.ts";
-import { loadAny } from "../scenario/load.ts";
+import { loadAny, type ScenarioSource } from "../scenario/load.ts";
+import { notesOfResult } from "../scenario/notes/notes.ts";
 import { formatProblem, type Problem } from "../scenario/problem.ts";
 import { finerScale } from "../scenario/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
-import type { AnswerPart, Findings, FindingText, Fix, TextProblem } from "./messages.ts";
+import type { AnswerPart, Findings, TextProblem } from "./messages.ts";
 import { possibleActions } from "./possible-actions.ts";
 import { timelineBars } from "./timeline.ts";
 
@@ -50,13 +48,14 @@ export async function answer(question: Question): Promise<void> {
   const loaded = loadAny({ text, name: FILE, filesRead });
   if (!loaded.ok) return tell({ kind: "problems", problems: loaded.problems.map(textProblem) });
   await byKind<AnyScenario, Promise<void>>(loaded.scenario, {
-    architecture: (scenario) => answerSystem(scenario, question),
+    architecture: (scenario) => answerSystem(scenario, loaded.source, question),
     lab: (lab) => answerLab(lab, question),
   });
 }
 
 async function answerSystem(
   scenario: Scenario,
+  source: ScenarioSource,
   { text, filesRead, isRunOnly = false, signal, tell }: Question,
 ): Promise<void> {
   const { run } = scenario;
@@ -72,7 +71,7 @@ async function answerSystem(
     ...{ progressEveryMs: (run.to - run.begin) / STEPS, shouldStop: () => signal.aborted },
     onProgress: ({ share }: { share: number }) => tell({ kind: "progress", step: "run", share }),
   };
-  const simulated = await runWithWorkRange(scenario, options);
+  const simulated = { ...(await runWithWorkRange(scenario, options)), ...notesOfResult(scenario, source) };
   if (signal.aborted) return;
   const plain = asWritten(simulated);
   tell({ kind: "result", result: plain, findings: findingsIn(plain) });
@@ -90,8 +89,7 @@ async function answerSystem(
   };
   const explained = await explain(simulated, search, { hasCauses: true, fixes: "some", onStep });
   if (signal.aborted) return;
-  const mended = asWritten(explained);
-  tell({ kind: "fixes", fixes: fixesIn(mended), findings: findingsIn(mended), doubt: doubtIn(mended) });
+  tell({ kind: "fixes", findings: findingsIn(asWritten(explained)) });
 
   function read(set: readonly string[]): Scenario {
     if (set.length === 0) return withGoals(scenario);
@@ -116,50 +114,15 @@ const textProblem = (problem: Problem): TextProblem => ({
 });
 
 function findingsIn(result: Result): Findings {
-  const written = (finding: Finding): FindingText => ({
-    ...{ question: finding.question, kind: finding.kind },
-    // The page has no command line.
-    text: plainText(findingText(result, finding)).replace(
-      /--seed=(\S+)\.$/,
-      "“seed: $1” under “run” in the text.",
-    ),
-    // A standby may be for several parts, or for all databases.
-    ...(finding.kind === "standby" && result.incidents?.some(({ part }) => part === finding.part)
-      ? { part: finding.part }
-      : {}),
-  });
-  const chance = result.missedByChance ? findingsOf(result, ["sure"]) : [];
-  const first = [...firstFindings(result), ...chance.filter(({ kind }) => kind === "otherSeeds")];
-  const reduced = findingsOf(result, ["what"]).filter(({ kind }) => kind === "reduced");
   return {
-    headline: plainText(headline(result)),
-    tone: judgementOf(result).tone,
+    headline: plainText(titleOf(result)),
     goals: (result.goals ?? []).map(({ id, isKept }) => ({
       ...{ id, isKept },
       isByChance: result.missedByChance?.goals.includes(id) === true,
     })),
-    first: first.map(written),
-    reduced: first.some(({ kind }) => kind === "reduced") ? [] : reduced.map(written),
-    moments: momentsOf(result).map(({ atMs, at, text, role, part }) => ({
-      ...{ atMs, at: at.text, text: plainText(text), role, part },
-    })),
+    form: brief(formOf(result)),
     unanswered: unansweredRequests(result).value,
   };
-}
-
-const fixesIn = (result: Result): Fix[] =>
-  findingsOf(result, ["help"]).flatMap((finding) =>
-    finding.kind === "remedy"
-      ? [{ text: plainText(findingText(result, finding)), set: finding.changed.set }]
-      : [],
-  );
-
-/** Says so if a run is too long for other seeds. The page shows more fixes than the terminal. */
-function doubtIn(result: Result): string {
-  const certainty = findingsOf(result, ["sure"]).find((finding) => finding.kind === "certainty");
-  if (certainty === undefined || certainty.isConfirmed) return "";
-  const isOfSeveral = certainty.isOfSeveral || fixesIn(result).length > 1;
-  return plainText(findingText(result, { ...certainty, isOfSeveral }));
 }
 
 /** Adds the progress of all runs to an executor. */

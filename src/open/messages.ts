@@ -1,5 +1,4 @@
-import type { Finding, Moment, Question } from "../answer/findings/finding.ts";
-import type { Judgement } from "../answer/judgement.ts";
+import type { Form } from "../answer/form/form.ts";
 import type { Answer as Verdict } from "../result/answer.ts";
 import type { Goal, Result } from "../result/result.ts";
 import type { Problem } from "../scenario/problem.ts";
@@ -59,47 +58,14 @@ export interface Clock {
   readonly toMs: number;
 }
 
-/** A moment of the run: a fault, a saturated part, a recovery. */
-interface MomentText {
-  readonly atMs: number;
-  /** Its time of day. */
-  readonly at: string;
-  readonly text: string;
-  readonly role: Moment["role"];
-  /** The part that it is about: "services/shop". */
-  readonly part?: string | undefined;
-}
-
-/** A finding of `hongbao run`, in its words. */
-export interface FindingText {
-  readonly question: Question;
-  readonly kind: Finding["kind"];
-  readonly text: string;
-  /** The part that failed as a whole, and that no setting replaces. */
-  readonly part?: string;
-}
-
 /** What a run showed: what happened, why, and what would help. */
 export interface Findings {
-  /** At most 14 words. */
   readonly headline: string;
-  readonly tone: Judgement["tone"];
   /** The verdict on each goal, and whether other seeds miss a goal that this run does not miss. */
   readonly goals: readonly (Pick<Goal, "id" | "isKept"> & { readonly isByChance: boolean })[];
-  /** The findings that a reader should see first, in the order of `hongbao run`. */
-  readonly first: readonly FindingText[];
-  /** Answers that lack a part, such as orders without a payment, unless `first` has them. Nobody would call such orders fine. */
-  readonly reduced: readonly FindingText[];
-  readonly moments: readonly MomentText[];
+  readonly form: Form;
   /** Number of requests that were not answered. */
   readonly unanswered: number;
-}
-
-/** A change that would have helped, and was tried. */
-export interface Fix {
-  readonly text: string;
-  /** Changes of the file, as `--set` takes them. */
-  readonly set: readonly string[];
 }
 
 /** A part of the answer. They arrive in this order; `problems`, `lab` or `failed` end it, else `fixes`. */
@@ -119,13 +85,7 @@ export type AnswerPart =
   | { readonly kind: "result"; readonly result: Result; readonly findings: Findings }
   /** The findings once causes are proven. */
   | { readonly kind: "causes"; readonly findings: Findings }
-  /** `doubt` is empty, or a sentence that causes and fixes rest on one seed. */
-  | {
-      readonly kind: "fixes";
-      readonly fixes: readonly Fix[];
-      readonly findings: Findings;
-      readonly doubt: string;
-    }
+  | { readonly kind: "fixes"; readonly findings: Findings }
   | { readonly kind: "failed"; readonly message: string };
 
 /** A message from the worker to the page. */

@@ -41,3 +41,13 @@ export function changedCommand(command: string, sets: readonly string[]): string
   const others = command.replace(SET, (words, word: string) => (isReplaced(unquoted(word)) ? "" : words));
   return `${others}${sets.map((set) => ` ${commandText(["--set", set])}`).join("")}`;
 }
+
+/** The options of a command that have these names, each with its value and its quotes. */
+export const optionsOf = (command: string, names: readonly string[]): string[] =>
+  [...command.matchAll(new RegExp(`--([a-z-]+)[ =](?!--)(?:${WORD})|${WORD}`, "g"))].flatMap(
+    ([option, name = ""]) => (names.includes(name) ? option : []),
+  );
+
+/** A run's command that names this file, if it does not know its own. */
+export const withFile = (run: string, file: string): string =>
+  (RUN.test(run) ? run : hongbao("run", "FILE")).replace(/ run FILE(?= |$)/, () => ` run ${file}`);

@@ -13,7 +13,21 @@ export function withFacts(event: TimelineEvent): EventWithFacts {
   // The scenario names rounds and faults, so their texts contain no facts.
   const isComplete =
     what !== undefined || rung !== undefined || kind === "phase" || kind === "fault" || kind === "action";
-  return isComplete ? { ...event, what: what ?? text } : { ...event, ...factsIn(event) };
+  return { ...laterFactsIn(event), ...event, ...(isComplete ? { what: what ?? text } : factsIn(event)) };
+}
+
+/** The members that results up to version 0.50 lack, from the texts of these versions. */
+function laterFactsIn({ kind, text }: TimelineEvent): Partial<TimelineEvent> {
+  if (kind === "scale") {
+    const [verb, count] = text.split(" ");
+    return { servers: (verb === "stops" ? -1 : 1) * Number(count) };
+  }
+  if (kind === "connections") {
+    const [, to, servers = 1] = /^no connection to (\S+)(?: on (\d+))?/.exec(text) ?? [];
+    return to === undefined ? { servers: 0 } : { to, servers: Number(servers) };
+  }
+  const [, openedBy] = (kind === "breaker" && /^calls stopped:? ?(.*)/.exec(text)) || [];
+  return openedBy === undefined ? {} : { openedBy };
 }
 
 function factsIn({ kind, text }: TimelineEvent): Partial<TimelineEvent> & { what: string } {

@@ -75,9 +75,14 @@ export function intervalText(low: number | null, high: number | null, unit: Figu
 }
 
 /** "at most 3 s", "at least 99.9 %", or both, with all digits of the limit. */
-export function limitText(max: number | null, min: number | null, unit: FigureUnit): string {
-  const least = min === null ? [] : [`at least ${TEXTS[unit](min, DIGITS_MAX)}`];
-  const most = max === null ? [] : [`at most ${TEXTS[unit](max, DIGITS_MAX)}`];
+export function limitText(
+  max: number | null,
+  min: number | null,
+  unit: FigureUnit,
+  [atLeast, atMost] = ["at least", "at most"],
+): string {
+  const least = min === null ? [] : [`${atLeast} ${TEXTS[unit](min, DIGITS_MAX)}`];
+  const most = max === null ? [] : [`${atMost} ${TEXTS[unit](max, DIGITS_MAX)}`];
   return [...least, ...most].join(", ");
 }
 
@@ -142,3 +147,9 @@ export const LATER_FAULT_APART = "apart from a later fault";
 
 /** Ends the text of a recovery whose figure is only the time until the end of the run. */
 export const NOT_RECOVERED = "but a run ended before that";
+
+export const countsUnanswered = ({ text }: { readonly text: string }): boolean =>
+  text.includes(NO_ANSWER_COUNTS);
+
+/** Begins the reason of a check whose seeds disagree by far. */
+export const CHANCE_DECIDES = "chance decides";

@@ -9,7 +9,7 @@ const isDetail = z.boolean().optional();
 /** A labelled line with one fact. */
 const lineSchema = z.strictObject({
   kind: z.enum([
-    ...(["goals", "noVerdict", "incomplete", "outage", "beside"] as const),
+    ...(["goals", "noVerdict", "incomplete", "outage", "worstMinute", "beside"] as const),
     // Harm
     ...(["answered", "unanswered", "lost", "slow", "waited", "retries", "reduced"] as const),
     ...(["late", "missing", "twice", "lostWrites"] as const),
@@ -66,7 +66,7 @@ const cellSchema = z.strictObject({
 const rowSchema = z.strictObject({
   kind: z.enum([
     ...(["goal", "figure", "sent", "unanswered", "slow", "waited", "degraded"] as const),
-    ...(["late", "missing", "lateOrMissing", "twice", "kept"] as const),
+    ...(["late", "missing", "lateOrMissing", "twice", "kept", "seeds"] as const),
   ]),
   /** The goal, kind of requests or queue; absent for a total. */
   about: z.string().optional(),

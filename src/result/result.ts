@@ -584,10 +584,12 @@ const event = z.strictObject({
   /** The ladder rung that was taken or given back. */
   rung: z.string().optional(),
   state: z.enum(["up", "back"]).optional(),
-  /** For a route switch: the new path; null if there is none. */
+  /** For a route switch: the new path; null if there is none. For connections: the called service. */
   to: z.string().nullable().optional(),
-  /** Number of servers that an autoscaler starts; negative if it stops some. Absent in older results. */
+  /** Servers that a scaling rule adds, or stops if it is negative; servers that have no connection. */
   servers: z.number().optional(),
+  /** For a circuit breaker that opens: the reason. */
+  openedBy: z.string().optional(),
 });
 
 /** Simulated amounts, multiplied by k, in fen (1/100 yuan). */
@@ -748,6 +750,8 @@ export const resultSchema = z.strictObject({
   reruns: z.array(rerunSchema).optional(),
   /** Why there is no verdict, although the run is complete: other values that the scenario allows give another one. */
   undecided: z.string().optional(),
+  /** Limits of the model that the scenario runs into, and defaults that matter. They need the file, so only commands add them. */
+  notes: z.array(z.strictObject({ kind: z.enum(["model", "default"]), text: z.string() })).optional(),
   /** Changes that meet missed goals, best first; absent if none was found. */
   cures: z.array(cureSchema).optional(),
   /** Number of runs in which no such change was found. */

@@ -77,3 +77,7 @@ export function groupTotals(
 function packetStepsOf({ steps }: Pick<Result, "steps">): readonly Step[] {
   return steps === undefined ? ["send", "open", "share"] : [];
 }
+
+/** The steps that had requests. */
+export const usedSteps = (result: Result): Step[] =>
+  stepsOf(result).filter((step) => result.totals[step].offered > 0);

@@ -1,5 +1,6 @@
+import { sum } from "d3-array";
 import { cellText, isFigureText, type ReportDocument, type ReportTable } from "./report-table.ts";
-import { clip, columnsOf, plainLine } from "./terminal-text.ts";
+import { clip, clipMiddle, columnsOf, plainLine, wrapped } from "./terminal-text.ts";
 
 export const COLOURS = { good: 32, warn: 33, bad: 31 } as const;
 const CELL_MAX = 90;
@@ -45,12 +46,72 @@ export function terminalTable(
   ];
 }
 
+const COLUMNS_MAX = 80;
+
+/** Width of the longest name in a first column, and of the narrowest wrapped text. */
+const [NAME_MAX, TEXT_MIN] = [36, 24];
+
+/**
+ * A table within 80 columns, with its caption in the corner of its head; no lines without rows.
+ *
+ * @param content of the columns after the first. Of "words", the last one is wrapped. "figures" go on in a second table. "commands" stay whole, so that they can be pasted
+ */
+export function fittedTable(
+  { caption, columns, rows, notes = [] }: ReportTable,
+  content: "words" | "figures" | "commands" = "words",
+): string[] {
+  if (rows.length === 0) return [];
+  const head = columns.length === 0 ? [] : [[caption.toUpperCase(), ...columns.slice(1)]];
+  const cells = [...head, ...rows].map((row) =>
+    row.map((cell) => plainLine(cellText(cell)).replace(/^\u00a0+/, "  ")),
+  );
+  const lines =
+    content === "figures"
+      ? inParts(cells)
+      : content === "words"
+        ? withWrappedEnd(cells)
+        : textTable(cells, []);
+  return [...lines, ...notes.flatMap((note) => wrapped(note))];
+}
+
+function withWrappedEnd(rows: readonly (readonly string[])[]): string[] {
+  const starts = rows.map((row) => row.slice(0, -1).map((cell) => clipMiddle(cell, TEXT_MIN)));
+  const taken = sum(starts[0] ?? [], (_, i) => 2 + Math.max(...starts.map((row) => columnsOf(row[i] ?? ""))));
+  const lines = starts.flatMap((start, r) =>
+    wrapped(rows[r]?.at(-1) ?? "", Math.max(TEXT_MIN, COLUMNS_MAX - taken), "").map((text, i) => [
+      ...start.map((cell) => (i === 0 ? cell : "")),
+      text,
+    ]),
+  );
+  return textTable(lines, [], () => false);
+}
+
+/** As many columns as fit, then the others. Each part repeats the names and the first column of figures. */
+function inParts(rows: readonly (readonly string[])[]): string[] {
+  const upTo = (end: number) =>
+    textTable(
+      rows.map(([name = "", ...rest]) => [clipMiddle(name, NAME_MAX), ...rest].slice(0, end)),
+      [],
+      () => true,
+    );
+  const all = rows[0]?.length ?? 0;
+  let end = all;
+  while (end > 3 && upTo(end).some((line) => columnsOf(line) > COLUMNS_MAX)) end--;
+  return end === all
+    ? upTo(all)
+    : [...upTo(end), "", ...inParts(rows.map((row) => row.toSpliced(2, end - 2)))];
+}
+
 /** Rows as lines of even columns, figures to the right. Blanks at the end of a line are cut. */
-function textTable(rows: readonly (readonly string[])[], head: readonly (readonly string[])[]): string[] {
+function textTable(
+  rows: readonly (readonly string[])[],
+  head: readonly (readonly string[])[],
+  isRight = isFigureText,
+): string[] {
   const all = [...head, ...rows];
   const columns = (all[0] ?? []).map((_, i) => ({
     width: Math.max(...all.map((row) => columnsOf(row[i] ?? ""))),
-    isFigure: i > 0 && rows.every((row) => isFigureText(row[i] ?? "")),
+    isFigure: i > 0 && rows.every((row) => isRight(row[i] ?? "")),
   }));
   return all.map((row) =>
     columns

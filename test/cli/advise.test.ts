@@ -20,7 +20,7 @@ test("--advise prints the changes that would have met the goals, and stores them
   const missing = { ...sample, goals: sample.goals?.map((goal) => ({ ...goal, isKept: false })) ?? [] };
   const words = ["run", "a.yaml", "--advise", "--out", out];
   expect(await main(words, terminal, fakeEngine({}, missing))).toBe(0);
-  expect(terminal.printed.stdout).toContain("720 access servers instead of 638.");
+  expect(terminal.printed.stdout).toContain("720 access servers instead of 638");
   const result = decodeResult(readFileSync(join(out, "result.json"), "utf8"));
   expect(result.advice?.tries).toHaveLength(1);
   // This command repeats the run with the same result.

@@ -28,7 +28,7 @@ async function ask(...words: string[]) {
 test("ask prints an answer with the commands that reproduce it, and writes it as JSON and HTML", async () => {
   const { code, stdout } = whole;
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^Cause: p1 was slow, and often failed\. /);
+  expect(stdout).toMatch(/^Cause A +p1 was slow, and often failed$/m);
   expect(stdout).toContain(`hongbao run ${file} --seed=1 --set faults.1.off=true\n`);
   const answer = askedSchema.parse(JSON.parse(readFileSync(join(folder, "whole/why.json"), "utf8")));
   expect(answer.tries.map(({ what, goals }) => [what, goals.answered])).toEqual([
@@ -37,9 +37,8 @@ test("ask prints an answer with the commands that reproduce it, and writes it as
     ["without the failing partner p0", "missed"],
   ]);
   const page = readFileSync(join(folder, "whole/why.html"), "utf8").replaceAll("\u00a0", " ");
-  expect(page).toMatch(
-    /<h1.*Cause: p1 was slow, and often failed\.<.*This would have met the goal “answered”\./s,
-  );
+  expect(answer.form?.rows[0]?.cells.map(({ state }) => state)).toEqual(["missed", "met", "missed"]);
+  expect(page).toMatch(/data-line="cause".*p1 was slow, and often failed.*class="cell-met"/s);
   expect(page).not.toMatch(/<script/);
 });
 
@@ -49,7 +48,7 @@ test("The run's report contains the answers to all questions about this run.", a
   const section = (id: string) => page.split(`<section id="${id}"`)[1]?.split("</section>")[0];
   expect(section("next")).toContain("No switch that was tried helps.");
   expect(section("next")).not.toContain("hongbao ask");
-  expect(section("why")).toContain("What caused it");
+  expect(section("why")).toContain('data-line="cause"');
   expect(section("asked")).toMatch(/What did each missed goal depend on\?.*What can operators do\?/s);
 });
 

@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { formOf } from "../../src/answer/form/form.ts";
 import { curesOfRun } from "../../src/ask/cures-of-run.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
@@ -10,7 +11,6 @@ import { run } from "../../src/run/run.ts";
 import { InputError } from "../../src/scenario/input-error.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
-import { textsOn } from "../result/texts-on.ts";
 
 /** An outage without changes, and with the first cure that a run finds by itself. */
 async function cured(file: string, own: readonly string[]) {
@@ -22,8 +22,8 @@ async function cured(file: string, own: readonly string[]) {
   };
   const before = await run(read([]));
   const { cures } = await curesOfRun(before, { read, window: {}, executor: inProcess() });
-  const [text = ""] = textsOn("help", { ...before, cures });
-  return { before, after: await run(read(cures[0]?.set ?? [])), text };
+  const { rows } = formOf({ ...before, cures });
+  return { before, after: await run(read(cures[0]?.set ?? [])), rows };
 }
 
 const lostIn = (result: Result, step?: Step) => unansweredRequests(result, step).value;
@@ -33,19 +33,16 @@ test.each([
   ["facebook-2010", []],
   ["square-2023", []],
 ])(
-  "The first cure for %s answers most requests, and names those that fail more often.",
+  "The first cure for %s answers most requests, and its column has the losses of each kind.",
   async (file, own) => {
-    const { before, after, text } = await cured(file, own);
+    const { before, after, rows } = await cured(file, own);
     expect(lostIn(before)).toBeGreaterThan(0);
     expect(lostIn(after)).toBeLessThan(0.25 * lostIn(before));
     for (const step of stepsOf(before)) {
-      const { waited: longBefore = 0, offered } = before.totals[step];
-      const { waited: longAfter = 0 } = after.totals[step];
-      // A request without an answer fares no worse with a late one.
-      const spared = Math.max(0, lostIn(before, step) - lostIn(after, step));
-      const isWorse =
-        lostIn(after, step) > lostIn(before, step) || longAfter - longBefore - spared > 0.01 * offered;
-      if (isWorse) expect(text).toMatch(new RegExp(`, but .*${step} requests`));
+      const row = rows.find(
+        ({ kind, about }) => kind === "unanswered" && (about === step || stepsOf(before).length === 1),
+      );
+      expect(row?.cells[1]?.value ?? 0).toBeCloseTo(lostIn(after, step), 0);
     }
   },
 );

@@ -25,7 +25,7 @@ requests: {buy: {does: [call: shop], timeout: 2s, retries: 4, retryPause: 12s, b
 services: {shop: {threads: 1, queue: 1, whenFull: drop, does: [wait: 1s]}}
 `),
   );
-  const text = summary(result, { colour: false });
+  const text = summary(result, { colour: false }).replace(/\s+/g, " ");
   expect(text).toMatch(/up to [\d.]+ times as many attempts as new requests/);
   expect(impossibleCounts(text)).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { summary } from "../../src/answer/summary.ts";
+import { brief, formOf } from "../../src/answer/form/form.ts";
 import { main } from "../../src/cli/main.ts";
 import type { AnswerPart, GivenFiles } from "../../src/open/messages.ts";
 import { unpacked } from "../../src/open/page/unpacked.ts";
@@ -81,12 +81,10 @@ describe("the engine in a real Chromium", () => {
     const [, simulated, , mended] = parts;
     if (simulated?.kind !== "result" || mended?.kind !== "fixes")
       throw new Error("The answer is not complete.");
-    const { command: _, findings, reruns, cures, ...figures } = ran;
+    const { command: _, findings, reruns, cures, search, ...figures } = ran;
     expect({ ...simulated.result, command: undefined }).toEqual({ ...figures, command: undefined });
     expect(cures?.length).toBeGreaterThan(0);
-    expect(mended.fixes.map(({ set }) => set)).toEqual(cures?.map(({ set }) => set));
-    const said = summary(ran, { colour: false }).replace(/\s+/g, " ");
-    for (const { text } of mended.findings.first) expect(said).toContain(text);
+    expect({ ...mended.findings.form, commands: [] }).toEqual({ ...brief(formOf(ran)), commands: [] });
   });
 
   test("a newer text stops the work for the older one", async () => {

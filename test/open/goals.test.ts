@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { answer } from "../../src/open/answer.ts";
 import type { AnswerPart } from "../../src/open/messages.ts";
 import { FilesRead } from "../../src/scenario/files-read.ts";
-import { REPORTS_BESIDE_API } from "./lucky-fix.ts";
 
 /** The findings of a system when its run has ended, and after the search. */
 async function findingsOf(system: string) {
@@ -12,7 +11,7 @@ async function findingsOf(system: string) {
   await answer({ text, filesRead: new FilesRead(), signal, tell: (part) => void parts.push(part) });
   const of = (kind: "result" | "fixes") =>
     parts.flatMap((part) => ("findings" in part && part.kind === kind ? part.findings : []))[0];
-  return { first: of("result"), last: of("fixes"), ...parts.find((part) => part.kind === "fixes") };
+  return { first: of("result"), last: of("fixes") };
 }
 
 const busy = (max: string) => `traffic: {quote: {background: [{from: 0s, to: 4min, rate: 20/s}]}}
@@ -24,7 +23,7 @@ test("A goal that the run misses narrowly is undecided at first, and missed once
   const { first, last } = await findingsOf(busy("650ms"));
   expect(first?.goals).toEqual([{ id: "fast", isKept: null, isByChance: false }]);
   expect(last?.goals).toEqual([{ id: "fast", isKept: false, isByChance: false }]);
-  expect(last?.first.map(({ kind }) => kind)).toContain("remedy");
+  expect(last?.form.columns.map(({ kind }) => kind)).toContain("remedy");
 });
 
 test("A goal that only other seeds miss is marked.", async () => {
@@ -36,24 +35,10 @@ partners: {tax: {serviceTime: 10ms}}
 faults: [{kind: grayPartner, partner: tax, silent: 10%, at: 10s, for: 10s}]
 budgets: [{id: up, figure: availability, min: 90%}]`);
   expect(last?.goals).toEqual([{ id: "up", isKept: true, isByChance: true }]);
-  expect(last?.first.at(-1)?.text).toMatch(/ “seed: \S+” under “run” in the text\.$/);
+  expect(last?.form.notes.map(({ code }) => code)).toContain("chance");
 });
 
 test("The headline does not give good news alone beside an undecided goal.", async () => {
   const { first } = await findingsOf(busy("750ms"));
-  expect(first?.headline).toMatch(/^All [\d,]+ requests were answered, but the goal “fast” is undecided/);
-});
-
-test("The page promises no goal that a fix meets with some seeds only.", async () => {
-  const { fixes = [], doubt } = await findingsOf(REPORTS_BESIDE_API);
-  const admitting = fixes.find(({ text }) => /admitting/i.test(text));
-  expect(admitting?.text).toMatch(/“api-up” in only \d of 8 runs\./);
-  expect(doubt).toBe("");
-});
-
-test("The page says so if a run is too long to confirm its fixes.", async () => {
-  const { doubt } = await findingsOf(`traffic: {quote: {background: [{from: 0s, to: 4min, rate: 800/s}]}}
-requests: {quote: {does: [call: app]}}
-services: {app: {servers: 1, threads: 20, cores: 2, does: [logic: 4ms]}}`);
-  expect(doubt).toMatch(/^No second run was made to confirm/);
+  expect(first?.headline).toMatch(/^1 of 1 goal undecided/);
 });

@@ -9,7 +9,6 @@ import { sampleResult } from "./sample-result.ts";
 const ADDED_SINCE = [
   "steps",
   "goals",
-  "untested",
   "needs",
   "advice",
   "reruns",
@@ -44,9 +43,16 @@ test("the published schema describes every member of a result and allows no othe
   // The sample has a verdict, so it does not say why there is none. Findings are derived when a result is written.
   const described = Object.keys(schema.properties).filter(
     (name) =>
-      !["undecided", "findings", "runsWithoutCure", "changesTried", "search", "missedByChance"].includes(
-        name,
-      ),
+      ![
+        "undecided",
+        "notes",
+        "untested",
+        "findings",
+        "runsWithoutCure",
+        "changesTried",
+        "search",
+        "missedByChance",
+      ].includes(name),
   );
   expect(described).toEqual(Object.keys(sampleResult()));
   expect(schema.additionalProperties).toBe(false);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { formOf } from "../../src/answer/form/form.ts";
 import { judgementOf } from "../../src/answer/judgement.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { textsOn } from "./texts-on.ts";
 
 /** Two sets with a consumer each, who need a second for a mail: 2 of 3 mails a second. */
 const MAILS = `
@@ -19,13 +19,13 @@ budgets: [{id: answered, figure: availability, min: 99%}]
 
 async function verdict(...set: string[]): Promise<string> {
   const result = await run(scenarioOf(MAILS, set));
-  return `${judgementOf(result).tone}: ${textsOn("what", result).join(" ")}`;
+  return `${judgementOf(result).tone}: ${formOf(result)
+    .lines.map(({ kind }) => kind)
+    .join(" ")}`;
 }
 
 test("If many messages are late, the verdict is a warning, unless a goal allows the delay.", async () => {
-  expect(await verdict()).toMatch(
-    /^warn: The goal was met, .* \d+ of \d+ messages in the queue mails were not handled within 10 s\./,
-  );
+  expect(await verdict()).toBe("warn: goals late answered");
   expect(await verdict("queues.mails.consumers=4")).toMatch(/^good: /);
   expect(await verdict("budgets=[{id: soon, figure: lateRecords, of: mails, max: 90%}]")).toMatch(/^good: /);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { formOf } from "../../src/answer/form/form.ts";
 import { judgementOf } from "../../src/answer/judgement.ts";
 import type { Result } from "../../src/result/result.ts";
 import { unansweredByWindow, unansweredForChart, unansweredRequests } from "../../src/result/unanswered.ts";
 import { sampleResult } from "./sample-result.ts";
-import { textsOn } from "./texts-on.ts";
 
 /** Half of the shakes still waited when the run ended, which older releases left out of every share. */
 function waiting(): Result {
@@ -25,8 +25,11 @@ test("in a stored result, requests that still waited at the end count as unanswe
   expect(unansweredRequests(result).value).toBe(500);
   expect(unansweredByWindow(result, "shake")).toEqual([0, 500]);
   expect(judgementOf(result).tone).toBe("bad");
-  expect(textsOn("what", result)[0]).toMatch(
-    / to the end, .* shakes went unanswered\. In the whole run: 500 of 1,000 requests\.$/,
+  expect(formOf(result).lines).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({ kind: "unanswered", count: 500, of: 1000 }),
+      expect.objectContaining({ kind: "outage", isOpenEnded: true }),
+    ]),
   );
 });
 
@@ -61,7 +64,7 @@ test("a run that ends with owed money or unprocessed messages has no good verdic
   const money = { ...result.money, openedFen: 1e9, owedFen: 7.89e8, rightAgainAtMs: null };
   const owed = { ...result, money };
   expect(judgementOf(owed).tone).toBe("warn");
-  expect(textsOn("what", owed)).toContain("At the end, 7.89 M CNY were still owed.");
+  expect(formOf(owed).notes[0]?.code).toBe("missing");
   const book = {
     ...(result.books?.wallet as NonNullable<Result["books"]>[string]),
     owed: 1000,
@@ -70,7 +73,5 @@ test("a run that ends with owed money or unprocessed messages has no good verdic
   };
   const queued = { ...result, books: { mails: book } };
   expect(judgementOf(queued).tone).toBe("warn");
-  expect(textsOn("what", queued)).toContain(
-    "At the end, 400 messages in the queue mails were still not handled.",
-  );
+  expect(formOf(queued).notes[0]?.code).toBe("missing");
 });

@@ -20,7 +20,7 @@ const DEFAULT = "The limit of 100 waiting calls at each server is a default (ser
 
 test("A default queue is named if it rejected requests, but not if the file sets it or if it was long enough.", async () => {
   const said = async (...args: Parameters<typeof shop>) =>
-    summary(await run(shop(...args)), { colour: false });
+    summary(await run(shop(...args)), { colour: false }).replace(/\s+/g, " ");
   expect(await said(60)).toContain(DEFAULT);
   expect(await said(60, "queue: 100,")).not.toContain(DEFAULT);
   expect(await said(20)).not.toContain(DEFAULT);
@@ -39,7 +39,8 @@ traffic: {order: {background: [{from: 0s, to: 10s, rate: 300/s}]}}
 requests: {order: {does: [write: stock]}}
 items: {stock: {count: 1, turn: 10ms}}
 ${network}`);
-  const said = async (network?: string) => summary(await run(row(network)), { colour: false });
+  const said = async (network?: string) =>
+    summary(await run(row(network)), { colour: false }).replace(/\s+/g, " ");
   expect(await said()).toContain("time-out of 1 s for calls to databases is a default (network.callTimeout)");
   expect(await said("network: {callTimeout: 1s}")).not.toContain("is a default");
 });

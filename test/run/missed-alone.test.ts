@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { formOf } from "../../src/answer/form/form.ts";
 import { run } from "../../src/run/run.ts";
-import { textsOn } from "../result/texts-on.ts";
 import { load } from "../scenario/small.ts";
 
 /** One request in fifty buys something. The provider is down for half of the time. */
@@ -21,14 +21,12 @@ faults: [{kind: grayPartner, partner: provider, delay: 1min, at: 5s, for: 10s}]
 budgets: [{id: core, figure: availability, min: 95%, ${budget}}]
 `);
 
-test("If one kind of request misses a goal that all kinds together meet, the text names this kind and its worst period.", async () => {
+test("If one kind of request misses a goal that all kinds together meet, the answer warns of it.", async () => {
   const result = await run(shop("slices: {each: 10s}"));
   const [goal] = result.goals ?? [];
   expect(goal).toMatchObject({ id: "core", isKept: true, alone: { step: "buy" } });
   expect(goal?.alone?.value).toBeLessThan(0.7);
-  expect(textsOn("what", result).join(" ")).toMatch(
-    /But only \d\d(\.\d)? % of the buy requests .* 10 s\. Judged alone, .* “core”/,
-  );
+  expect(formOf(result).notes[0]).toMatchObject({ code: "one-kind", goals: ["core"] });
 });
 
 test("`judge: eachStep` judges each kind of request by itself.", async () => {
@@ -44,7 +42,5 @@ test("Beside a missed goal, undecided ones are named.", async () => {
   const { alone: _, ...goal } = result.goals?.[0] ?? expect.fail("no goal");
   const near = { ...goal, id: "near", isKept: null, between: [0.9, 0.96] as [number, number] };
   const goals = [{ ...goal, isKept: false }, near];
-  expect(textsOn("what", { ...result, goals })).toContain(
-    "Goal missed: core (1 of 2). The goal “near” is undecided: this run meets it, but another run may miss it.",
-  );
+  expect(formOf({ ...result, goals }).notes[0]).toMatchObject({ code: "close", goals: ["near"] });
 });

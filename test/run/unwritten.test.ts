@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { findingRecords } from "../../src/answer/form/records.ts";
 import { run } from "../../src/run/run.ts";
 import { usersTimeout } from "../../src/scenario/patience.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { textsOn } from "../result/texts-on.ts";
 
 /** A system that is asked for `a` for 20 s. */
 const system = (rate: string, does: string, more: string): string => `version: 1
@@ -20,7 +20,14 @@ const ONCE = "client: {retries: 0}";
 async function judged(text: string, ...set: string[]) {
   const result = await run(scenarioOf(text, set));
   const [goal] = result.goals ?? [];
-  return { result, goal, isKept: goal?.isKept, says: textsOn("what", result).join(" ") };
+  return {
+    result,
+    goal,
+    isKept: goal?.isKept,
+    says: findingRecords(result)
+      .map(({ text }) => text)
+      .join(" "),
+  };
 }
 
 test("If the file sets no cores, the verdict names the number that each server used, and with this number the goal is met.", async () => {
@@ -36,12 +43,12 @@ test("If the file sets no cores, the verdict names the number that each server u
   expect(need?.most).toBeGreaterThanOrEqual(5);
   expect(need?.most).toBeLessThanOrEqual(8);
   expect(open.says).toContain(
-    `The simulation assumes that each server of app has ${need?.most} cores. Not set in the file: \`services.app.cores\`.`,
+    `note[assumed] each server of app has ${need?.most} cores. Not set in the file: \`services.app.cores\`.`,
   );
   const written = await judged(shop, `services.app.cores=${need?.most}`);
   expect([written.isKept, written.result.needs]).toEqual([true, undefined]);
-  expect(written.says).toMatch(/^The goal was met in this run, /);
-  expect(written.says).not.toContain("assumes");
+  expect(written.says).toMatch(/^MET/);
+  expect(written.says).not.toContain("[assumed]");
 });
 
 test("If each server used more cores than usual, there is no verdict until the file sets them.", async () => {
@@ -55,7 +62,7 @@ test("If each server used more cores than usual, there is no verdict until the f
   expect([open.isKept, open.says]).toEqual([
     null,
     expect.stringMatching(
-      /^No verdict: each server of app would need (8\d|9\d) cores\. .*`services\.app\.cores`/,
+      /^UNDECIDED.* each server of app would need (8\d|9\d) cores\. .*`services\.app\.cores`/,
     ),
   ]);
   expect((await judged(shop, "services.app.cores=96")).isKept).toBe(true);
@@ -98,7 +105,7 @@ test("A goal has no verdict if only default retries meet it.", async () => {
   expect([open.isKept, open.says]).toEqual([
     null,
     expect.stringMatching(
-      /^No verdict: “answered” is met if users retry, and missed if they do not \(9[23](\.\d)? %\)\. The file does not set `client\.retries`, so retries were assumed\. /,
+      /^UNDECIDED.* “answered” is met if users retry, and missed if they do not \(9[23](\.\d)? %\)\. The file does not set `client\.retries`, so retries were assumed/,
     ),
   ]);
   expect((await judged(flaky, "client.retries=0")).isKept).toBe(false);
@@ -170,7 +177,7 @@ test("A goal that is only met if users wait longer than usual says so.", async (
   const { isKept, says } = await judged(model);
   expect([isKept, says]).toEqual([
     true,
-    "The goal was met, with 51 a requests a second in the busiest 10 s. All 1,000 requests were answered. The simulation assumes that users wait up to 56 s for each answer. Not set in the file: `client.timeout`.",
+    expect.stringMatching(/note\[assumed\] users wait up to 56 s .*client\.timeout/),
   ]);
   expect((await judged(model, "client.timeout={wifi: 12s, cellular: 12s}", "client.retries=0")).isKept).toBe(
     false,

@@ -33,6 +33,8 @@ export interface Account {
   readonly twice?: SourcedNumber | undefined;
   /** Degraded answers; undefined for estimates, and unless a missed goal demands full ones. */
   readonly degraded?: SourcedNumber | undefined;
+  /** Units of items that users kept; undefined unless an item sold out in the run itself. */
+  readonly kept?: SourcedNumber | undefined;
   readonly k: number;
 }
 
@@ -47,15 +49,19 @@ export const ownAccount = (result: Result): Account => ({
   // The gala's reconciliation takes repeated payments back.
   twice: hasPackets(result) ? undefined : repeatedMessages(result),
   degraded: countsDegraded(result) ? sumAt(result, "totals", "*", "answered", "degraded") : undefined,
+  kept: hasSoldOut(result) ? sumAt(result, "items", "*", "kept") : undefined,
   k: result.scale.k,
 });
+
+const hasSoldOut = ({ items = {} }: Result): boolean =>
+  Object.values(items).some(({ noneLeft }) => noneLeft > 0);
 
 /** Reruns leave out a count of 0. Older results lack it even for the unchanged run. */
 const countsDegraded = (result: Result): boolean =>
   result.reruns?.some(({ degraded }) => degraded !== undefined) === true &&
   (result.goals ?? []).some((goal) => goal.isKept === false && budgetOf(result, goal)?.answers === "full");
 
-export type Path = readonly [list: "reruns" | "cures", ...Key[]];
+export type Path = readonly [list: "reruns" | "cures" | "search", ...Key[]];
 
 export function accountAt(
   result: Result,
@@ -90,6 +96,7 @@ export function accountAt(
         ? sumAt(result, ...path, "twice")
         : undefined,
     degraded: sumAt(result, ...path, "degraded"),
+    kept: hasSoldOut(result) && countsAt("asked") !== undefined ? sumAt(result, ...path, "kept") : undefined,
     k,
   };
 }

@@ -1,18 +1,20 @@
 import type { AskResult } from "../../result/ask/asked.ts";
+import type { Cure } from "../../result/cures.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, plainText } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { noteText } from "../form/note-codes.ts";
+import { effectText, noteRecord } from "../form/records.ts";
+import { chanceNote } from "../form/run-notes.ts";
 import { type AlertsFinding, alertsTexts } from "./alerts-text.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
-import { openRunsText } from "./chance-text.ts";
-import { comparisonOf, type Finding, type Question } from "./finding.ts";
-import { findingText, triedText } from "./finding-text.ts";
-import { findingsOf } from "./findings.ts";
+import { comparisonOf, type FindingOf } from "./finding.ts";
 import { type LimitFinding, limitText } from "./limit-text.ts";
 import { type RecoveryFinding, recoveryText } from "./recovery-text.ts";
+import { remedies } from "./remedies.ts";
 import { type SwitchFinding, switchTexts } from "./switch-text.ts";
-import { goalsText, reasonText } from "./verdict-text.ts";
+import { goalsText } from "./verdict-text.ts";
 
 /**
  * What the experiments of a question have shown: findings of its run, and those of searches, which try many values. Only `answerText` makes
@@ -23,15 +25,14 @@ export type AnswerFinding =
   | LimitFinding
   | RecoveryFinding
   | SwitchFinding
-  | { readonly kind: "ofRun"; readonly result: Result; readonly finding: Finding }
+  | { readonly kind: "ofRun"; readonly result: Result; readonly finding: FindingOf<"remedy" | "harmful"> }
+  /** Other seeds miss goals that the scenario's own run does not miss. */
+  | ({ readonly kind: "otherSeeds" } & NonNullable<Result["missedByChance"]>)
   /** `isClear`: no goal is undecided either. */
   | {
       readonly kind: "noneMissed";
       readonly isClear: boolean;
-      readonly isAfterHarm?: boolean;
     }
-  /** The run harmed messages, and its file has no goals. */
-  | { readonly kind: "noGoal" }
   /** Threads that were still blocked long after a trouble: "tax does not answer for 8 s". */
   | {
       readonly kind: "blocked";
@@ -62,6 +63,7 @@ export type AnswerFinding =
   | { readonly kind: "wholeRun"; readonly goal: string; readonly runMs: number }
   /** A goal that the scenario lacks. */
   | { readonly kind: "assumedGoal"; readonly goal: string; readonly min: number; readonly isOfCore: boolean }
+  | { readonly kind: "incomplete" }
   | Listed;
 
 /** Goals, values or changes of which the same is true. None give no sentence. */
@@ -77,10 +79,10 @@ const LISTED = {
   undecided: (all) =>
     `In the unchanged system, chance may decide ${goals(all)}: three runs are too few to tell. The command “check” tries more seeds.`,
   /** Goals on which seeds disagree, because waits keep growing in some runs. */
-  growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${reasonText(all, why)}.`,
+  growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
   growing: (all, why = "") =>
-    `${capitalised(goals(all))} ${all.length === 1 ? "is at risk, so this answer counts it" : "are at risk, so this answer counts them"} as missed: ${reasonText(all, why)}.`,
+    `${capitalised(goals(all))} ${all.length === 1 ? "is at risk, so this answer counts it" : "are at risk, so this answer counts them"} as missed: ${why}.`,
   /** Goals that the unchanged scenario misses, in an answer about other values. */
   missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
   /** Goals so close to their limits that any change may decide them. */
@@ -107,23 +109,10 @@ const LISTED = {
   /** Goals that no change meets, unless it does other harm. */
   unmet: (all, tried) =>
     `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goals(all)}.`,
-  /** Goals on a recovery that a fault outlasts. */
-  outlasted: (all) =>
-    `The fault itself lasts longer than ${goals(all)} ${all.length === 1 ? "allows" : "allow"} for a recovery, which counts from the start of the fault.`,
-  /** Goals that depend on none of the suspects. */
-  unexplained: (all) => `No cause was found for missing ${goals(all)}.`,
-  /** Goals that are missed without the causes that were found, too. */
-  anyway: (all) => `Even without the cause, ${goals(all)} would have been missed.`,
-  /** Goals on which seeds disagree without the causes that were found. */
-  perhapsAnyway: (all) => `Without the cause, chance may decide ${goals(all)}.`,
-  /** Goals on which seeds disagree without all their suspects. */
-  mayMissAnyway: (all, change) => `Even ${change}, other runs may miss ${goals(all)}.`,
-  /** Goals that have no proven cause, but are met with some seeds without a suspect. */
-  metInSome: (all, change = "") => `${capitalised(change)}, some runs would have met ${goals(all)}.`,
   /** The moment at which a burst overloaded the first part. */
   brokeFirst: ([moment], at) => `The overload shows from ${at} on (${moment}).`,
   /** Changes that a search has tried. */
-  tried: (all) => triedText(all, TRIED_MAX),
+  tried: (all) => `Tried: ${all.join("; ")}.`,
   /** Values or changes that decide no goal. */
   idle: (all, tried) =>
     tried === undefined
@@ -176,19 +165,8 @@ const LISTED = {
 } as const satisfies Readonly<Record<string, (all: readonly string[], tried?: string) => string>>;
 
 const NAMES_MAX = 8;
-const TRIED_MAX = 16;
 const names = (all: readonly string[], word?: "or") => listText(all, NAMES_MAX, word);
 const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
-
-/** The findings of a run on a question. */
-export const findingsOn = (question: Question, result: Result): AnswerFinding[] =>
-  findingsOf(result, [question]).map((finding) => ({ kind: "ofRun", result, finding }));
-
-/** The largest harm that a run has counted, as the first sentence of `hongbao run` tells it. */
-export const mainHarmOf = (result: Result): AnswerFinding[] =>
-  findingsOn("what", result)
-    .filter((one) => one.kind === "ofRun" && ["unanswered", "late", "twice"].includes(one.finding.kind))
-    .slice(0, 1);
 
 /** The reason why a question counts goals as missed that the run leaves undecided. */
 export function growingIn({ goals = [] }: Result, missed: readonly string[]): AnswerFinding {
@@ -237,7 +215,11 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "alerts":
       return alertsTexts(finding);
     case "ofRun":
-      return plainText(findingText(finding.result, finding.finding));
+      return `${leadOf(finding.finding)} ${plainText(finding.finding.what)}. ${effectText(finding.result, finding.finding)}`;
+    case "otherSeeds":
+      return noteRecord(chanceNote(finding)).text;
+    case "incomplete":
+      return "INCOMPLETE: the search was interrupted.";
     case "limit":
       return limitText(finding);
     case "recovery":
@@ -254,12 +236,10 @@ function answerText(finding: AnswerFinding): string | string[] {
       return switchTexts(finding);
     case "blocked":
       return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
-    case "noGoal":
-      return "The scenario has no goal for its messages.";
     case "noneMissed":
-      return `${finding.isAfterHarm ? "Even so, no" : "No"} goal ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
+      return `No goal ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
     case "unlucky":
-      return `The scenario misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.${openRunsText(finding)} This answer is about one of these runs, with the random numbers of --seed=${finding.seed}.`;
+      return `${capitalised(plainText(noteText(chanceNote(finding))))}. This answer is about that seed.`;
     case "nearLimit":
       return finding.runs === 0
         ? `All ${finding.of} runs meet ${goals(finding.goals)}, some of them only narrowly.`
@@ -282,3 +262,12 @@ function answerText(finding: AnswerFinding): string | string[] {
       return finding.all.length === 0 ? [] : LISTED[finding.kind](finding.all, finding.tried);
   }
 }
+
+const leadOf = (finding: FindingOf<"remedy" | "harmful">): string =>
+  finding.kind === "remedy" ? "What would help:" : finding.isTradeOff ? "A trade-off:" : "Do not use";
+
+/** What a change would do; nothing if its runs do not prove a help. */
+export const remedyFindings = (result: Result, cure: Cure): AnswerFinding[] =>
+  remedies({ ...result, cures: [cure] }).flatMap((finding) =>
+    finding.kind === "remedy" ? { kind: "ofRun", result, finding } : [],
+  );

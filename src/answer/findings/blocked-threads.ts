@@ -65,6 +65,6 @@ export function endlessCallsText(result: Result, faults: readonly number[]): Sen
   if (call === undefined) return [];
   const [from = "", to = ""] = endsOf(call);
   return [
-    msg`Calls from ${{ name: from }} to ${{ name: to }} have no time-out, so each lost call blocks a thread for good.`,
+    msg`calls from ${{ name: from }} to ${{ name: to }} have no time-out, so each lost call blocks a thread for good`,
   ];
 }

@@ -3,16 +3,7 @@ import type { Caveat } from "../../result/figures/figure.ts";
 import { queuesWithGoal } from "../../result/late-messages.ts";
 import { RECOVERY_MS, REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
-import {
-  constant,
-  joined,
-  minus,
-  msg,
-  plainText,
-  type Sentence,
-  sumAt,
-  withText,
-} from "../../result/message.ts";
+import { constant, minus, msg, plainText, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import { BUSY, FULL, hasServiceAbove } from "../../result/parts/part-loads.ts";
 import { repeatedMessages } from "../../result/people-of.ts";
@@ -38,21 +29,16 @@ interface Source {
   readonly textOf: (result: Result) => Sentence | undefined;
 }
 
-/** Caveats for which a run has no other finding. */
-const OF_RUN: readonly Source[] = [
-  { kind: "untested", textOf: idleFaultText },
-  { kind: "harm", textOf: standstillText },
-  { kind: "untested", textOf: cutOffText },
-  { kind: "degraded", textOf: lenientCheckText },
-  { kind: "harm", textOf: recognisedText },
-  { kind: "unrecovered", textOf: stillDegradedText },
-];
-
 const atEnd = (what: Sentence | undefined) => what && msg`at the end, ${what}`;
 
-/** Caveats that `hongbao run` tells as findings of their own. */
-const OF_CHECK: readonly Source[] = [
-  { kind: "harm", textOf: (result) => atEnd(blockedThreadsText(result)) },
+const SOURCES: readonly Source[] = [
+  { kind: "untested", textOf: idleFaultText },
+  { kind: "standstill", textOf: standstillText },
+  { kind: "untested", textOf: cutOffText },
+  { kind: "model", textOf: lenientCheckText },
+  { kind: "model", textOf: recognisedText },
+  { kind: "unrecovered", textOf: stillDegradedText },
+  { kind: "blocked", textOf: (result) => atEnd(blockedThreadsText(result)) },
   { kind: "unanswered", textOf: unjudgedLossesText },
   {
     kind: "missing",
@@ -60,21 +46,15 @@ const OF_CHECK: readonly Source[] = [
       atEnd(hasPackets(result) ? undefined : undeliveredText(result, queuesWithGoal(result))),
   },
   { kind: "saturated", textOf: (result) => atEnd(saturatedAtEndText(result)) },
-  { kind: "harm", textOf: repeatsText },
+  { kind: "duplicates", textOf: repeatsText },
   { kind: "degraded", textOf: mostlyDegradedText },
 ];
 
 const ALSO = ". Also, ";
 
-/** The reasons why the met goals of a run say less than they seem to, after a first one of the caller. */
-export function caveatText(result: Result, first?: Sentence): Sentence | undefined {
-  const all = [first, ...OF_RUN.map(({ textOf }) => textOf(result))].filter((text) => text !== undefined);
-  return all.length === 0 ? undefined : joined(all, ALSO);
-}
-
-/** All reasons why met goals say less than they seem to, for commands that print no other findings of a run. */
+/** All reasons why met goals say less than they seem to. */
 export const caveatsOf = (result: Result): Caveat[] =>
-  [...OF_RUN, ...OF_CHECK].flatMap(({ kind, textOf }) => {
+  SOURCES.flatMap(({ kind, textOf }) => {
     const text = textOf(result);
     return text === undefined ? [] : [{ kind, text: plainText(text) }];
   });

@@ -5,7 +5,7 @@ import { constant, type Key, minus, type SourcedNumber } from "../../result/mess
 import type { OtherSeed } from "../../result/people.ts";
 import { isOnlyRepeating, type LatencyLimit } from "../../result/people-of.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { stepsOf } from "../../result/steps.ts";
 import {
   type Account,
   accountAt,
@@ -46,36 +46,14 @@ export interface Comparison extends Change {
   readonly set: readonly string[];
   /** Ids of met goals that are so close to their limits that a single run cannot tell. */
   readonly closeGoals: readonly string[];
-  /** Whether other seeds had the same effect; absent if there was only one. */
-  readonly isConfirmed?: boolean;
-  /** Number of other seeds that were tried. */
-  readonly otherSeeds?: number;
-  /** Whether the other run has a coarser scale, so that its counts are estimated for this one. */
-  readonly isEstimate?: boolean;
   /** The counts with a seed that did not confirm the effect. */
   readonly doubt?: Pick<Change, "before" | "after">;
   /** Ids of goals that it meets with the run's seed, but not with another one. */
   readonly unconfirmedGoals?: readonly string[];
-  /** Those of the unconfirmed goals that no other seed misses: some seed only gives no verdict. */
-  readonly openGoals?: readonly string[];
-  /** Ids of goals that it misses with all seeds that were tried. */
-  readonly probablyMissed?: readonly string[];
-  /** Late and missing messages, if the change leaves more of them or only makes missing ones late, and is told by something else. */
-  readonly moreLate?: Change;
-  /** Messages that never arrive, if the change leaves clearly fewer of them, and more late ones or is advised for requests. */
-  readonly fewerMissing?: Change;
   /** Unanswered requests, if the change clearly reduces them, and is told by something else. */
   readonly fewerLost?: Change;
   /** Unanswered requests, if the change hardly alters their number, and is told by no count or by slow answers. */
   readonly sameLost?: SourcedNumber;
-  /** Messages that never arrive, if the change leaves clearly more of them. */
-  readonly moreLost?: Change;
-  /** Messages that still never arrive, if the change is told by late and missing ones, and hardly saves any of these. */
-  readonly stillLost?: Change;
-  /** The other wrong records of the run: repeated messages if the change is told by late or missing ones, and missing ones if by repeated ones. */
-  readonly otherRecords?: Change & { readonly measure: Measure };
-  /** The only queue whose late and missing messages the change saves, if other queues have some, too. */
-  readonly inQueue?: Pick<Change, "before" | "after"> & { readonly queue: string };
   /** Kinds of requests that are counted, if the other run does not send all kinds, or if only one of them fares better. */
   readonly only?: readonly Step[];
   /** Whether it saves most of the unanswered requests of some kind. */
@@ -85,13 +63,12 @@ export interface Comparison extends Change {
 
 /** Compares the run with the one at this index in `reruns`. */
 export function compareRerun(result: Result, at: number): Comparison | undefined {
-  const { k, set = [], missed = [], closeGoals = [], others = [] } = result.reruns?.[at] ?? {};
+  const { set = [], missed = [], closeGoals = [], others = [] } = result.reruns?.[at] ?? {};
   const accounts = set.length === 0 ? undefined : accountsOf(result, at);
   if (accounts === undefined) return undefined;
   const comparison = {
     ...compare(result, accounts.after, set),
     closeGoals,
-    isEstimate: k !== result.scale.k,
   };
   const isMet = (id: string) => !missed.includes(id);
   return confirmed(result, comparison, ["reruns", at], { others, isMet }, accounts.unchanged);
@@ -117,18 +94,6 @@ export function savedLike(result: Result, at: number, like: Comparison): number 
   return after === undefined ? 0 : savedBy({ ...like, after: countLike(result, after, like) });
 }
 
-/** The changed run of a comparison, counted as in another comparison. Undefined if the result lacks that count. */
-export function recounted(
-  result: Result,
-  { set }: Pick<Comparison, "set">,
-  like: Comparison,
-): SourcedNumber | undefined {
-  const isSame = (run: Pick<Comparison, "set">) => run.set.join() === set.join();
-  const [cure = -1, rerun = -1] = [result.cures?.findIndex(isSame), result.reruns?.findIndex(isSame)];
-  const account = cure < 0 ? accountsOf(result, rerun)?.after : accountOfCure(result, cure);
-  return account && knownCount(result, account, like);
-}
-
 const countLike = (result: Result, account: Account, like: Comparison): SourcedNumber =>
   knownCount(result, account, like) ?? constant(0);
 
@@ -149,21 +114,14 @@ function knownCount(
 export function compareCure(result: Result, at: number): Comparison | undefined {
   const cure = result.cures?.[at];
   if (cure?.unansweredBy === undefined) return undefined;
-  const { set, closeGoals = [], others = [], unconfirmedGoals, probablyMissed = [] } = cure;
+  const { set, closeGoals = [], others = [], unconfirmedGoals } = cure;
   const comparison = {
     ...compare(result, accountOfCure(result, at), set, true, cure.refuses),
     closeGoals,
-    probablyMissed,
     ...(unconfirmedGoals && { unconfirmedGoals }),
   };
   const isMet = (id: string) => cure.goals.includes(id);
-  const found = confirmed(result, comparison, ["cures", at], { others, isMet }, ownAccount(result));
-  // Goals that depend on assumed retries are not missed with any probability. The reason names only the first of them.
-  const isDecidable = (id: string) =>
-    !cure.unsettled?.startsWith("“") ||
-    (others.length > 0 && others.every(({ open }) => open?.includes(id) === false)) ||
-    result.goals?.some((goal) => goal.id === id && goal.figure !== "availability");
-  return { ...found, probablyMissed: found.probablyMissed?.filter(isDecidable) ?? [] };
+  return confirmed(result, comparison, ["cures", at], { others, isMet }, ownAccount(result));
 }
 
 /** Another seed confirms a change if it has at least this share of the effect. */
@@ -205,11 +163,7 @@ function confirmed(
       ? [id]
       : [],
   );
-  const openGoals = unconfirmedGoals.filter((id) => {
-    const missing = others.filter(({ missed }) => missed?.includes(id));
-    return missing.length > 0 && missing.every(({ open }) => open?.includes(id));
-  });
-  if (comparison.effect === "none") return { ...comparison, unconfirmedGoals, openGoals };
+  if (comparison.effect === "none") return { ...comparison, unconfirmedGoals };
   const pairs = others.map(
     ({ unchanged }, i) =>
       new RunPair(
@@ -234,20 +188,7 @@ function confirmed(
   const doubt = pairs
     .map(({ before, after }) => ({ before: countIn(before), after: countIn(after) }))
     .find((counts) => !isAlike(comparison, counts));
-  const isConfirmed = doubt === undefined && unconfirmedGoals.length === 0;
-  return {
-    ...comparison,
-    worse,
-    isConfirmed,
-    otherSeeds: others.length,
-    // The seeds of a goal that the run's seed meets may have been chosen for missing it.
-    probablyMissed: (others[0]?.missed ?? []).filter(
-      (id) => !unconfirmedGoals.includes(id) && others.every(({ missed }) => missed?.includes(id)),
-    ),
-    unconfirmedGoals,
-    openGoals,
-    ...(doubt && { doubt }),
-  };
+  return { ...comparison, worse, unconfirmedGoals, ...(doubt && { doubt }) };
 }
 
 /**
@@ -292,18 +233,6 @@ function compare(
   const isLateFirst = isMostlyLate && (moreLate === undefined || requests.effect !== "better");
   // A late message is better than a lost one.
   const missing = isOf(before.missing, after.missing, "missing");
-  // A small count of "late or missing" messages must not hide that advice loses them, and more than before.
-  const isHidden = (one: Change) =>
-    isAdvice && one.after.value > one.before.value && 2 * one.after.value > (after.late?.value ?? 0);
-  const moreLost = missing.find((one) => one.effect === "worse" || runs.isNotablyMore(one) || isHidden(one));
-  const stillLost = missing.find(
-    (one) =>
-      one !== moreLost &&
-      // If hardly any message was only late, the count would be said twice.
-      one.before.value < (1 - WORTH_SAYING) * (before.late?.value ?? 0) &&
-      one.after.value >= REPORTED_MIN * result.scale.k &&
-      savedBy(one) < MINOR * one.before.value,
-  );
   const isMainlyOfMissing = (one: (typeof missing)[number]) =>
     savedBy(one) > (one.after.value === 0 ? 1 : LOST_FIRST) * sum(late, savedBy) ||
     (one.after.value < MINOR * one.before.value && sum(late, savedBy) < MINOR * (before.late?.value ?? 0));
@@ -377,37 +306,14 @@ function compare(
     .filter(({ effect }) => effect === "better")
     .toSorted((a, b) => b.before.value - b.after.value - (a.before.value - a.after.value));
   const told = [...measures, ...ofOneKind, ...slow].find(({ effect }) => effect !== "none") ?? requests;
-  // Messages that would have been missing may still come too late. Others were late anyway.
-  const stillLate =
-    told.measure === "missing" && told.after.value === 0
-      ? late.find(
-          (one) => one.after.value - (one.before.value - told.before.value) >= REPORTED_MIN * result.scale.k,
-        )
-      : undefined;
-  const savedMissing = missing.find(({ effect }) => effect === "better");
   const gain = Math.abs(told.after.value - told.before.value);
-  const isOfLate = told.measure === "late" && told.effect === "better";
-  const inQueue = isOfLate && !moreLost ? onlyQueueHelped(result, after, gain) : undefined;
-  const repeated = isOf(before.twice, after.twice, "twice").find(
-    (one) => ["late", "missing"].includes(told.measure) && one.before.value >= REPORTED_MIN * result.scale.k,
-  );
-  const otherRecords =
-    told.measure === "twice" ? missing.find((one) => one.before.value > 0 && one !== moreLost) : repeated;
   return {
-    ...(told.effect === "better" && otherRecords && { otherRecords }),
     ...(requests.measure === "unanswered" &&
       requests.effect === "none" &&
       steps.length === all.length &&
       (told === requests || told.measure === "slow") && { sameLost: unanswered.after }),
-    ...(inQueue && { inQueue }),
     ...(steps.length < all.length ? { only: steps } : {}),
     ...{ ...told, set },
-    ...(stillLate && { moreLate: stillLate }),
-    ...(moreLate !== undefined && told !== moreLate && { moreLate }),
-    ...(moreLost && { moreLost }),
-    ...((stillLate || moreLate || (isAdvice && told.measure === "unanswered")) &&
-      savedMissing && { fewerMissing: savedMissing }),
-    ...(isOfLate && !inQueue && stillLost && { stillLost }),
     ...(told.effect === "better" &&
       told.measure !== "unanswered" &&
       (requests.measure === "unanswered" || told === requests) &&
@@ -422,21 +328,6 @@ function compare(
       }),
     ),
   } as unknown as Comparison;
-}
-
-/** The queue to which a whole gain belongs. Undefined if that queue has missing messages that may be left, which only the sum of all queues tells. */
-function onlyQueueHelped(result: Result, { lateIn }: Account, gain: number): Comparison["inQueue"] {
-  const { lateIn: ownLateIn } = ownAccount(result);
-  if (lateIn === undefined || ownLateIn === undefined || hasPackets(result)) return undefined;
-  const all = Object.keys(result.books ?? {}).map((queue) => ({
-    ...{ queue, before: ownLateIn(queue), after: lateIn(queue) },
-  }));
-  const [helped, ...others] = all.filter(
-    ({ before, after }) => Math.abs(before.value - after.value) > WORTH_SAYING * gain,
-  );
-  const isAmongOthers = all.some((one) => one !== helped && one.after.value > 0);
-  const mayStillLose = helped?.after.value && result.books?.[helped.queue]?.missing;
-  return isAmongOthers && others.length === 0 && !mayStillLose ? helped : undefined;
 }
 
 /** Whether the number of all requests changed so much that the unanswered ones do not tell what a change is worth. */

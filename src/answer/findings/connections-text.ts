@@ -22,12 +22,12 @@ export function keptConnectionsText(result: Result, set: readonly string[]): Sen
       part === first?.part && atMs <= firstMs && firstMs < atMs + (updatedAfterMs ?? 0),
   );
   if (update !== undefined)
-    return [msg`During the update, both old and new servers of ${{ name: update.part }} hold connections.`];
+    return [msg`during the update, both old and new servers of ${{ name: update.part }} hold connections`];
   const from = Object.keys(result.services ?? {}).find((name) => keepsConnections(result, name, to));
   return from === undefined || !incidents.some(({ part, atMs }) => part === to && atMs <= firstMs)
     ? []
     : [
-        msg`A call from ${{ name: from }} that times out keeps its connection, and the pool opens another one.`,
+        msg`a call from ${{ name: from }} that times out keeps its connection, and the pool opens another one`,
       ];
 }
 
@@ -51,7 +51,7 @@ export function refusedServersText(result: Result, [change = "", ...others]: rea
   return from === undefined || to === undefined
     ? []
     : [
-        msg`The autoscaler added servers of ${{ name: from }}, and some of them got no connection to ${{ name: to }}.`,
+        msg`the autoscaler added servers of ${{ name: from }}, and some of them got no connection to ${{ name: to }}`,
       ];
 }
 

@@ -1,9 +1,21 @@
 import { sum } from "d3-array";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
-import { minus, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
-import type { FaultHarm, Result } from "../../result/result.ts";
+import {
+  constant,
+  minus,
+  msg,
+  plus,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../../result/message.ts";
+import { durationText } from "../../result/number-text.ts";
+import type { FaultHarm, Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import type { FaultGroup } from "../first/fault-groups.ts";
+import { partLabel, requestNoun } from "../first/words.ts";
+import { count, inNumber, lateWords } from "./count-text.ts";
 import { requests, windowAt } from "./moments/moment.ts";
 
 /** What users suffered while a group of faults lasted, as the run counted it. */
@@ -100,4 +112,46 @@ export function isHiddenByOutage(result: Result, { atMs, untilMs }: FaultGroup):
     requests(result, span, "full", "degraded"),
   ];
   return lost.value > answered.value;
+}
+
+export const messagesOf = (result: Result, queue: string): Sentence =>
+  hasPackets(result) ? ["payments"] : msg`messages in “${{ name: partLabel(result, queue) }}”`;
+
+/** Follows the time of a fault, if its harm went on. */
+export const aftermathText = ({ hasAftermath }: Pick<HarmAtTime, "hasAftermath">): string =>
+  hasAftermath ? " and after it" : "";
+
+/** Follows the harm of a fault, if requests of other kinds failed, too. */
+export const othersText = ({ others }: Pick<HarmAtTime, "others">): Sentence =>
+  others === undefined ? [] : msg`, besides ${count(others)} other ${inNumber(others, ["requests"])}`;
+
+/** The limit of a slow answer in the harm of a fault [ms]. */
+export const SLOW_MS = 1000;
+
+const slowText = (result: Result, step = ""): Sentence =>
+  msg`${step === "" ? "requests" : requestNoun(result, step as Step)} took over ${withText(constant(SLOW_MS), durationText)}`;
+
+/** Harm as a label after its count: "payments late", "requests unanswered" */
+export function harmText(
+  result: Result,
+  { kind, of = "" }: Pick<FaultHarm, "kind" | "of">,
+  count: SourcedNumber,
+): Sentence {
+  // In the gala, packets that a member was never shown count, too.
+  const isSeen = of !== "" || !hasPackets(result);
+  const requests = inNumber(count, of === "" ? ["requests"] : requestNoun(result, of as Step));
+  switch (kind) {
+    case "unanswered":
+      return isSeen ? msg`${requests} unanswered` : ["packets not seen or not answered"];
+    case "putOff":
+      return ["requests answered only later"];
+    case "late":
+      return msg`${messagesOf(result, of)} ${lateWords(result)}`;
+    case "again":
+      return ["requests sent again"];
+    case "stale":
+      return ["pages with old data"];
+    case "slow":
+      return slowText(result, of);
+  }
 }

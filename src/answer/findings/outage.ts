@@ -6,7 +6,7 @@ import { coreStepsOf, hasPackets, stepsOf } from "../../result/steps.ts";
 import { lostIn, unansweredRequests } from "../../result/unanswered.ts";
 import { budgetOf } from "../first/goal-words.ts";
 import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
-import type { Finding, FindingOf } from "./finding.ts";
+import type { FindingOf } from "./finding.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
 import {
   ALIKE,
@@ -33,7 +33,7 @@ const OTHER_OUTAGE = 0.2;
 const CORE_MIN = 0.1;
 
 /** When requests went unanswered, and which kinds of them. */
-export function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Finding {
+function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): FindingOf<"unanswered"> {
   const lostSteps = stepsOf(result).filter((step) => unansweredRequests(result, step).value > 0);
   const lostOf = (step: Step) => unansweredRequests(result, step).value;
   // Other requests may be refused on purpose, and would hide the outage.
@@ -225,3 +225,18 @@ function withOutage(main: Times, other: Times): Times {
     isOpenEnded: main.isOpenEnded || other.isOpenEnded,
   };
 }
+
+/** Whether the requests failed only when no new ones came any more, so that neither times nor a share describe the outage. */
+export const isAfterTraffic = ({ clock }: Result, { spells }: FindingOf<"unanswered">): boolean =>
+  spells.every(({ fromMs }) => fromMs.value >= clock.toMs);
+
+/** When requests went unanswered. Undefined if none did, or fewer than a coarse scale can tell from chance. */
+export function lossesOf(result: Result): FindingOf<"unanswered"> | undefined {
+  const { k } = result.scale;
+  const count = unansweredRequests(result);
+  const isFew = count.value === 0 || (k > 1 && count.value < REPORTED_MIN * k);
+  return isFew ? undefined : unanswered(result, count, sumAt(result, "totals", "*", "offered"));
+}
+
+/** Whether requests still went unanswered when the traffic ended. */
+export const hasLastingOutage = (result: Result): boolean => lossesOf(result)?.isOpenEnded === true;

@@ -1,16 +1,15 @@
 import { greatest } from "d3-array";
 import { RECOVERY_MS, WINDOW_MS } from "../../result/loss-windows.ts";
-import { plus, type SourcedNumber, sumAt } from "../../result/message.ts";
+import { maxAt, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { isAfterTraffic } from "./finding-text.ts";
 import { endOfFault } from "./harm-at-time.ts";
-import { hasLastingOutage, requestFindings } from "./harms.ts";
+import { hasLastingOutage, isAfterTraffic, lossesOf } from "./outage.ts";
 
 /** Whether an outage began during a trouble, and still goes on at the end of the run, long after it. */
 export function isOutlasted(result: Result, sinceMs: number, overMs: number): boolean {
-  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const lost = lossesOf(result);
   const beganMs = lost?.spells.at(-1)?.fromMs.value ?? 0;
   return (
     lost?.isOpenEnded === true &&
@@ -29,17 +28,21 @@ export function recoveryIn(result: Result, at: number): SourcedNumber | undefine
     : undefined;
 }
 
+/** The time of the last frame of a step's round. */
+export function endOfRound(result: Result, step: string, place: number): SourcedNumber {
+  const round = ["scenario", "resolved", "traffic", step, "rounds", place];
+  return plus(sumAt(result, ...round, "at"), maxAt(result, ...round, "frames", "*", "after"));
+}
+
 /** When the run's last rush ended; undefined unless a change leaves out only rushes. */
 export function endOfRushes(result: Result, set: readonly string[]): SourcedNumber | undefined {
   const parts = set.map((change) => /^traffic\.([^.]+)\.(rounds|background)\.(\d+)\./.exec(change));
   if (parts.includes(null)) return undefined;
   const ends = stepsOf(result).flatMap((step) => {
     const curve = ["scenario", "resolved", "traffic", step];
-    const rounds = scenarioList(result, "traffic", step, "rounds").map(({ frames }, place) => {
-      const round = [...curve, "rounds", place];
-      const last = Array.isArray(frames) ? frames.length - 1 : 0;
-      return plus(sumAt(result, ...round, "at"), sumAt(result, ...round, "frames", last, "after"));
-    });
+    const rounds = scenarioList(result, "traffic", step, "rounds").map((_, place) =>
+      endOfRound(result, step, place),
+    );
     const steps = parts.flatMap((part) =>
       part?.[1] === step && part[2] === "background"
         ? sumAt(result, ...curve, "background", Number(part[3]), "to")
@@ -61,11 +64,8 @@ export function endBeforeOutage(
   const end = others.length === 0 ? endOfFault(result, place) : undefined;
   if (end === undefined || end.value - (result.incidents?.[place]?.atMs ?? 0) < LONG_FAULT_MS)
     return undefined;
-  const isLater = requestFindings(result).some(
-    (lost) =>
-      lost.kind === "unanswered" &&
-      lost.earlier === undefined &&
-      lost.spells.every(({ fromMs }) => fromMs.value >= end.value),
-  );
+  const lost = lossesOf(result);
+  const isLater =
+    lost?.earlier === undefined && lost?.spells.every(({ fromMs }) => fromMs.value >= end.value);
   return isLater ? end : undefined;
 }

@@ -55,9 +55,7 @@ export function saturatedAtEndText(result: Result): Sentence | undefined {
 
 /** Beside other missed goals, nothing else would warn of a queue whose messages are not late yet. */
 export function growingQueueText(result: Result): Sentence | undefined {
-  const isTold = (queue: string) =>
-    Boolean(result.books?.[queue]?.late) || result.goals?.some(({ unsettled }) => unsettled?.includes(queue));
-  const name = stuckQueues(result).find((queue) => !isTold(queue));
+  const name = stuckQueues(result).find((queue) => !result.books?.[queue]?.late);
   return name === undefined
     ? undefined
     : msg`the consumers of ${{ name }} were saturated, so a longer run may fare worse`;

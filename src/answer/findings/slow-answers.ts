@@ -1,4 +1,4 @@
-import { NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
+import { countsUnanswered } from "../../result/figure-text.ts";
 import { type SourcedNumber, sumAt } from "../../result/message.ts";
 import { type LatencyLimit, latencyLimits } from "../../result/people-of.ts";
 import type { Goal, Result } from "../../result/result.ts";
@@ -44,7 +44,7 @@ export function slowAnswers(result: Result): SlowAnswers[] {
     const isAllowed = count.value < allowed * of.value;
     if (isAllowed && lost > count.value) return [];
     const isTippedByLosses =
-      isAllowed && goal.text.includes(NO_ANSWER_COUNTS) && count.value + lost > allowed * (of.value + lost);
+      isAllowed && countsUnanswered(goal) && count.value + lost > allowed * (of.value + lost);
     return [{ ...limit, of, isTippedByLosses, weight: SLOW_WEIGHT * count.value }];
   });
   // Several goals may have the same limit.

@@ -11,25 +11,28 @@ import type { FaultWords, Incident, Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { partLabel, regionName } from "./words.ts";
 
-/** Adjectives that replace "failing", by the text of the fault. */
-const ADJECTIVES: readonly (readonly [RegExp, string])[] = [
-  [/(?:later|times as slow)(?: \(.*\))?$/s, "slow"],
-  [/^never answers/, "silent"],
-  [/^stands still/, "frozen"],
-];
-
 const older = (kind: string): FaultWords | undefined =>
   Object.hasOwn(OLDER, kind) ? OLDER[kind as keyof typeof OLDER] : undefined;
 
+/** The keys of a fault in its scenario. */
+type FaultKeys = Readonly<Record<string, unknown>>;
+
+/** The adjective that replaces "failing", if the part does not fail. */
+function adjectiveOf({ frozen, silent, failures, slower, delay }: FaultKeys): string | undefined {
+  if (frozen) return "frozen";
+  if (silent === 1) return "silent";
+  return (slower || delay) && !silent && !failures ? "slow" : undefined;
+}
+
 /** Words for a fault's kind; for an unknown kind, the fault's text. */
-export function faultWords({
-  kind: id,
-  text,
-  words: own,
-}: Pick<Incident, "kind" | "text" | "words">): FaultWords {
+export function faultWords(
+  { kind: id, text, words: own }: Pick<Incident, "kind" | "text" | "words">,
+  keys: FaultKeys = {},
+): FaultWords {
   const words = own ?? older(id) ?? kind(text, text, `*: ${text}`);
-  if (text.startsWith("all tables ")) return { ...words, happens: "all tables of * are locked" };
-  const adjective = words.happens === GRAY ? ADJECTIVES.find(([says]) => says.test(text))?.[1] : undefined;
+  if (keys.kind === "lockTable" && keys.work === undefined)
+    return { ...words, happens: "all tables of * are locked" };
+  const adjective = words.happens === GRAY ? adjectiveOf(keys) : undefined;
   if (adjective === undefined) return words;
   const withAdjective = (noun: string) => noun.replace("failing", adjective);
   return { ...words, one: withAdjective(words.one), many: withAdjective(words.many) };
@@ -54,8 +57,14 @@ export const faultId = (result: Result, incident: Incident): string =>
 /** The scenario's entries for an incident: several if they hit the part at the same time. */
 export const faultsOf = (result: Result, { kind, part, atMs }: Incident): JsonRecord[] =>
   scenarioList(result, "faults").filter(
-    (fault) => textMember(fault, "kind") === kind && fault.at === atMs && Object.values(fault).includes(part),
+    (fault) =>
+      textMember(fault, "kind") === kind &&
+      fault.at === atMs &&
+      part.split(" > ").every((end) => Object.values(fault).includes(end)),
   );
+
+const keysOf = (result: Result, incident: Incident): FaultKeys =>
+  faultsOf(result, incident).find(({ off }) => !off) ?? {};
 
 /** " in Frankfurt", if a fault hit a service in only one of several regions. */
 export function inRegionText(result: Result, incident: Incident): string {
@@ -85,7 +94,7 @@ function serversHit(
   incident: Incident,
 ): { hit: number; of?: number; unit: "server" | "shard" } | undefined {
   // The text of a loss has its number of servers, but not of shards.
-  const isOfShards = incident.text.startsWith("servers lost");
+  const isOfShards = incident.kind === "loseServers" && !keysOf(result, incident).servers;
   const faults = incident.kind === "grayService" || isOfShards ? faultsOf(result, incident) : [];
   const hasNumber = (key: string) =>
     faults.length > 0 && faults.every((fault) => typeof fault[key] === "number");
@@ -116,7 +125,7 @@ function serversHit(
 
 /** The words for a fault's kind, which tell a slow server from a slow service. */
 export function faultWordsIn(result: Result, incident: Incident): FaultWords {
-  const words = faultWords(incident);
+  const words = faultWords(incident, keysOf(result, incident));
   const { unit } = serversHit(result, incident) ?? {};
   return unit === undefined ? words : serverWords(words, unit);
 }
@@ -168,13 +177,15 @@ export const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boo
 
 /** What happened, with a star for the part: "servers of * are lost". */
 function happensText(result: Result, incident: Incident): string {
-  const { happens } = faultWords(incident);
+  const keys = keysOf(result, incident);
+  const { happens } = faultWords(incident, keys);
   if (happens === GRAY) return grayText(result, incident);
-  if (incident.kind === "degradeCalls" && !incident.text.startsWith("calls lost or"))
-    return happens.replace(incident.text.startsWith("calls take") ? "get lost or " : " or come late", "");
+  if (incident.kind === "degradeCalls" && Boolean(keys.loss) !== Boolean(keys.delay))
+    return happens.replace(keys.delay ? "get lost or " : " or come late", "");
   if (isOfPrimary(result, incident))
     return `the primary of the ${partLabel(result, incident.part.split("/")[0] ?? "")} crashes`;
-  if (incident.text.startsWith("1 server ")) return happens.replace("servers of * are", "a server of * is");
+  if (incident.kind === "loseServers" && keys.servers === 1)
+    return happens.replace("servers of * are", "a server of * is");
   // A part may be called "database set-01".
   return /^database\b/.test(partLabel(result, incident.part))
     ? happens.replace("the database of *", partLabel(result, incident.part) === "database" ? "the *" : "*")

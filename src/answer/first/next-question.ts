@@ -1,4 +1,4 @@
-import { aboutFile } from "../../result/command-text.ts";
+import { aboutFile, changedCommand, commandText, optionsOf } from "../../result/command-text.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
@@ -7,12 +7,17 @@ import { saturatedAtEndText } from "../findings/saturated-at-end.ts";
 import { judgementOf } from "../judgement.ts";
 import { figureOfGoal, isClaim } from "./goal-words.ts";
 
-/** The `hongbao ask` command for a result's scenario, with the run's overrides. */
-export function askCommand(result: Result, question: string): string {
-  const { command = "", seed } = result;
-  const options = seed === scenarioValue(result, "run", "seed") ? "set|from|to" : "set|from|to|seed";
-  const changes = command.match(new RegExp(String.raw` --(?:${options})[ =](?:'[^']*'|\S+)`, "g")) ?? [];
-  return aboutFile(command, "ask", `${question}${changes.join("")}`);
+/** A command about the scenario of a result. It repeats the options of the run, except a seed and a scale that the file sets anyway. */
+export function commandOn(result: Result, verb: string, ...words: readonly string[]): string {
+  const { command = "", seed, scale } = result;
+  const isOwn = (key: string, value: unknown) => scenarioValue(result, "run", key) !== value;
+  const options = optionsOf(command, ["set", "from", "to", ...(isOwn("scale", scale.k) ? ["scale"] : [])]);
+  const whole = aboutFile(command, verb, ...words, ...options);
+  if (!isOwn("seed", seed)) return whole;
+  // `check` has no option for its first seed.
+  return verb === "check"
+    ? changedCommand(whole, [`run.seed=${JSON.stringify(seed)}`])
+    : `${whole} ${commandText([`--seed=${seed}`])}`;
 }
 
 /** The question that helps most after this run: how to meet the missed goals, or how much headroom is left. */
@@ -20,9 +25,7 @@ export function nextQuestion(result: Result): "cure" | "room" | undefined {
   const { tone, doubt } = judgementOf(result);
   const { goals = [] } = result;
   // The questions count a figure that keeps growing as a missed goal.
-  const isGrowing = goals.some(({ unsettled }) =>
-    / longer and longer| queue grows| still growing| may miss it/.test(unsettled ?? ""),
-  );
+  const isGrowing = goals.some(({ unsettled }) => unsettled !== undefined);
   if (doubt !== undefined) return isGrowing && result.complete ? "cure" : undefined;
   if (goals.some(({ isKept }) => isKept === false)) return "cure";
   // Neither a goal that may be missed nor threads that are blocked for good leave room for more load.

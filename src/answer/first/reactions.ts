@@ -1,3 +1,4 @@
+import { withFacts } from "../../result/event-facts.ts";
 import { hasLateCredits } from "../../result/late-messages.ts";
 import { REPORTED_MIN, REPORTED_SHARE_MIN, windowsOf } from "../../result/loss-windows.ts";
 import { takesCampuses } from "../../result/lost-places.ts";
@@ -109,14 +110,14 @@ function wentWithout(result: Result, faults: readonly FaultGroup[]): Reaction[] 
 
 /** Called services whose circuit breakers were open, while at least half of these breakers were. */
 function stoppedCalls(result: Result): Reaction[] {
-  const breakers = result.timeline.filter(({ kind }) => kind === "breaker");
+  const breakers = result.timeline.filter(({ kind }) => kind === "breaker").map(withFacts);
   const calledBy = (part: string) => (part.split(" > ").at(-1) ?? part).split("/")[0] as string;
   return [...new Set(breakers.map(({ part }) => calledBy(part)))].flatMap((called): Reaction[] => {
     const ownBreakers = breakers.filter(({ part }) => calledBy(part) === called);
     const many = new Set(ownBreakers.map(({ part }) => part)).size / 2;
     const stopped = new Set<string>();
-    const spans = ownBreakers.flatMap(({ part, atMs, what }, i): Span[] => {
-      if (what === "calls stopped") stopped.add(part);
+    const spans = ownBreakers.flatMap(({ part, atMs, openedBy }, i): Span[] => {
+      if (openedBy !== undefined) stopped.add(part);
       else stopped.delete(part);
       return stopped.size < many
         ? []
@@ -145,15 +146,14 @@ function turnedAway(result: Result, step: Step): Reaction[] {
   return [{ text: capitaliseSentence(text), spans: mergedSpans(spans) }];
 }
 
-const isStop = ({ kind, text }: Result["timeline"][number]): boolean =>
-  kind === "scale" && text.startsWith("stops");
-
 /** Scaling rules that removed servers during the trouble, at their first time for each service. */
 function scaled(result: Result): Reaction[] {
-  const stops = result.timeline.filter(isStop);
+  const stops = result.timeline
+    .filter(({ kind }) => kind === "scale")
+    .map(withFacts)
+    .filter(({ servers = 0 }) => servers < 0);
   const first = stops.filter(({ part }, i) => stops.findIndex((other) => other.part === part) === i);
-  return first.map(({ part, atMs, text }): Reaction => {
-    const [what = ""] = text.split(":");
+  return first.map(({ part, atMs, what }): Reaction => {
     const rule = msg`By autoscaling, ${{ name: partLabel(result, part) }} ${{ name: what }}${stops.filter((stop) => stop.part === part).length > 1 ? ", and stops servers again later" : ""}`;
     return { text: rule, spans: [{ fromMs: atMs, toMs: result.clock.endedMs }] };
   });
@@ -163,7 +163,16 @@ function scaled(result: Result): Reaction[] {
 function failedOver(result: Result, faults: readonly FaultGroup[]): Reaction[] {
   const [first] = result.failovers ?? [];
   if (first === undefined) return [];
-  const after = timeText(sumAt(result, "failovers", 0, "servesAfterMs"));
+  const spans = [{ fromMs: first.atMs, toMs: first.atMs + first.servesAfterMs }];
+  const fault = faultAt(result, faults, (part) => part.startsWith(first.set));
+  return [{ text: capitaliseSentence(failoverText(result, 0)), spans, fault }];
+}
+
+/** How the failover at this index went. */
+export function failoverText(result: Result, place: number): Sentence {
+  const first = result.failovers?.[place];
+  if (first === undefined) return [];
+  const after = timeText(sumAt(result, "failovers", place, "servesAfterMs"));
   const isBack = (result.incidents ?? []).some(
     ({ part, atMs, untilMs }) =>
       part === first.from &&
@@ -183,15 +192,9 @@ function failedOver(result: Result, faults: readonly FaultGroup[]): Reaction[] {
     isOfCampus && !hasPackets(result) && Number.isFinite(elsewhereMs) && elsewhereMs > 2 * first.servesAfterMs
       ? msg`, but got requests only after ${timeText(constant(elsewhereMs))}`
       : [isStuck ? ", but committed no writes at first" : ""];
-  return [
-    {
-      text: isBack
-        ? msg`No replica took over until the failed one was back, after ${after}`
-        : msg`A replica took over, after ${after}${limitation}`,
-      spans: [{ fromMs: first.atMs, toMs: first.atMs + first.servesAfterMs }],
-      fault: faultAt(result, faults, (part) => part.startsWith(first.set)),
-    },
-  ];
+  return isBack
+    ? msg`no replica took over until the failed one was back, after ${after}`
+    : msg`a replica took over, after ${after}${limitation}`;
 }
 
 function byHand({ timeline, clock }: Result): Reaction[] {

@@ -1,4 +1,4 @@
-import { requestFindings } from "../../answer/findings/harms.ts";
+import { hasLastingOutage, lossesOf } from "../../answer/findings/outage.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
 import { steadyMs } from "../../run/recovery/recovered.ts";
@@ -7,12 +7,7 @@ import type { Trials } from "../trials.ts";
 import { goingOn } from "./trouble.ts";
 
 const failsAtEnd = (result: Result): boolean =>
-  requestFindings(result).some(
-    (one) =>
-      one.kind === "unanswered" &&
-      one.isOpenEnded &&
-      (one.spells.at(-1)?.share.value ?? 0) > LOSS_SHARES.many,
-  );
+  hasLastingOutage(result) && (lossesOf(result)?.spells.at(-1)?.share.value ?? 0) > LOSS_SHARES.many;
 
 /**
  * How long the scenario's own run was made longer, if it still failed then although its faults were over [ms]. The search moves faults and holds

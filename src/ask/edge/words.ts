@@ -66,7 +66,7 @@ export function namedFault(first: Fault, all: readonly Fault[] = [first]): Fault
 
 export function faultNoun(fault: Fault): FaultPhrases {
   const { part } = faultTarget(fault);
-  const words = faultWords({ kind: fault.kind, text: faultText(fault), words: wordsOf(fault) });
+  const words = faultWords({ kind: fault.kind, text: faultText(fault), words: wordsOf(fault) }, fault);
   if (fault.kind !== "grayService" && fault.kind !== "grayPartner")
     return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
   // Services and partners have names of their own, which need no article.

@@ -1,13 +1,11 @@
-import type { AnswerFinding } from "../../answer/findings/answer-text.ts";
-import { doubtText } from "../../answer/findings/change-text.ts";
-import type { Finding, FindingOf } from "../../answer/findings/finding.ts";
+import { type AnswerFinding, remedyFindings } from "../../answer/findings/answer-text.ts";
+import type { FindingOf } from "../../answer/findings/finding.ts";
 import { harmful, remedies } from "../../answer/findings/remedies.ts";
-import { conditionsText, effectText } from "../../answer/findings/remedy-text.ts";
 import { messagesText } from "../../answer/findings/switch-text.ts";
+import { effectText } from "../../answer/form/records.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import type { Cure } from "../../result/cures.ts";
 import { listText } from "../../result/listed.ts";
-import { capitalised, joined, plainText } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
 import type { Switch } from "../../scenario/scenario.ts";
 import { notesOnGivenUp } from "../../scenario/services/given-up.ts";
@@ -41,32 +39,17 @@ async function rehearsed({
   const missed = own.goalsThatAre("missed");
   const clock = (atMs: number | undefined) =>
     atMs === undefined ? null : timeOfDay(scenario.run.from, atMs);
-  const ofRun = (finding: Finding | undefined): AnswerFinding[] =>
+  const ofRun = (finding: FindingOf<"remedy" | "harmful"> | undefined): AnswerFinding[] =>
     finding === undefined ? [] : [{ kind: "ofRun", result, finding }];
   const inWords = (finding: AnswerFinding | undefined): string =>
     finding?.kind === "messages"
       ? messagesText(finding)
-      : finding?.kind === "ofRun" && (finding.finding.kind === "remedy" || finding.finding.kind === "harmful")
-        ? plainText(
-            joined(
-              [
-                effectText(result, finding.finding),
-                ...(finding.finding.kind === "remedy"
-                  ? [
-                      ...conditionsText(result, finding.finding),
-                      ...doubtText(finding.finding.changed, "remedy"),
-                    ]
-                  : finding.finding.hint
-                    ? [[`${capitalised(finding.finding.hint)}.`]]
-                    : []),
-              ],
-              " ",
-            ),
-          )
+      : finding?.kind === "ofRun"
+        ? effectText(result, finding.finding)
         : "";
   const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
   const all = together && cureRecord(result, own, together, { what: combinedText(scenario, thrown), goals });
-  const ofAll = all ? remedies({ ...result, cures: [all] }).flatMap(ofRun) : [];
+  const ofAll = all ? remedyFindings(result, all) : [];
   const combined = ofAll.length > 0 ? thrown : [];
   const rows = switches.map((effect) => {
     const text = switchText(scenario, effect.switch);

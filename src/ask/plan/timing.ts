@@ -1,6 +1,6 @@
 import { greatest } from "d3-array";
 import { endOfFault } from "../../answer/findings/harm-at-time.ts";
-import { requestFindings } from "../../answer/findings/harms.ts";
+import { lossesOf } from "../../answer/findings/outage.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { activeActions } from "../../scenario/names.ts";
@@ -128,7 +128,7 @@ function isBetter({ unchanged, troubles }: Rehearsal, best: TimedSwitch, next: T
 
 /** The last rush that begins before the first losses, in whole seconds. */
 function lastRush(scenario: Scenario, result: Result): Span | undefined {
-  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const lost = lossesOf(result);
   const rushes = curvesOf(scenario.traffic)
     .flatMap(([, curve]) => trafficPartsOf(curve))
     .filter(

@@ -28,13 +28,15 @@ function linesOf({ title, sentences, tables }: ReportDocument): string[] {
   function tableLines({ caption, columns, rows, marks = [], notes = [] }: ReportTable): string[] {
     const line = (cells: readonly string[]) => `| ${cells.map(markdownSafe).join(" | ")} |`;
     const body = rows.map((row) => line(row.map(cellText)));
-    const rule = `| --- |${" --- |".repeat(columns.length - 1)}`;
+    // Markdown has no tables without a head.
+    const head = columns.length > 0 ? columns : (rows[0] ?? []).map(() => "");
+    const rule = `| --- |${" --- |".repeat(Math.max(0, head.length - 1))}`;
     const items = marks.flatMap(({ more = [] }, i) =>
       more.length === 0 ? [] : [`- ${[cellText(rows[i]?.[1] ?? ""), ...more].map(markdownSafe).join("; ")}`],
     );
     return [
       ...[`## ${markdownSafe(caption)}`, ""],
-      ...(rows.length === 0 ? [] : [line(columns), rule, ...body, ""]),
+      ...(rows.length === 0 ? [] : [line(head), rule, ...body, ""]),
       ...(items.length === 0 ? [] : [...items, ""]),
       ...paragraphs(notes),
     ];

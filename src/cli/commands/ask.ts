@@ -4,6 +4,7 @@ import { QUESTIONS } from "../../ask/questions.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { documentText } from "../../result/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
+import { Interrupted } from "../../run/interrupted.ts";
 import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../alert-inputs.ts";
 import {
   type Arguments,
@@ -95,10 +96,15 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await prepareFolder(folder, [...files, ...alertFiles(args)]);
   await store.prepare();
   await printFinerScales([judged], terminal);
-  await noteUnjudgedGoals((await scenarioReader(inputOf(file)))(sets).scenario, terminal);
+  const written = (await scenarioReader(inputOf(file)))(sets);
+  await noteUnjudgedGoals(written.scenario, terminal);
+  const notes = (await import("../../scenario/notes/notes.ts")).notesOfResult(
+    written.scenario,
+    written.source,
+  );
 
   return withSearch(file, args, context, where, async ({ executor, signal, endProgress, onFinding }) => {
-    const { RunLimitError, Trials } = await import("../../ask/trials.ts");
+    const { RunLimitError, Stopped, Trials } = await import("../../ask/trials.ts");
     const { answer } = await import("../../ask/answer.ts");
     const { buildVersion } = await import("../../execute/build-version.ts");
     const { mergeOverrides } = await import("../../ask/overrides.ts");
@@ -112,15 +118,18 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       const changed = mergeOverrides(sets, set).flatMap((override) => ["--set", override]);
       return replayCommand(file, [`--seed=${seed}`, ...changed, ...judged.flags]);
     };
+    let isDelivered = false;
     try {
       const isOnPage = !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question];
       // The report's run comes first, so that the search can reuse it.
       if (isOnPage) await trials.result();
       const { Promtool } = await import("../../ask/alerts/promtool.ts");
       const alerts = inputs && { ...inputs, promtool: new Promtool(signal) };
-      const found = await answer(question, { trials, scenario, commandOf, alerts });
+      const found = await answer(question, { trials, scenario, commandOf, alerts, ...notes });
       endProgress();
       await deliver(found, folder, flag(args, "json"), terminal);
+      if (found.search?.isInterrupted) throw new Stopped();
+      isDelivered = true;
       if (isOnPage) {
         const seed = found.tries[0]?.seeds[0] ?? firstSeed;
         const { writeAnswersReport } = await import("../answers-report.ts");
@@ -128,7 +137,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
           ...{ file, seed, k: setup.window.k, sets },
           ...{ from: textOption(args, "from"), to: textOption(args, "to") },
         });
-        const reportResult = { ...(await trials.on([], [seed]).result()), command };
+        const reportResult = { ...(await trials.on([], [seed]).result()), ...notes, command };
         await writeAnswersReport(reportResult, found, {
           folder,
           questions: WORDS,
@@ -142,6 +151,8 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       }
       return found.untried === undefined ? EXIT.ok : EXIT.undecided;
     } catch (error) {
+      if (isDelivered && signal.aborted)
+        throw new Interrupted("Interrupted. The answer is complete; only report.html is missing.");
       if (!(error instanceof RunLimitError)) throw error;
       endProgress();
       await terminal.stderr.write(

@@ -30,6 +30,7 @@ import { mayColour, type Output, visible } from "../terminal.ts";
 import { finerText, runOptions, singleRunOptions, WINDOW_OPTIONS } from "../window-options.ts";
 import { workersOption } from "../workers-option.ts";
 import type { WrittenResult } from "../write-result.ts";
+import { prepareTargets, type Targets, targetsOf, writeTargets } from "../written-outputs.ts";
 
 export const runCommand: Command = {
   usage: "run <file>",
@@ -76,6 +77,7 @@ export const runCommand: Command = {
       })
       .options(MEASURED_OPTIONS)
       .option("json", { type: "boolean", describe: "Print the result as JSON instead of the summary" })
+      .option("markdown", oneValue("Also write the answer as Markdown to this file"))
       .option("requests", oneValue("For a lab: write each request to this CSV file"))
       .option("quiet", QUIET)
       .option("no-report", { type: "boolean", describe: "Do not write report.html" })
@@ -138,7 +140,10 @@ async function runArchitecture(
   const measurement = await measuredOption(args, { start, fromMs, toMs, ...scenario.zoned, steps });
   const probes = flag(args, "probe-recovery");
   if (probes) await scenario.checkProbe(options);
-  await prepareFolder(folder, [...scenario.files, ...(measurement === undefined ? [] : [measurement.file])]);
+  const inputs = [...scenario.files, ...(measurement === undefined ? [] : [measurement.file])];
+  const targets = targetsOf(args, ["markdown"]);
+  await prepareFolder(folder, inputs);
+  await prepareTargets(targets, inputs, terminal);
   for (const why of notesOn(scenario, givenOptions)) await terminal.stderr.write(`${file}: ${why}\n`);
 
   // With --json, stdout carries nothing but the result.
@@ -157,7 +162,6 @@ async function runArchitecture(
       if (isOpeningDue) await printOpening(judged, terminal, progress);
       isOpeningDue = false;
     };
-    if ((await import("../../answer/summary.ts")).isOpeningFinal(simulated)) await onVerdict(simulated);
     const [explained, unexplained] = await withWhy(scenario, stoppable, simulated, {
       args,
       context,
@@ -172,9 +176,10 @@ async function runArchitecture(
       { folder, args, options, engine, measurement, signal },
     );
     progress?.end();
-    await print(written, folder, flag(args, "json"), scenario.notes("summary"), terminal);
+    await print(written, folder, flag(args, "json"), terminal);
     const { result, files, failure } = written;
     if (failure !== undefined) throw failure;
+    await writeMarkdown(result, targets, terminal);
     if (measurement !== undefined) await compare(result, measurement, folder, output);
     if (probes && !shouldStop()) {
       const { probeRecovery } = await import("../probe-recovery.ts");
@@ -192,7 +197,9 @@ async function runArchitecture(
       );
     if (unexplained !== undefined) throw unexplained;
     // A Ctrl-C after everything requested is complete does not count as an interruption.
-    return shouldStop() && (probes || !result.complete || !hasReport) ? EXIT.interrupted : verdict(result);
+    return shouldStop() && (probes || !result.complete || result.search?.isInterrupted || !hasReport)
+      ? EXIT.interrupted
+      : verdict(result);
   });
 }
 
@@ -356,6 +363,20 @@ async function write(
   }
 }
 
+async function writeMarkdown(
+  result: Result,
+  targets: Targets<string>,
+  terminal: Context["terminal"],
+): Promise<void> {
+  const textOf = async (_: string, bytesMax?: number) => {
+    const { formDocument } = await import("../../answer/form/tables.ts");
+    const { markdownDocument } = await import("../../check/output/markdown-document.ts");
+    return markdownDocument(formDocument(result), bytesMax);
+  };
+  const { failure } = await writeTargets(targets, textOf, terminal);
+  if (failure !== undefined) throw failure;
+}
+
 /** Prints what happened. */
 async function printOpening(
   result: Result,
@@ -373,7 +394,6 @@ async function print(
   { result, text, files }: WrittenResult,
   folder: string,
   json: boolean,
-  notes: readonly string[],
   { stdout, stderr }: Context["terminal"],
 ): Promise<void> {
   const tables = files.filter((name) => name.endsWith(".csv")).length;
@@ -385,7 +405,7 @@ async function print(
     return;
   }
   const { details } = await import("../../answer/summary.ts");
-  await stdout.write(details(result, { notes, footer }), "painted");
+  await stdout.write(details(result, { footer }), "painted");
 }
 
 /** `run` does not judge budgets. Its exit code says whether the result is complete. */

@@ -26,6 +26,8 @@ export async function runLabCommand(
       );
   if (args.workers !== undefined)
     throw new InputError("--workers: not available for labs, which run on one thread");
+  if (args.markdown !== undefined)
+    throw new InputError("--markdown: not available for labs; hongbao check has it");
   if (flag(args, "probe-recovery"))
     throw new InputError(
       "--probe-recovery: not available for labs; use sentAt of a source to see whether it recovers",

@@ -107,7 +107,7 @@ export class CircuitBreaker {
       inARow === undefined
         ? `${window.failures} of the last ${window.calls} had failed`
         : `${inARow} in a row had failed`;
-    this.record(nowMs, "calls stopped", why);
+    this.record(nowMs, "calls stopped", why, { openedBy: why });
   }
 
   private judgeProbe(ok: boolean, nowMs: number): void {
@@ -130,7 +130,7 @@ export class CircuitBreaker {
     this.successesNeeded = this.params.probes;
   }
 
-  private record(atMs: number, what: string, why: string): void {
-    this.sink?.({ atMs, kind: "breaker", part: this.part, text: `${what}: ${why}`, what });
+  private record(atMs: number, what: string, why: string, facts?: { openedBy: string }): void {
+    this.sink?.({ atMs, kind: "breaker", part: this.part, text: `${what}: ${why}`, what, ...facts });
   }
 }

@@ -35,10 +35,12 @@ export interface TimelineEntry {
   /** Name of the rung that was taken or given back. */
   rung?: string;
   state?: "up" | "back";
-  /** After a route's switch, the path in use; null if no path is left. */
+  /** After a route's switch, the path in use; null if no path is left. For connections, the called service. */
   to?: string | null;
-  /** Number of servers that an autoscaler starts; negative if it stops some. */
+  /** Servers that a scaling rule adds, or stops if it is negative; servers that have no connection. */
   servers?: number;
+  /** For a circuit breaker that opens: the reason. */
+  openedBy?: string;
 }
 
 /**

@@ -247,7 +247,14 @@ export class ConnectionLimit {
         lacking === 0
           ? `a connection to ${name} for every server again`
           : `no connection to ${name} on ${real(servers.length) === 1 ? "its only server" : `${real(lacking)} of its ${real(servers.length)} servers`}`;
-      sink?.({ atMs: sim.now, kind: "connections", part: names[pool.from] ?? "", text });
+      sink?.({
+        atMs: sim.now,
+        kind: "connections",
+        part: names[pool.from] ?? "",
+        text,
+        to: name,
+        servers: real(lacking),
+      });
     }
   }
 }

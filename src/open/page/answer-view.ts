@@ -1,8 +1,12 @@
-import { html, type Markup, withCode } from "../../report/markup.ts";
+import { EVENT_LABELS } from "../../answer/form/timeline.ts";
+import { linesMarkup, notesMarkup, whatIfMarkup } from "../../report/form-markup.ts";
+import { html, type Markup } from "../../report/markup.ts";
+import type { Column, Line } from "../../result/form.ts";
+import { plainText } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import { roundedCountText } from "../../result/people-text.ts";
 import type { Result } from "../../result/result.ts";
-import type { AnswerPart, Findings, FindingText, Fix, TextProblem } from "../messages.ts";
+import type { AnswerPart, Findings, TextProblem } from "../messages.ts";
 import { meaningOf } from "./changes/fixes.ts";
 import { byId, fill } from "./dom.ts";
 
@@ -10,10 +14,8 @@ import { byId, fill } from "./dom.ts";
 export interface Answer {
   readonly result: Result;
   readonly findings: Findings;
-  /** Undefined while the engine looks for fixes. */
-  readonly fixes?: readonly Fix[];
-  /** Says that causes and fixes rest on one seed. */
-  readonly doubt?: string;
+  /** Whether the search for causes and fixes has ended. */
+  readonly isExplained?: boolean;
   /** Unanswered requests before the last change. */
   readonly before?: number | undefined;
   /** Partners that a service goes on without, so that a queue could call them later. */
@@ -22,15 +24,12 @@ export interface Answer {
 
 /** What people do with the answer. */
 interface AnswerActs {
-  readonly tryFix: (fix: Fix) => void;
+  readonly tryFix: (fix: Pick<Column, "set">) => void;
   readonly doLater: (service: string, partner: string) => void;
   readonly goWithout: (part: string) => void;
   readonly addGoal: () => void;
   readonly seek: (ms: number) => void;
 }
-
-/** Maximum number of fixes. The engine lists the best first. */
-const FIXES_MAX = 3;
 
 /** What the run showed, in the words of `hongbao run`: headline, goals, causes, and fixes that can be tried. */
 export class AnswerView {
@@ -41,7 +40,7 @@ export class AnswerView {
     byId("answer").addEventListener("click", ({ target }) => {
       const { act, place, service, partner, part } =
         (target as Element).closest<HTMLElement>("[data-act]")?.dataset ?? {};
-      const fix = this.answer?.fixes?.[Number(place)];
+      const fix = this.answer?.findings.form.columns[Number(place)];
       if (act === "fix" && fix !== undefined) acts.tryFix(fix);
       if (act === "goal") acts.addGoal();
       if (act === "without" && part !== undefined) acts.goWithout(part);
@@ -74,20 +73,21 @@ export class AnswerView {
   }
 
   draw(answer: Answer): void {
-    const { findings, fixes, result } = answer;
+    const { findings, isExplained, result } = answer;
     if (this.answer?.result !== result) this.searchMs = performance.now();
     this.answer = answer;
     document.body.classList.remove("old");
     fill(byId("change"), changeMarkup(answer));
-    byId("headline").textContent = `${findings.headline.replace(/\.$/, "")}.`;
-    byId("headline").className = findings.tone;
+    byId("headline").textContent = findings.headline;
+    byId("headline").className = findings.form.tone;
     fill(byId("goals"), goalsMarkup(findings));
     fill(byId("findings"), findingsMarkup(answer));
-    const moments = findings.moments.map(
-      ({ at, atMs, text }) => html`<li><button data-at="${atMs}">${at}</button><span>${text}</span></li>`,
+    const moments = findings.form.timeline.map(
+      ({ at, atMs, event, text }) =>
+        html`<li>${at ? html`<button data-at="${atMs}">${at.text}</button>` : html`<span></span>`}<span><b>${EVENT_LABELS[event]}</b> ${plainText(text)}</span></li>`,
     );
     fill(byId("moments"), html`${moments}`);
-    byId("wait").textContent = fixes === undefined ? "Looking for causes and fixes …" : hintOf(answer);
+    byId("wait").textContent = isExplained ? hintOf(findings) : "Looking for causes and fixes …";
   }
 
   /** Shows progress, a lab's answer, or a failure of the engine. */
@@ -130,14 +130,6 @@ export class AnswerView {
 
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
-function hintOf({ findings, fixes, doubt = "" }: Answer): string {
-  if (findings.first.some(isStandby)) return doubt;
-  if (findings.tone === "good")
-    return "Press Play to watch it. Click a part or an arrow to break it, or to change it.";
-  const tried = findings.first.flatMap(({ kind, text }) => (kind === "tried" ? [text] : []));
-  return fixes?.length === 0 ? ["No fix was found.", ...tried, doubt].join(" ").trim() : doubt;
-}
-
 /** "11,000 unanswered → 600": what the last change did. */
 function changeMarkup({ before, findings: { unanswered: now } }: Answer): Markup {
   if (before === undefined || roundedCountText(before) === roundedCountText(now)) return html``;
@@ -161,33 +153,33 @@ function goalsMarkup({ goals }: Findings): Markup {
   return html`${others}${met.length > 0 && html`<li class="met">${met.length > 3 ? `${met.length} goals met` : `${met.length > 1 ? "Goals" : "Goal"} met: ${met.join(", ")}`}</li>`}`;
 }
 
-/** Whether no setting replaces the part that failed. */
-const isStandby = ({ kind }: FindingText): boolean => kind === "standby";
+function hintOf({ form: { tone, notes } }: Findings): string {
+  // The page has no command line.
+  if (notes.some(({ code }) => code === "chance"))
+    return "To use another seed, set “seed” under “run” in the text.";
+  return tone === "good"
+    ? "Press Play to watch it. Click a part or an arrow to break it, or to change it."
+    : "";
+}
 
-const isHeadline = (text: string, { headline }: Findings): boolean =>
-  text.replace(/\.$/, "") === headline.replace(/\.$/, "");
+/** The form, with buttons that try its changes. The table is folded, so that the map stays in view. */
+function findingsMarkup(answer: Answer): Markup {
+  const { form } = answer.findings;
+  const lines = form.lines.filter(({ kind }) => answer.isExplained || kind !== "notSearched");
+  const table = whatIfMarkup(form);
+  return html`${linesMarkup({ ...form, lines }, (line) => buttonsOf(answer, line))}${notesMarkup(form)}${table && html`<details><summary>What if: compare these runs</summary>${table}</details>`}`;
+}
 
-/** The findings of the run, and fixes with a button that tries them. */
-function findingsMarkup({ findings, fixes = [], skipped }: Answer): Markup {
-  const told = [...findings.first, ...findings.reduced].filter(
-    ({ question, kind, text }) => question !== "help" && kind !== "goals" && !isHeadline(text, findings),
-  );
-  const later = skipped.map(
-    ({ caller, to }) =>
-      html` <button class="try" data-act="later" data-service="${caller}" data-partner="${to}">Do it later, through a queue: ${to}</button>`,
-  );
-  const lines = told.map(({ kind, text }) => html`<p>${withCode(text)}${kind === "reduced" && later}</p>`);
-  const help = fixes
-    .slice(0, FIXES_MAX)
-    .map(
-      ({ text, set }, place) =>
-        html`<li>${withCode(text)} <span class="meaning">${meaningOf(set)}</span>${set.length > 0 && html` <button class="try" data-act="fix" data-place="${place}">Try it</button>`}</li>`,
-    );
-  const without = findings.first
-    .filter(isStandby)
-    .map(
-      ({ text, part }) =>
-        html`<p>${text}${part === undefined ? "" : html` <button class="try" data-act="without" data-part="${part}">Do without ${part}</button>`}</p>`,
-    );
-  return html`${lines}${without}${help.length > 0 && html`<ul class="fixes">${help}</ul>`}`;
+function buttonsOf(
+  { result, findings: { form }, skipped }: Answer,
+  { kind, column, about: [part] = [] }: Line,
+): Markup | null {
+  if (kind === "reduced")
+    return html`${skipped.map(({ caller, to }) => html` <button class="try" data-act="later" data-service="${caller}" data-partner="${to}">Do it later, through a queue: ${to}</button>`)}`;
+  // A standby may be for several parts, or for all databases.
+  if (kind === "standby" && result.incidents?.some((fault) => fault.part === part))
+    return html` <button class="try" data-act="without" data-part="${part}">Do without ${part}</button>`;
+  if (kind !== "remedy" && kind !== "rejected") return null;
+  const place = form.columns.findIndex(({ id }) => id === column);
+  return html`. <span class="meaning">${meaningOf(form.columns[place]?.set ?? [])}</span> <button class="try" data-act="fix" data-place="${place}">Try it</button>`;
 }

@@ -194,7 +194,8 @@ export class SystemPage {
         break;
       case "causes":
       case "fixes":
-        if (this.run !== undefined) this.run = { ...this.run, ...part };
+        if (this.run !== undefined)
+          this.run = { ...this.run, findings: part.findings, isExplained: part.kind === "fixes" };
         if (this.run !== undefined) this.answer.draw(this.run);
         break;
       default:

@@ -1,5 +1,6 @@
 import type { AskResult, Tried } from "../../result/ask/asked.ts";
 import { listText } from "../../result/listed.ts";
+import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { bar, html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { countLabel } from "../words.ts";
@@ -18,8 +19,15 @@ const TITLES: Readonly<Record<string, string>> = {
 /** All answers of `hongbao ask` about the run, with the runs that support them. */
 export function answersFound(answers: readonly AskResult[]): Markup {
   return html`${answers.map(
-    ({ question, headline, told: details, plan, tries }) => html`<h3>${TITLES[question] ?? question}</h3>
-<p>${[headline, ...details].map((line) => html`<bdi>${line}</bdi> `)}</p>
+    ({
+      question,
+      headline,
+      told: details,
+      plan,
+      tries,
+      form,
+    }) => html`<h3>${TITLES[question] ?? question}</h3>
+${form === undefined ? html`<p>${[headline, ...details].map((line) => html`<bdi>${line}</bdi> `)}</p>` : html`${linesMarkup(form)}${notesMarkup(form)}`}
 ${plan === undefined ? null : planSheet(plan)}${triesTable(tries)}`,
   )}`;
 }

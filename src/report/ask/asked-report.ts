@@ -1,6 +1,7 @@
 import type { AskResult } from "../../result/ask/asked.ts";
 import { commandText } from "../../result/command-text.ts";
 import { numberWord } from "../../result/people-text.ts";
+import { explanationMarkup } from "../form-markup.ts";
 import { html } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import { staticPage } from "../static-page.ts";
@@ -26,6 +27,7 @@ export function renderAskResult(answer: AskResult): string {
     plan,
     edge,
     alerts,
+    form,
   } = escaped;
   const [first = headline, ...rest] = headline.split(/(?<=\.) (?=[A-Z])/);
   const warnings = (escaped.findings ?? []).flatMap(({ kind, text }) =>
@@ -37,9 +39,16 @@ export function renderAskResult(answer: AskResult): string {
     about: `${question}, answered by ${counted(runs, "run")} of ${countLabel(events)} events in all; hongbao ${engine.version}`,
     // The plan itself follows, so only its warnings are told here.
     answer:
-      plan === undefined
-        ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
-        : { tone, headline: planTitle(plan, tone), details: warnings },
+      form !== undefined
+        ? {
+            tone: form.tone,
+            headline: question === "why" ? "What caused it?" : "What would help?",
+            details: [],
+          }
+        : plan === undefined
+          ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
+          : { tone, headline: planTitle(plan, tone), details: warnings },
+    ...(form && { body: explanationMarkup(form) }),
     sections: [
       ...(plan === undefined
         ? []
@@ -58,7 +67,7 @@ export function renderAskResult(answer: AskResult): string {
       ...(alerts === undefined
         ? []
         : [{ id: "alerts", title: "When the alerts fire", body: alertsPicture(alerts) }]),
-      ...(tries.length === 0 || alerts !== undefined
+      ...(tries.length === 0 || alerts !== undefined || form !== undefined
         ? []
         : [{ id: "tries", title: "What was tried", body: triesTable(tries) }]),
       ...(edge === undefined || edge.remedies.length === 0

@@ -4,8 +4,14 @@ import { blockedThreadsText } from "../../answer/findings/blocked-threads.ts";
 import { isWithin } from "../../answer/findings/causes/tried.ts";
 import { kinds, lateWords } from "../../answer/findings/count-text.ts";
 import type { Finding, FindingOf } from "../../answer/findings/finding.ts";
-import { aftermathText, harmText, othersText } from "../../answer/findings/finding-text.ts";
-import { type HarmAtTime, harmAtTimeOf, isHiddenByOutage } from "../../answer/findings/harm-at-time.ts";
+import {
+  aftermathText,
+  type HarmAtTime,
+  harmAtTimeOf,
+  harmText,
+  isHiddenByOutage,
+  othersText,
+} from "../../answer/findings/harm-at-time.ts";
 import { standstillText } from "../../answer/findings/standstill.ts";
 import { goalsText } from "../../answer/findings/verdict-text.ts";
 import type { Columns } from "../../answer/first/columns.ts";

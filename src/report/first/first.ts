@@ -1,12 +1,11 @@
-import type { Finding } from "../../answer/findings/finding.ts";
-import { findingText } from "../../answer/findings/finding-text.ts";
 import { findingsOf } from "../../answer/findings/findings.ts";
-import { headline } from "../../answer/findings/headline.ts";
 import { aboutOf } from "../../answer/first/about.ts";
 import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
+import { explanationOf } from "../../answer/form/form.ts";
+import { titleOf } from "../../answer/form/title.ts";
 import { judgementOf } from "../../answer/judgement.ts";
-import { joined, plainText } from "../../result/message.ts";
 import { answerHeader } from "../answer.ts";
+import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { changeAnswer } from "../sections/changes.ts";
@@ -20,15 +19,12 @@ import { parts } from "./parts.ts";
 import { picture } from "./picture.ts";
 import { published } from "./published.ts";
 import { requests } from "./requests.ts";
-import { why } from "./why.ts";
+import { isOnRun, why } from "./why.ts";
 
 const NAME_MAX = 120;
 const ABOUT_MAX = 400;
-/** Maximum number of findings below the headline. */
-const FINDINGS_MAX = 4;
-
 /**
- * The first page: what happened in one sentence and one picture, the causes, and the goals.
+ * The first page: the answer, one picture, the causes, and the goals.
  *
  * @param map the map of the system, which stands below the headline
  */
@@ -37,27 +33,18 @@ export function first(view: View, map?: Markup): Markup {
   const { tone } = judgementOf(result);
   const findings = findingsOf(result);
   const faults = faultGroupsOf(result);
-  // The headline says that all goals were met, and the picture shows other runs.
-  const isShown = (finding: Finding) =>
-    finding.kind === "beside" ||
-    (finding.kind === "goals" && finding.weight > 0 && finding.partly === undefined);
-  const title = headline(result);
-  const below = findings
-    .filter((finding) => finding.question === "what" && !isShown(finding))
-    .filter(({ kind }, i) => i < FINDINGS_MAX || kind === "goals")
-    .concat(findings.filter(({ kind }) => kind === "otherSeeds"))
-    .map((finding) =>
-      finding.kind === "noVerdict" && plainText(finding.why) === plainText(title)
-        ? (finding.hint ?? [])
-        : findingText(result, finding),
-    )
-    .filter(({ length }) => length > 0);
+  // An answer to `cure` has its own fixes.
+  const hasCure = view.answers.some(({ question }) => question === "cure");
+  const form = explanationOf(result, hasCure ? ["why"] : ["why", "help"]);
+  const lines = form.lines.filter(
+    ({ isDetail, kind }) => !isDetail && kind !== "tried" && kind !== "untried",
+  );
   const { before } = view;
   const top =
     before === undefined
       ? html`<header class="top"><p class="kicker"><b>A simulation:</b> <bdi>${shorten(result.scenario.name, NAME_MAX)}</bdi>, ${clock.date()}. <bdi>${shorten(aboutOf(result), ABOUT_MAX)}</bdi></p>
-<h1 class="headline ${tone}">${sentence(title, 200)}</h1>
-<p class="stand">${seeds.length === 0 ? null : html`${sentence(judge(view), 200)}. `}${sentence(joined(below, " "), 200)}</p>${published(view)}</header>`
+<h1 class="headline ${tone}">${sentence(titleOf(result), 200)}</h1>
+${seeds.length === 0 ? null : html`<p class="stand">${sentence(judge(view), 200)}.</p>`}${linesMarkup({ tone, lines })}${notesMarkup({ ...form, notes: form.notes.filter(isOnRun) })}${published(view)}</header>`
       : answerHeader(
           changeAnswer(before, view),
           html`Compared: <bdi>${shorten(result.scenario.name, NAME_MAX)}</bdi>, A before a change, B after it`,
@@ -65,5 +52,6 @@ export function first(view: View, map?: Markup): Markup {
   return html`${top}
 ${map}
 ${picture(view, findings, faults)}
-<div class="below">${why(view, faults, findings)}${next(view)}${goals(view, faults, findings)}${money(view)}${requests(view)}${parts(view)}</div>`;
+${why(view, form)}${next(view)}
+<div class="below">${goals(view, faults, findings)}${money(view)}${requests(view)}${parts(view)}</div>`;
 }

@@ -1,8 +1,5 @@
-import { withoutText } from "../../answer/findings/cause-text.ts";
 import { smallestOf } from "../../answer/findings/causes/context.ts";
 import type { Finding, FindingOf } from "../../answer/findings/finding.ts";
-import { atScaleText } from "../../answer/findings/goals-text.ts";
-import { byCertainty } from "../../answer/findings/verdict-text.ts";
 import { aloneText } from "../../answer/first/alone-text.ts";
 import type { FaultGroup } from "../../answer/first/fault-groups.ts";
 import {
@@ -99,7 +96,10 @@ function byCause(faults: readonly FaultGroup[], findings: readonly Finding[], mi
   const groups = new Map<string, { causes: Markup | null; of: JudgedGoal[] }>();
   for (const one of missed) {
     const ways = smallestOf(causes.filter(({ goals }) => goals.includes(one.goal.id)));
-    const sure = ways.filter((way) => byCertainty([one.goal.id], way.without).clear.length > 0);
+    const sure = ways.filter(
+      ({ without: { closeGoals, unconfirmedGoals = [] } }) =>
+        ![...closeGoals, ...unconfirmedGoals].includes(one.goal.id),
+    );
     const named = sure.length > 0 ? sure : ways;
     const key = JSON.stringify([sure.length > 0, named.map((way) => causes.indexOf(way))]);
     const group = groups.get(key) ?? { causes: without(faults, named, sure.length > 0), of: [] };
@@ -139,3 +139,11 @@ function rest(result: Result, kept: readonly JudgedGoal[], hasMore: boolean): Ma
   if (kept.length === 0) return null;
   return html`<details><summary>✓ ${sentence([withText(constant(kept.length), countText)])} ${hasMore ? "more " : ""}met</summary>${list(result, kept)}</details>`;
 }
+
+/** The change whose run proves a cause: "without the cut line". */
+const withoutText = ({ what, shortage }: FindingOf<"cause">): Sentence =>
+  msg`without ${what}${shortage === undefined ? [] : msg` and with ${shortage.more}`}`;
+
+/** Follows "missed" if a finer scale may decide differently. */
+const atScaleText = ({ scale: { k, decisive = k } }: Result): string =>
+  k > decisive ? " at this scale" : "";

@@ -1,3 +1,4 @@
+import { explanationMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
 import type { View } from "../view.ts";
 import { withNbsp } from "../words.ts";
@@ -11,7 +12,7 @@ export function next({ answers }: View): Markup | null {
   const found = TO_DO.flatMap((question) => answers.filter((of) => of.question === question));
   if (found.length === 0) return null;
   return html`<section id="next" aria-labelledby="next-title"><h2 id="next-title">What to do</h2>${found.map(
-    ({ question, headline, told }) => html`<h3>${WHEN[question as (typeof TO_DO)[number]]}</h3>
-<ul>${[headline, ...told].map((line) => html`<li><bdi>${withNbsp(line)}</bdi></li>`)}</ul>`,
+    ({ question, headline, told, form }) => html`<h3>${WHEN[question as (typeof TO_DO)[number]]}</h3>
+${form === undefined ? html`<ul>${[headline, ...told].map((line) => html`<li><bdi>${withNbsp(line)}</bdi></li>`)}</ul>` : explanationMarkup({ ...form, lines: form.lines.filter((line) => line.question !== "what") })}`,
   )}</section>`;
 }

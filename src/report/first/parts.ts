@@ -1,5 +1,5 @@
 import { maxIndex } from "d3-array";
-import { askCommand, nextQuestion } from "../../answer/first/next-question.ts";
+import { commandOn, nextQuestion } from "../../answer/first/next-question.ts";
 import { familyWord, partLabel } from "../../answer/first/words.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
@@ -115,7 +115,7 @@ const openRow = ({ who, used }: ReturnType<typeof usedWithoutLimit>[number]): Pa
 /** The command that finds the headroom, if the run met its goals. */
 const more = ({ result }: View): Markup | null =>
   nextQuestion(result) === "room"
-    ? html`<p class="note">How much more load it can take: <code>${askCommand(result, "room")}</code></p>`
+    ? html`<p class="note">How much more load it can take: <code>${commandOn(result, "ask", "room")}</code></p>`
     : null;
 
 /** A payment provider is known by its name, but a set by its kind, because there are many sets. */

@@ -1,5 +1,6 @@
 import { endsOf } from "../../answer/findings/moments/moment.ts";
 import { endMsOf } from "../../result/end-of-fault.ts";
+import { withFacts } from "../../result/event-facts.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -40,7 +41,7 @@ export class Conditions {
     const services = new Set(names.map((name) => name.replace(/:.*/, "")));
     const ends = new Map<string, number[]>();
     for (const { kind, part, atMs } of result.timeline) if (kind === "unmask") add(ends, part, atMs);
-    for (const { kind, part, atMs, untilMs, text } of result.timeline) {
+    for (const { kind, part, atMs, untilMs, text, openedBy } of result.timeline.map(withFacts)) {
       if (kind === "fault") {
         // The reason, "line cut (fibre broken)", is in the table of faults. A fault may name several parts: "set-01, set-02".
         const incident = result.incidents?.find(
@@ -54,7 +55,7 @@ export class Conditions {
         for (const name of part.split(", ")) add(this.#faults, name, fault);
       }
       // Calls that a breaker stops count as failed, although the called part may be well.
-      if (kind === "breaker" && text.startsWith("calls stopped") && part.includes(" > ")) {
+      if (openedBy !== undefined && part.includes(" > ")) {
         const end = result.timeline.find(
           (other) => other.kind === kind && other.part === part && other.atMs > atMs,
         );

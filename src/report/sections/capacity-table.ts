@@ -1,7 +1,7 @@
 import { lateWords } from "../../answer/findings/count-text.ts";
+import { commandOn } from "../../answer/first/next-question.ts";
 import { roomTold, smallestHeadroom } from "../../answer/room-left.ts";
 import { amountText, costText } from "../../result/bill.ts";
-import { aboutFile } from "../../result/command-text.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { withText } from "../../result/message.ts";
 import { type Headroom, hasNoHeadroom } from "../../result/parts/headroom.ts";
@@ -42,7 +42,7 @@ function row(view: View, room: Headroom): PageCell[] {
 /** "Headroom: at most 15 % more load; the fullest part, sz-1/mobile (access cluster, servers): 87 % busy". */
 function left({ result }: View): Markup {
   const { short, why, isEstimate } = smallestHeadroom(result);
-  return html`<p class="lead">Headroom: <b>${sentence(short)}</b>; ${sentence(why)}.${isEstimate ? html` <code>${aboutFile(result.command, "capacity")}</code> finds the limit.` : null}</p>`;
+  return html`<p class="lead">Headroom: <b>${sentence(short)}</b>; ${sentence(why)}.${isEstimate ? html` <code>${commandOn(result, "capacity")}</code> finds the limit.` : null}</p>`;
 }
 
 const COLUMNS = ["part", "kind", "peak", "when", "lost", "full at", "headroom"];

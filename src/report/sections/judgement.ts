@@ -1,4 +1,4 @@
-import { headline } from "../../answer/findings/headline.ts";
+import { titleOf } from "../../answer/form/title.ts";
 import { judgementOf } from "../../answer/judgement.ts";
 import { msg, plainText, type Sentence } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -32,11 +32,11 @@ export function judge(view: View): Sentence {
     return answeredAtWorst(b.result) < answeredAtWorst(a.result) ? b : a;
   });
   // If a seed has no verdict, because of a coarse scale or wrong books, there is none over all seeds.
-  if (worst.doubt !== undefined) return worst.doubt.why;
+  if (worst.doubt !== undefined) return msg`No verdict: ${worst.doubt.why}`;
   const good = all.filter(({ tone }) => tone === "good").length;
   const where = good === all.length ? `In all ${all.length} seeds` : `Good in ${good} of ${all.length} seeds`;
   // The figures are plain text, because they are in the worst seed's result, not in the page's.
-  const text = plainText(headline(worst.result));
+  const text = plainText(titleOf(worst.result));
   const worstText = `${shorten(worst.result.seed, 24)}: ${text.charAt(0).toLowerCase()}${text.slice(1)}`;
   return msg`${{ name: where }}; the worst, ${{ name: worstText }}`;
 }

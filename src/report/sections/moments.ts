@@ -1,37 +1,41 @@
 import { momentsOf } from "../../answer/findings/findings.ts";
 import { brokeFirst } from "../../answer/findings/moments/broke-first.ts";
+import { EVENT_LABELS, timelineOf } from "../../answer/form/timeline.ts";
 import { lostAtWorst, worstMinute } from "../../answer/worst-minute.ts";
 import { msg, type Sentence, withTimeText } from "../../result/message.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";
 import type { View } from "../view.ts";
 
-/** Maximum number of events before the end. The table of events has all. */
-const LINKS_MAX = 9;
+/** After this number of events, only the main ones are listed. The table of events has all. */
+const LINKS_MAX = 20;
 
 /**
  * The events of the run, with a mark at the part that broke first. A click on an event moves the map and all charts to its time, and
  * makes an address that other readers can open.
  */
 export function moments(view: View): Markup | null {
+  const timeline = timelineOf(view.result);
+  if (timeline.length === 0) return null;
   const all = momentsOf(view.result);
-  if (all.length === 0) return null;
-  const ends = all.filter(({ role }) => role === "end" || role === "open");
-  const causes = all.filter((moment) => !ends.includes(moment));
   const first = brokeFirst(view.result, all);
   // The first event may have done no harm.
-  const isEarliest = first === all.find(({ role }) => role === "fault" || role === "broke");
-  const kept = new Set([...causes.slice(0, LINKS_MAX), ...(first === undefined ? [] : [first]), ...ends]);
-  const links = all
-    .filter((moment) => kept.has(moment))
-    .map((moment) => {
-      const { atMs, at, text, detail } = moment;
-      const sign =
-        moment === first && isEarliest && all.length > 1 ? html` <b class="mark">broke first</b>` : null;
-      return html`<li><a href="#at=${at.text}" data-at="${Math.round(atMs)}"><time>${sentence([at])}</time></a><span>${sentence(text)}${sign}${detail.length === 0 ? null : html`<small>${sentence(detail, 200)}</small>`}</span></li>`;
-    });
+  const isEarliest = all.length > 1 && first === all.find(({ role }) => role === "fault" || role === "broke");
+  const marked =
+    isEarliest &&
+    timeline.find(
+      ({ event, atMs, part }) => event === first?.event && atMs === first.atMs && part === first.part,
+    );
+  const events = timeline.filter(({ at }) => at !== undefined);
+  const links = events.flatMap((entry, i) => {
+    const { atMs, at, event, text, isDetail } = entry;
+    if (at === undefined || (isDetail && i >= LINKS_MAX)) return [];
+    const next = events[i + 1];
+    const effects = timeline.slice(timeline.indexOf(entry) + 1, next && timeline.indexOf(next));
+    return html`<li><a href="#at=${at.text}" data-at="${Math.round(atMs)}"><time>${sentence([at])}</time></a><span><b>${EVENT_LABELS[event]}</b> ${sentence(text, 200)}${entry === marked ? html` <b class="mark">broke first</b>` : null}${effects.map((effect) => html`<small><b>${EVENT_LABELS[effect.event]}</b> ${sentence(effect.text, 200)}</small>`)}</span></li>`;
+  });
   const more =
-    causes.length <= LINKS_MAX
+    links.length === events.length
       ? null
       : html`<p class="note">More in <a href="#events">the list of events</a>.</p>`;
   return html`<p class="lead">${sentence(worst(view))}</p><ol class="chain">${links}</ol>${more}`;

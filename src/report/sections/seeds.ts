@@ -1,4 +1,4 @@
-import { headline } from "../../answer/findings/headline.ts";
+import { titleOf } from "../../answer/form/title.ts";
 import { plainText } from "../../result/message.ts";
 import type { Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
@@ -29,7 +29,7 @@ export function seeds(view: View): Markup | null {
           : clock.second(rightAgainAtMs);
     return [
       `${shorten(result.seed, 40)}${i === 0 ? " (shown)" : ""}`,
-      plainText(headline(result)),
+      plainText(titleOf(result)),
       worst === undefined ? "no data" : `${share(worst.answeredShare)} (${worst.step})`,
       ...(ofPackets ? [rate(result.headline.peakSecondRps)] : []),
       ...steps.map((step) => duration(result.latencyMs[step].client.p99)),

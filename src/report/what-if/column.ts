@@ -1,4 +1,4 @@
-import { headline } from "../../answer/findings/headline.ts";
+import { titleOf } from "../../answer/form/title.ts";
 import { judgementOf } from "../../answer/judgement.ts";
 import { figureText, limitText } from "../../result/figure-text.ts";
 import { plainText } from "../../result/message.ts";
@@ -29,7 +29,7 @@ const CELLS_MAX = 14;
 /** The verdict and goals of a run, and the answered share of each step. */
 export function columnOf(result: Result): Column {
   const cells = [...goalCells(result), ...answeredCells(result)].slice(0, CELLS_MAX);
-  return { headline: plainText(headline(result)), tone: judgementOf(result).tone, cells };
+  return { headline: plainText(titleOf(result)), tone: judgementOf(result).tone, cells };
 }
 
 function goalCells({ goals = [] }: Result): Cell[] {

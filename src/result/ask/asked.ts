@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { explanationSchema } from "../form.ts";
 import { peopleSchema } from "../people.ts";
 import { evidenceSchema, searchSchema, suspectNames } from "../trials.ts";
 import { alertsSchema } from "./alerts.ts";
@@ -30,6 +31,8 @@ const tried = z.strictObject({
   bySeed: z.array(peopleSchema).optional(),
   /** Goals and counts, in the same form for every trial; absent in older answers. */
   evidence: evidenceSchema.optional(),
+  /** Whether it was only a step on the way to a limit. */
+  isIntermediate: z.literal(true).optional(),
   /** Runs the variant again, with its first seed. */
   command: z.string(),
 });
@@ -124,6 +127,8 @@ export const askedSchema = z.strictObject({
   findings: z
     .array(z.strictObject({ kind: z.string(), text: z.string(), set: z.array(z.string()).optional() }))
     .optional(),
+  /** For `why` and `cure`: the answer in its fixed form; absent in older answers. */
+  form: explanationSchema.optional(),
   /** For `why`: what each missed goal depends on, as indexes in `suspects`. */
   causes: z
     .strictObject({

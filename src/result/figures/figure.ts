@@ -123,7 +123,20 @@ export type Recovery = z.infer<typeof recoverySchema>;
 
 /** Why met goals say less than they seem to: "most answers to page requests were degraded". */
 export const caveatSchema = z.strictObject({
-  kind: z.enum(["untested", "saturated", "unanswered", "degraded", "missing", "harm", "unrecovered"]),
+  kind: z.enum([
+    "untested",
+    "saturated",
+    "unanswered",
+    "degraded",
+    "missing",
+    "duplicates",
+    "standstill",
+    "blocked",
+    "model",
+    "one-kind",
+    "harm",
+    "unrecovered",
+  ]),
   text: z.string(),
 });
 

@@ -1,3 +1,4 @@
+import { withFacts } from "../event-facts.ts";
 import { maxAt, type SourcedNumber } from "../message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -104,8 +105,9 @@ export function saturatedBottlenecks(
 /** Services that refused connections, so that some servers of a caller had none. */
 export const connectionRefusers = ({ timeline }: Result): string[] => [
   ...new Set(
-    timeline.flatMap(({ kind, text }) =>
-      kind === "connections" ? (/^no connection to (\S+)/.exec(text)?.[1] ?? []) : [],
-    ),
+    timeline
+      .filter(({ kind }) => kind === "connections")
+      .map(withFacts)
+      .flatMap(({ to, servers }) => (servers && to) || []),
   ),
 ];

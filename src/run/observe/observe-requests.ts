@@ -107,7 +107,7 @@ function timeoutsText({ figure, steps }: RequestBudget, { params }: WorldSnapsho
     const { timeoutMs } = ownTimeout(params.scenario, name);
     return timeoutMs === undefined ? [] : [`${durationText(timeoutMs)} for ${name}`];
   });
-  return timeouts.length === 0 ? "" : ` (users wait ${timeouts.join(", ")})`;
+  return timeouts.length === 0 ? "" : ` (timeout ${timeouts.join(", ")})`;
 }
 
 function sumIn(all: readonly Float64Array[], { fromMs, toMs }: Span): number {

@@ -1,3 +1,4 @@
+import type { Result } from "../../result/result.ts";
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
@@ -43,8 +44,8 @@ import {
 } from "./notes-on-services.ts";
 import { notesOnWalletBudgets } from "./notes-on-wallet-budgets.ts";
 
-/** Where a note appears, in addition to `validate`: before a run, below its summary, or with the verdicts of `check`. */
-type NotePlace = "run" | "summary" | "check";
+/** Where a note appears, in addition to `validate`: before a run, in its summary as a warning or as a default, or with the verdicts of `check`. */
+type NotePlace = "run" | "summary" | "defaults" | "check";
 
 /** Finds notes on a scenario without a simulation. */
 type Finder<Notes> = (scenario: Scenario, flow: LoadEstimate, source: ScenarioSource | undefined) => Notes;
@@ -99,7 +100,7 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnBursts) },
   { notes: oneKind(notesOnFlushed), alsoIn: ["run", "check"] },
   { notes: notesOnFaults },
-  { notes: ownKinds(notesOnUntested), alsoIn: ["summary"] },
+  { notes: ownKinds(notesOnUntested) },
   { notes: (scenario, _flow, source) => notesOnPlaces(scenario, source), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnOpenLimits) },
@@ -113,7 +114,7 @@ const RULES: readonly Rule[] = [
     notes: ownKinds((scenario, _flow, source) =>
       source === undefined ? [] : notesOnDefaults(scenario, source.tree),
     ),
-    alsoIn: ["summary"],
+    alsoIn: ["defaults"],
   },
 ];
 
@@ -130,4 +131,13 @@ export function notesOn(scenario: AnyScenario, source?: ScenarioSource, place?: 
   return RULES.flatMap(({ notes, alsoIn = [] }) =>
     place === undefined || alsoIn.includes(place) ? notes(architecture, flow, source).flatMap(lineFor) : [],
   );
+}
+
+/** The notes that belong to the answer of a run, as the member of its result. */
+export function notesOfResult(scenario: AnyScenario, source: ScenarioSource): Pick<Result, "notes"> {
+  const notes = [
+    ...notesOn(scenario, source, "summary").map((text) => ({ kind: "model", text }) as const),
+    ...notesOn(scenario, source, "defaults").map((text) => ({ kind: "default", text }) as const),
+  ];
+  return notes.length === 0 ? {} : { notes };
 }

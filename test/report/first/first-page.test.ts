@@ -31,7 +31,7 @@ function expectTrue({ result, html }: { result: Result; html: string }): void {
           ? Math.max(0.057, 0.05 * value)
           : /^(?:about|1 in) /i.test(text)
             ? 0.112 * value
-            : Math.max(0.051 * Math.abs(value), value < 1e-3 ? 1e-6 : 0);
+            : Math.max(0.051 * Math.abs(value), /^\d+$/.test(text) ? 0.5 : value < 1e-3 ? 1e-6 : 0);
     expect(Math.abs(printed - value), `${text}: ${from}`).toBeLessThanOrEqual(off);
   }
 }
@@ -75,7 +75,7 @@ describe.each(NIGHTS)("the first page of a night %s", (_, nightOptions) => {
     expect(html).not.toMatch(
       / cost | left | made |bar (?:cost|late)" x="[^"]*" y="\d+" width="[^"]*" height="14"/,
     );
-    expect(html).not.toContain('id="why"');
+    expect(html).not.toContain('data-line="cause"');
   });
 });
 

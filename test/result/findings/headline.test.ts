@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
 import { compareCure, compareRerun } from "../../../src/answer/findings/comparison.ts";
-import { findingText } from "../../../src/answer/findings/finding-text.ts";
 import { findingsOf } from "../../../src/answer/findings/findings.ts";
-import { headline } from "../../../src/answer/findings/headline.ts";
-import { plainText } from "../../../src/result/message.ts";
+import { formOf } from "../../../src/answer/form/form.ts";
 import { peopleOf } from "../../../src/result/people-of.ts";
+import { cellText } from "../../../src/result/report-table.ts";
 import type { Rerun } from "../../../src/result/reruns.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
@@ -38,44 +37,19 @@ const withReruns = async (...reruns: Promise<Rerun>[]): Promise<Result> => ({
   ...(await own),
   reruns: await Promise.all(reruns),
 });
-const head = (result: Result): string => plainText(headline(result));
-const whys = (result: Result): string[] =>
-  findingsOf(result)
-    .filter(({ question }) => question === "why")
-    .map((finding) => plainText(findingText(result, finding)));
-
-test("A headline names a cause only if a run without it lost less than half as many requests.", async () => {
-  expect(head(await own)).toMatch(/^For (?:a minute|\d+ seconds), .* buy requests went unanswered$/);
-  expect(head(await withReruns(without([0], 0.05), without([1], 1)))).toMatch(/^Provider was slow: for /);
-  expect(head(await withReruns(without([0], 0.3), without([1], 1)))).toMatch(
-    /^Mostly because provider was slow, for /,
-  );
-  expect(head(await withReruns(without([0], 0.7), without([1], 1)))).toMatch(/^For /);
-});
-
-test("Two causes are both named, or neither.", async () => {
-  const both = head(await withReruns(without([0], 0.4), without([1], 0.6)));
-  expect(both).toMatch(/^(?:Provider was slow and bank was slow|Trouble with provider and bank): /);
-});
+const whys = (result: Result) => findingsOf(result, ["why"]);
 
 test("Two faults that are each enough alone are one cause, and neither is called harmless.", async () => {
   const result = await withReruns(without([0], 1), without([1], 1), without([0, 1], 0));
-  const [first = "", ...others] = whys(result);
-  expect(first).toMatch(
-    /^Cause: the slow partner provider and the slow partner bank\. Each of them does most of the harm by itself\. Without them, /,
-  );
-  expect(others).toEqual([]);
-  expect(head(result)).toMatch(/^Trouble with provider and bank: /);
+  expect(whys(result)).toMatchObject([{ kind: "cause", faults: [0, 1], isEachEnough: true }]);
   // Without the run that leaves out both, nothing is known of either.
-  expect(whys(await withReruns(without([0], 1), without([1], 1)))).toEqual([
-    "No cause was found in 2 runs with changes.",
-  ]);
+  expect(whys(await withReruns(without([0], 1), without([1], 1)))).toEqual([]);
 });
 
 test("A part that was silent for a minute did not “never answer”.", async () => {
   const silent = await run(scenarioOf(SHOP.replace('delay: 20s, at: "20:01"', 'silent: 100%, at: "20:01"')));
-  const texts = whys({ ...silent, reruns: [await without([0], 0.1)] });
-  expect(texts).toContainEqual(expect.stringMatching(/^Cause: provider stopped answering\. Without that, /));
+  const { lines } = formOf({ ...silent, reruns: [await without([0], 0.1)] });
+  expect(lines.map(({ text }) => cellText(text))).toContain("provider stopped answering");
 });
 
 test("Runs at a coarser scale are compared with the run's own count.", async () => {
@@ -133,7 +107,7 @@ faults:
   - {kind: grayPartner, partner: bank, failures: 100%, at: 10s, for: 40s}
 `;
 
-test("A fault that harms a rare kind of requests is a cause, told by this kind, and not in the headline.", async () => {
+test("A fault that harms a rare kind of requests is a cause.", async () => {
   const shop = await run(scenarioOf(TWO_KINDS));
   const { asked, unanswered } = peopleOf(shop);
   const rerun = { without: [1], k: 1, missed: [], late: {}, waited: {}, asked };
@@ -141,8 +115,5 @@ test("A fault that harms a rare kind of requests is a cause, told by this kind, 
     ...shop,
     reruns: [{ ...rerun, set: ["faults.1.off=true"], unanswered: { ...unanswered, pay: 0 } }],
   };
-  expect(whys(result)[0]).toMatch(
-    /^Cause: bank failed\. Without that, all pay requests would have been answered\.$/,
-  );
-  expect(head(result)).toMatch(/^For /);
+  expect(whys(result)[0]).toMatchObject({ kind: "cause", faults: [1], without: { only: ["pay"] } });
 });

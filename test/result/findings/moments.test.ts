@@ -106,7 +106,7 @@ test("An action does not explain requests that were lost before it.", () => {
   const action = { kind: "action", part: "web", text: "6 servers", atMs: 6000 } as const;
   const events = (atMs: number) => eventsIn({ ...result, timeline: [{ ...action, atMs }] });
   expect(events(6000)[0]).toMatch(/^0 .* of the requests were lost/);
-  expect(events(0)[0]).toBe("0 By hand: web, 6 servers");
+  expect(events(0)[0]).toBe("0 web, 6 servers");
 });
 
 test("a fault is listed with the users it hurt and the time until it was avoided", () => {
@@ -184,6 +184,6 @@ test("events include late credits if at least 20 were simulated, and the time fr
   expect(late(19)).toEqual([]);
   expect(late(20)).toEqual([
     "90 Credits fall behind; 200 credits came late",
-    "120 All payments have arrived; to the fen",
+    "120 All payments have arrived",
   ]);
 });

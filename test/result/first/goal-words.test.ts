@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { headline } from "../../../src/answer/findings/headline.ts";
 import { goalWords } from "../../../src/answer/first/goal-words.ts";
+import { titleOf } from "../../../src/answer/form/title.ts";
 import { plainText } from "../../../src/result/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
@@ -53,5 +53,5 @@ test("Budgets with a minimum read “at least 10 in 100 refused”, or “at mos
     "provider at least 10 % busy",
   ]);
   // Nobody wishes for it, so that it was not so bad is no bad news.
-  expect(plainText(headline(result))).not.toMatch(/wait/);
+  expect(plainText(titleOf(result))).not.toMatch(/wait/);
 });

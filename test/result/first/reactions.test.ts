@@ -87,11 +87,11 @@ test("a partner that only answers later is called slow, not failing", () => {
 });
 
 test("a part that only answers later is called slow, not failing", () => {
-  const called = (kind: string, text: string) => faultWords({ kind, text }).one;
-  expect(called("grayPartner", "answers 10 s later")).toBe("slow partner");
-  expect(called("grayService", "4 times as slow (a card network)")).toBe("slow service");
-  expect(called("grayService", "never answers (a card network)")).toBe("silent service");
-  expect(called("grayPartner", "calls fail")).toBe("failing partner");
+  const called = (kind: string, keys: Record<string, number>) => faultWords({ kind, text: "" }, keys).one;
+  expect(called("grayPartner", { delay: 10_000 })).toBe("slow partner");
+  expect(called("grayService", { slower: 4 })).toBe("slow service");
+  expect(called("grayService", { silent: 1 })).toBe("silent service");
+  expect(called("grayPartner", { failures: 1 })).toBe("failing partner");
 });
 
 test("the breakers of all callers of a service are one entry, from the first stop until calls go on everywhere", () => {

@@ -1,4 +1,5 @@
-import { countAt } from "../../../result/message.ts";
+import { listText } from "../../../result/listed.ts";
+import { suspectsOf } from "../../../result/older-reruns.ts";
 import { losesMessages, peopleOf } from "../../../result/people-of.ts";
 import type { Result } from "../../../result/result.ts";
 import { faultGroupsOf } from "../../first/fault-groups.ts";
@@ -6,7 +7,7 @@ import { compareRerun, savedBy, savedLike } from "../comparison.ts";
 import { comparisonOf, type Finding } from "../finding.ts";
 import { areOverlappingLists, causesOf, withAllGoals } from "./changes.ts";
 import { explainsAll, withContext } from "./context.ts";
-import { during, harmless, isUndecided } from "./other-faults.ts";
+import { harmless } from "./other-faults.ts";
 import { besideSizes, isOtherSizeEnough, tooSmall } from "./too-small.ts";
 import {
   goalsMetIn,
@@ -21,13 +22,17 @@ import {
 } from "./tried.ts";
 import { goalsLeft, latenessUnexplained, lossesUnexplained } from "./unexplained.ts";
 
-/** Why it happened, as far as reruns have shown. Faults that no rerun has left out are only named with what happened at the time. */
+/** Maximum number of changes that a cause names. */
+const NAMES_MAX = 8;
+
+/** Why it happened, as far as reruns have shown. */
 export function causes(result: Result): Finding[] {
   const groups = faultGroupsOf(result);
   const tried = (result.reruns ?? []).flatMap((rerun, at): Tried[] => {
     const comparison = rerun.series === undefined ? compareRerun(result, at) : undefined;
     const left = groups.filter(({ places }) => places.some((place) => rerun.without.includes(place)));
-    const [, leftOut] = /^without (.*)/s.exec(rerun.what ?? "") ?? [];
+    const { leftOut: names } = suspectsOf(rerun);
+    const leftOut = rerun.what === undefined || names.length === 0 ? undefined : listText(names, NAMES_MAX);
     const isSize = rerun.what !== undefined && leftOut === undefined;
     return comparison === undefined
       ? []
@@ -62,7 +67,7 @@ export function causes(result: Result): Finding[] {
       changes.filter((change) => mainSizeOf(change) === undefined),
     ),
   );
-  const ofChanges = causesOf(result, changes, tried, sizes.length)
+  const ofChanges = causesOf(result, changes, tried)
     .filter((cause, at, all) => !all.slice(0, at).some((other) => areOverlappingLists(cause, other)))
     .map((cause) => besideSizes(cause, sizes));
   const proven = [...withContext(result, ofChanges), ...sizes];
@@ -78,17 +83,9 @@ export function causes(result: Result): Finding[] {
     ...proven,
     ...(proven.length === 0 || isExplained ? harmless(result, tried.filter(isApart), unblamed) : []),
   ];
-  const runs = countAt(result, ["reruns", "*", "set", 0]);
   return [
     ...shown,
     ...lossesUnexplained(result, proven, tried),
     ...latenessUnexplained(result, proven, tried),
-    // If a change helps, "no cause was found" would contradict the advice.
-    ...(proven.length > 0 || runs.value === 0 || result.cures?.some(({ standby }) => standby === undefined)
-      ? []
-      : [{ question: "why", kind: "notFound", weight: 0, runs } as const]),
-    ...unblamed
-      .filter((group) => isUndecided(result, group, tried))
-      .flatMap((group) => during(result, group)),
   ];
 }

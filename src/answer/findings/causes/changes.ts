@@ -1,28 +1,17 @@
 import { greatest } from "d3-array";
-import { budgetFigure } from "../../../result/figures/budget-figures.ts";
 import { listText } from "../../../result/listed.ts";
+import { suspectsOf } from "../../../result/older-reruns.ts";
 import { scenarioList } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import type { FaultGroup } from "../../first/fault-groups.ts";
 import { ownFaultName } from "../../first/fault-words.ts";
-import { figureOfGoal } from "../../first/goal-words.ts";
 import { gainWithOtherSeed, isMinor, savedBy, savedLike, weightOf } from "../comparison.ts";
 import type { FindingOf } from "../finding.ts";
 import { recoveryIn } from "../outlasted.ts";
 import { WORTH_SAYING } from "../run-pair.ts";
 import { clauseOf, faultName, faultNames } from "./fault-names.ts";
 import { shortageOf } from "./too-small.ts";
-import {
-  ALIKE,
-  ENOUGH,
-  isOfMessages,
-  isSingle,
-  isWithin,
-  listsChanges,
-  stillMissed,
-  TOGETHER,
-  type Tried,
-} from "./tried.ts";
+import { ALIKE, ENOUGH, isSingle, isWithin, TOGETHER, type Tried } from "./tried.ts";
 
 /** Maximum number of faults that a cause names. */
 const NAMED_MAX = 5;
@@ -67,8 +56,8 @@ function withoutParts(changes: readonly Tried[]): Tried[] {
 }
 
 /** A cause for each change. Changes that are told as the rest of a group are not told again by their own runs. */
-export function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tried[], sizes: number) {
-  const causeBy = (change: Tried) => causeOf(result, change, tried, changes.length + sizes > 1);
+export function causesOf(result: Result, changes: readonly Tried[], tried: readonly Tried[]) {
+  const causeBy = (change: Tried) => causeOf(result, change, tried);
   const splits = new Map(
     changes.map((change) => {
       const split = splitOf(result, change, changes, tried);
@@ -85,8 +74,7 @@ export function causesOf(result: Result, changes: readonly Tried[], tried: reado
   return told.map((change): FindingOf<"cause"> => {
     const [cause, split] = [causeBy(change), splits.get(change)];
     if (split === undefined) return cause;
-    const beside = told.length + sizes > 2 || split.rest.areSeveral ? causeBy(split.main).what : undefined;
-    return { ...cause, weight: split.weight, rest: { ...split.rest, beside } };
+    return { ...cause, weight: split.weight, rest: { what: split.rest.what, main: split.main.comparison } };
   });
 }
 
@@ -94,11 +82,11 @@ function causeOf(
   result: Result,
   { rerun, at, comparison, groups, goals, leftOut = "" }: Tried,
   tried: readonly Tried[],
-  hasOthers: boolean,
 ): FindingOf<"cause"> {
   const places = groups.flatMap((group) => group.places);
   const names = faultNames(result, groups);
-  const [left = "", more] = leftOut.split(/ and with (?=ten times )/);
+  const suspects = suspectsOf(rerun);
+  const isEnlarged = suspects.enlarged.length > 0;
   const clause =
     rerun.what === undefined && groups.length === 1
       ? groups.map((group) => clauseOf(result, group))[0]
@@ -114,20 +102,9 @@ function causeOf(
     (change) => largest.filter((part) => !part.rerun.set.includes(change)).length === 1,
   );
   const rules = rerun.set.filter(
-    (change) => more === undefined && /\.(scaling|start)\.|^(actions|switches)\./.test(change),
+    (change) => !isEnlarged && /\.(scaling|start)\.|^(actions|switches)\./.test(change),
   );
-  // If other causes explain the rest of the harm, no sentence has to say that goals are still missed.
-  const isSomeLeft =
-    hasOthers &&
-    (comparison.measure === "answered" ||
-      (comparison.measure === "unanswered" && comparison.after.value > 0));
-  // Beside other causes, one of late messages need not say that it meets no goal on requests, and vice versa.
-  const isItsOwn = (id: string) => {
-    const goal = result.goals?.find((one) => one.id === id);
-    const isOfRequests = budgetFigure(goal && figureOfGoal(result, goal))?.tells !== undefined;
-    return !hasOthers || isOfRequests !== isOfMessages(comparison);
-  };
-  const isList = rerun.what === undefined ? groups.length > 1 : listsChanges(left);
+  const isList = rerun.what === undefined ? groups.length > 1 : suspects.leftOut.length > 1;
   const isByChance =
     comparison.effect === "none" && goals.every((goal) => comparison.closeGoals.includes(goal));
   const isHarmBack = (part: Tried) =>
@@ -136,10 +113,9 @@ function causeOf(
   return {
     ...{ question: "why", kind: "cause", weight: weightOf(comparison), faults: places, without: comparison },
     // The words of a rerun also name changes that are no faults.
-    what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: left }],
-    ...(more === undefined ? {} : { shortage: shortageOf(result, rerun, more) }),
+    what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: leftOut }],
+    ...(isEnlarged && { shortage: shortageOf(result, rerun) }),
     ...(clause === undefined ? {} : { happened: clause, ...(called && { called }) }),
-    missed: isSomeLeft || goals.length > 0 ? [] : stillMissed(result, rerun).filter(isItsOwn),
     ...(comparison.measure === "unanswered" &&
       isMinor(comparison, goals) && {
         recoveredMs: recoveryIn(result, at),

@@ -1,9 +1,8 @@
-import { greatest, min, sum } from "d3-array";
+import { greatest, min } from "d3-array";
 import type { Result } from "../../../result/result.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../finding.ts";
 import { endOfFault } from "../harm-at-time.ts";
 import { endBeforeOutage, endOfRushes, isOutlasted } from "../outlasted.ts";
-import { byCertainty } from "../verdict-text.ts";
 import { isWithin, leavesLittle } from "./tried.ts";
 
 /** Adds what the runs show about causes that each explain all harm: that they need each other, and that the outage outlasts them. */
@@ -41,10 +40,8 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
     if (whole && !isNamedBesideRest && (cause.goals.length === 0 || parts.length > 1))
       return {
         ...cause,
-        whole: { ...whole, goals: whole.goals.filter((goal) => !cause.goals.includes(goal)) },
+        whole: whole.without,
       };
-    const goalsOfBoth = goalsAddedBy(cause, causes);
-    if (goalsOfBoth.length > 0) return { ...cause, goalsOfBoth };
     if (!decisive.includes(cause)) return cause;
     const { measure, set, only = [] } = cause.without;
     // Of several changes, a reader could not tell which one needs the partner.
@@ -68,15 +65,6 @@ export function withContext(result: Result, causes: readonly FindingOf<"cause">[
       ...(overMs && { overMs }),
     };
   });
-}
-
-/** The goals that a cause clearly meets and its two parts do not, if each part saves as much. A reader would take it for a third cause. */
-function goalsAddedBy(both: FindingOf<"cause">, causes: readonly FindingOf<"cause">[]): string[] {
-  const parts = causes.filter((part) => isWithin(part.without, both.without) && part.weight >= both.weight);
-  const isPair =
-    parts.length === 2 && sum(parts, (part) => part.without.set.length) === both.without.set.length;
-  const added = both.goals.filter((goal) => !parts.some((part) => part.goals.includes(goal)));
-  return isPair ? byCertainty(added, both.without).clear : [];
 }
 
 /** Whether hardly any harm is left without a cause, in all kinds of requests. */

@@ -1,17 +1,15 @@
 import { min, sum } from "d3-array";
 import { REPORTED_MIN, windowsOf } from "../../../result/loss-windows.ts";
 import type { Result } from "../../../result/result.ts";
-import { unansweredRequests } from "../../../result/unanswered.ts";
 import type { FaultGroup } from "../../first/fault-groups.ts";
 import { accountsOf, ownAccount } from "../accounts.ts";
 import { hasRetries } from "../caveat.ts";
 import { gainWithOtherSeed, savedBy } from "../comparison.ts";
-import { areManyRequests } from "../count-text.ts";
 import type { Finding } from "../finding.ts";
 import { harmAtTimeOf } from "../harm-at-time.ts";
-import { requestFindings } from "../harms.ts";
-import { clauseOf, faultName } from "./fault-names.ts";
-import { ENOUGH, isSingle, stillMissed, TOGETHER, type Tried } from "./tried.ts";
+import { lossesOf } from "../outage.ts";
+import { faultName } from "./fault-names.ts";
+import { ENOUGH, stillMissed, TOGETHER, type Tried } from "./tried.ts";
 
 /** Faults without which as much harm is done. Several may do harm only together, so a single rerun has to leave out all of them. */
 export function harmless(
@@ -39,14 +37,11 @@ export function harmless(
   if (!proof.rerun.others?.length && mayHaveTriggered(result, unblamed)) return [];
   return [
     {
-      ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison, missed },
+      ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison },
       ...(otherSeed && { otherSeed }),
       isDuringOutage: isDownBefore(result, min(unblamed, ({ atMs }) => atMs) ?? 0),
       // The words of a rerun also name changes that are no faults.
-      what:
-        what === undefined
-          ? proof.groups.map((group) => faultName(result, group))
-          : [[{ name: what.replace(", and ", " and without ") }]],
+      what: what === undefined ? proof.groups.map((group) => faultName(result, group)) : [[{ name: what }]],
       faults: unblamed.flatMap(({ places }) => places),
     },
   ];
@@ -69,13 +64,11 @@ function savesFewMessages(result: Result, { at }: Tried): boolean {
 const TRIGGER_MS = 30_000;
 
 /** Whether a lasting outage with retries began just after one of these faults. A single run without it may have collapsed by chance. */
-const mayHaveTriggered = (result: Result, groups: readonly FaultGroup[]): boolean =>
-  hasRetries(result) &&
-  requestFindings(result).some((lost) => {
-    const beganMs =
-      lost.kind === "unanswered" && lost.isOpenEnded ? lost.spells.at(-1)?.fromMs.value : undefined;
-    return groups.some(({ atMs }) => beganMs !== undefined && atMs <= beganMs && beganMs < atMs + TRIGGER_MS);
-  });
+function mayHaveTriggered(result: Result, groups: readonly FaultGroup[]): boolean {
+  const lost = hasRetries(result) ? lossesOf(result) : undefined;
+  const beganMs = lost?.isOpenEnded ? lost.spells.at(-1)?.fromMs.value : undefined;
+  return groups.some(({ atMs }) => beganMs !== undefined && atMs <= beganMs && beganMs < atMs + TRIGGER_MS);
+}
 
 /** A difference that chance could explain is no chance if about as many requests were lost at the time of the faults. */
 function isSavedAtItsTime(result: Result, groups: readonly FaultGroup[], saved: number): boolean {
@@ -84,27 +77,4 @@ function isSavedAtItsTime(result: Result, groups: readonly FaultGroup[], saved: 
     return harm?.kind === "unanswered" ? count?.value : 0;
   });
   return lost >= REPORTED_MIN * result.scale.k && 2 * saved >= lost;
-}
-
-/** Whether no run has left a fault out, or its own run saves about the harm at its time, which is too little to prove a cause. */
-export function isUndecided(result: Result, group: FaultGroup, tried: readonly Tried[]): boolean {
-  const runs = tried.filter(({ groups }) => groups.includes(group));
-  const isSaving = (run: Tried) =>
-    isSingle(run) &&
-    run.comparison.effect === "none" &&
-    isSavedAtItsTime(result, [group], savedBy(run.comparison));
-  return runs.length === 0 || runs.some(isSaving);
-}
-
-export function during(result: Result, group: FaultGroup): Finding[] {
-  const found = harmAtTimeOf(result, group);
-  if (found === undefined) return [];
-  const { over: _, ...harm } = found;
-  const { count } = harm;
-  // A few requests at the time of a fault may be chance.
-  if (count.value < REPORTED_MIN) return [];
-  // Below a sentence about an outage, slow answers at another time would read as its cause.
-  if (harm.harm.kind === "slow" && areManyRequests(result, unansweredRequests(result))) return [];
-  const words = { what: faultName(result, group), happened: clauseOf(result, group) };
-  return [{ question: "why", kind: "during", weight: count.value, faults: group.places, ...words, ...harm }];
 }

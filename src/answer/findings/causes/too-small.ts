@@ -1,6 +1,8 @@
 import { sum } from "d3-array";
+import { listText } from "../../../result/listed.ts";
 import { EXPLAINED } from "../../../result/losses.ts";
 import type { Sentence } from "../../../result/message.ts";
+import { suspectsOf } from "../../../result/older-reruns.ts";
 import { pathOf } from "../../../result/override-path.ts";
 import type { Rerun } from "../../../result/reruns.ts";
 import type { Result } from "../../../result/result.ts";
@@ -37,7 +39,7 @@ export function tooSmall(
   const { rerun, comparison, goals } = best;
   const share = most > 0 ? Math.min(1, Math.max(0, leftBy(comparison)) / savedBy(comparison)) : 1;
   const weight = Math.max(share, enlargesHiddenLimit(comparison) ? ALIKE : 0) * weightOf(comparison);
-  const shortage = shortageOf(result, rerun, rerun.what ?? "");
+  const shortage = shortageOf(result, rerun);
   return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
 }
 
@@ -54,8 +56,10 @@ export const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, g
   );
 
 /** What was too small, by the sizes that a rerun enlarges. */
-export function shortageOf(result: Result, { set }: Rerun, more: string): { what: Sentence; more: Sentence } {
-  const shortages = new Set(set.flatMap((change) => shortageText(result, change) ?? []));
+export function shortageOf(result: Result, rerun: Rerun): { what: Sentence; more: Sentence } {
+  const { enlarged } = suspectsOf(rerun);
+  const more = `ten times the ${listText(enlarged, enlarged.length)}`;
+  const shortages = new Set(rerun.set.flatMap((change) => shortageText(result, change) ?? []));
   return { what: [{ name: [...shortages].join(", and ") || more }], more: [{ name: more }] };
 }
 
@@ -66,7 +70,5 @@ export function besideSizes(
 ): FindingOf<"cause"> {
   const { shortage, without, weight } = cause;
   const size = sizes.find((one) => isWithin(one.enlarged, without) && one.weight > TOGETHER * weight);
-  return shortage && size
-    ? { ...cause, weight: weight - size.weight, shortage: { ...shortage, isMain: true } }
-    : cause;
+  return shortage && size ? { ...cause, weight: weight - size.weight } : cause;
 }

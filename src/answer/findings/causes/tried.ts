@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { WINDOW_MS } from "../../../result/loss-windows.ts";
+import { suspectsOf } from "../../../result/older-reruns.ts";
 import type { Rerun } from "../../../result/reruns.ts";
 import { textMember } from "../../../result/resolved.ts";
 import type { Goal, Result, Step } from "../../../result/result.ts";
@@ -51,7 +52,7 @@ export function goalsMetIn(result: Result, rerun: Rerun): string[] {
 }
 
 /** The recovery from a fault that is left out takes no time. That shows nothing if the run has other losses, which may have missed the goal. */
-function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, late }: Rerun): boolean {
+export function isMetByDefinition(result: Result, goal: Goal, { without, unanswered, late }: Rerun): boolean {
   const fault = textMember(budgetOf(result, goal) ?? {}, "fault");
   const isLeftOut =
     result.incidents?.some((one, at) => without.includes(at) && faultId(result, one) === fault) === true;
@@ -136,9 +137,5 @@ export const isOfMessages = ({ measure, fewerLost }: Comparison): boolean =>
 export const isWithin = (a: Pick<Comparison, "set">, b: Pick<Comparison, "set">): boolean =>
   a.set.length < b.set.length && a.set.every((set) => b.set.includes(set));
 
-/** Whether the words of a rerun list several changes. The name of a fault, and the list of its parts, may have an "and" of their own. */
-export const listsChanges = (what = ""): boolean =>
-  what.replace(/“[^”]*”|"[^"]*"|\([^)]*\)/g, "").includes(" and ");
-
 export const isSingle = ({ groups, rerun }: Tried): boolean =>
-  groups.length <= 1 && !listsChanges(rerun.what);
+  groups.length <= 1 && (rerun.what === undefined || Object.values(suspectsOf(rerun)).flat().length <= 1);

@@ -33,6 +33,6 @@ export function answeredWithout(result: Result): Moment[] {
     const at = start.value + partWindowMs <= noticed.value ? noticed : start;
     const text = msg`${{ name: call.caller }} answers without ${{ name: call.to }}`;
     const many = serviceMissing(result) === undefined ? [] : msg`${withText(degraded, countText)} requests`;
-    return [moment(result, at, "saved", text, many, call.caller)];
+    return [moment(result, at, "fallback", text, many, call.caller)];
   });
 }

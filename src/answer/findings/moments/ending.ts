@@ -12,7 +12,7 @@ import { unansweredForChart } from "../../../result/unanswered.ts";
 import { lossWords, unprocessedMessages } from "../../undelivered.ts";
 import { count, inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
-import { isAfterTraffic } from "../finding-text.ts";
+import { isAfterTraffic } from "../outage.ts";
 import { GAP_MS } from "../outage-times.ts";
 import { lostBetween, type Trouble } from "./losses.ts";
 import { answeredIn, moment, requests, startOf, windowAt } from "./moment.ts";
@@ -41,7 +41,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const waiting = sumAt(result, "totals", "*", "inFlight");
   const isWaiting = last === windows.at(-1) && waiting.value / result.scale.k >= REPORTED_MIN;
   const text = msg`The run ends while ${withText(waiting, countText)} requests still wait for an answer`;
-  const stillWaiting = [moment(result, sumAt(result, "clock", "endedMs"), "open", text)];
+  const stillWaiting = [moment(result, sumAt(result, "clock", "endedMs"), "unrecovered", text)];
   // Waiting requests count as lost in the last window, although none of them has failed.
   if (isWaiting && 2 * waiting.value >= last.lost) return stillWaiting;
   const isLater = lost !== undefined && isAfterTraffic(result, lost);
@@ -49,7 +49,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   // Some requests are in flight at any time.
   if (isLater && Math.abs(crowd.value - lost.count.value) <= lost.count.value / 2) {
     const waits = msg`The traffic ends while ${count(crowd)} requests still wait for an answer`;
-    return [moment(result, sumAt(result, "clock", "toMs"), "open", waits)];
+    return [moment(result, sumAt(result, "clock", "toMs"), "unrecovered", waits)];
   }
   if (!isLater && (lost?.isOpenEnded === true || (troubled.some(hasTrafficEnd) && !isOver)))
     return [stillFailing(result, lost)];
@@ -61,7 +61,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
     return lostBetween(result, at.value, clock.endedMs).value > 0
       ? []
       : [
-          moment(result, at, "end", [
+          moment(result, at, "recovery", [
             at.value > clock.toMs ? "With the traffic over, the last requests fail" : "No more requests fail",
           ]),
         ];
@@ -75,25 +75,27 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   // The losses of a later fault are no tail of this outage.
   const hasLaterFault = result.incidents?.some(({ atMs }) => main.value < atMs && atMs < at.value) === true;
   if ((!isNearlyAll || hasLaterFault) && hasTail && tail.value > LOSS_SHARES.most)
-    return [moment(result, main, "end", ["Most requests are answered again"])];
+    return [moment(result, main, "recovery", ["Most requests are answered again"])];
   if (isNearlyAll && hasTail) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];
     const which = tail.value >= LOSS_SHARES.nearlyAll ? "Nearly all" : "Most";
     const more = msg`${count(since)} more ${since.value === 1 ? "goes" : "go"} unanswered until ${withTimeText(result, at)}`;
     return tail.value > LOSS_SHARES.most
-      ? [moment(result, main, "end", msg`${which} requests are answered again; ${more}`)]
-      : [moment(result, at, "end", ["Nearly all requests are answered again"])];
+      ? [moment(result, main, "recovery", msg`${which} requests are answered again; ${more}`)]
+      : [moment(result, at, "recovery", ["Nearly all requests are answered again"])];
   }
   const wasDown = troubled.some((window) => answeredIn(result, window).value < 1 - LOSS_SHARES.most);
   if (!wasDown) {
     if (isNearlyAll && goesOnFailing(result, [end, trafficEnd])) return [];
     const part = isNearlyAll ? "Nearly all" : withText(share, (share) => `About ${percentText(share, 2)}`);
-    return [moment(result, at, "end", msg`${part}${isNearlyAll ? "" : " of the"} requests are answered`)];
+    return [
+      moment(result, at, "recovery", msg`${part}${isNearlyAll ? "" : " of the"} requests are answered`),
+    ];
   }
   const detail = isNearlyAll
     ? []
     : msg`${withText(share, (share) => `about ${percentText(share, 2)}`)} of them`;
-  return [moment(result, firstAnswer(result, end), "end", ["Requests are answered again"], detail)];
+  return [moment(result, firstAnswer(result, end), "recovery", ["Requests are answered again"], detail)];
 }
 
 /** If the first finding has an end time, the losses after that time are counted. Otherwise the two sentences would disagree. */
@@ -105,7 +107,7 @@ function stillFailing(result: Result, lost: Trouble["lost"]): Moment {
     since && later?.value
       ? msg`The traffic ends; ${count(later)} more ${inNumber(later, ["requests"])} went unanswered since ${withTimeText(result, since)}`
       : ["The traffic ends while requests still fail"];
-  return moment(result, end, "open", text);
+  return moment(result, end, "unrecovered", text);
 }
 
 /** If requests are rare, or clients wait for their answers, the last failure may come long before the first answer. */
@@ -166,11 +168,11 @@ function moneyEnd(result: Result): Moment[] {
   const { rightAgainAtMs } = result.money;
   if (rightAgainAtMs === null) {
     const text = msg`The run ends before all payments have arrived`;
-    return [moment(result, sumAt(result, "clock", "endedMs"), "open", text)];
+    return [moment(result, sumAt(result, "clock", "endedMs"), "unrecovered", text)];
   }
   if (!hasLateCredits(result) || rightAgainAtMs === 0) return [];
   const right = sumAt(result, "money", "rightAgainAtMs");
-  return [moment(result, right, "end", msg`All payments have arrived`, msg`to the fen`)];
+  return [moment(result, right, "caughtUp", msg`All payments have arrived`)];
 }
 
 function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
@@ -190,7 +192,7 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
         : repeatedMessages(result, queue).value > 0
           ? msg`some messages in the queue ${name} were handled twice`
           : msg`not all records of ${name} are right`;
-    return moment(result, endedMs, "open", msg`${ends}; ${state}`);
+    return moment(result, endedMs, "unrecovered", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
   const came = msg`${withText(late, approximateCountText)} came late`;
@@ -198,5 +200,5 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     right.value > result.clock.toMs
       ? msg`The queue ${name} catches up only after the traffic has ended`
       : msg`No message in the queue ${name} is late any more`;
-  return moment(result, right, "end", text, came);
+  return moment(result, right, "caughtUp", text, came);
 }

@@ -1,14 +1,25 @@
-import { groups } from "d3-array";
+import { greatest, groups } from "d3-array";
+import { withFacts } from "../../../result/event-facts.ts";
 import { hasLateCredits, lateText } from "../../../result/late-messages.ts";
 import type { Window } from "../../../result/loss-windows.ts";
 import { takesCampuses } from "../../../result/lost-places.ts";
-import { countAt, joined, minus, msg, sumAt, withText } from "../../../result/message.ts";
+import {
+  constant,
+  countAt,
+  joined,
+  minus,
+  msg,
+  sumAt,
+  withText,
+  withTimeText,
+} from "../../../result/message.ts";
 import { countText, durationText } from "../../../result/number-text.ts";
 import { connectionRefusers } from "../../../result/parts/bottlenecks.ts";
 import { pairText } from "../../../result/parts/kinds.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { keepsConnections } from "../connections-text.ts";
+import { count } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { failedChecksText, isOneOut } from "./left-out.ts";
 import { endsOf, eventAt, moment } from "./moment.ts";
@@ -23,7 +34,7 @@ function firstEvents(
   isTold = (_event: Event) => true,
 ) {
   const all = result.timeline.flatMap((event, i) =>
-    kinds.includes(event.kind) && isTold(event) ? [{ ...event, at: eventAt(result, i) }] : [],
+    kinds.includes(event.kind) && isTold(event) ? [{ ...withFacts(event), at: eventAt(result, i) }] : [],
   );
   return groups(all, groupOf).flatMap(([, some]) => some.slice(0, 1));
 }
@@ -41,16 +52,16 @@ export function byHand(result: Result): Moment[] {
         : msg` for ${withText(minus(sumAt(result, "timeline", i, "untilMs"), at), durationText)}`;
     const others =
       i === door && keptOut.value > 0 ? msg`; ${withText(keptOut, countText)} were rejected` : [];
-    return [moment(result, at, "hand", msg`By hand: ${{ name: part }}, ${{ name: text }}${lasts}${others}`)];
+    return [moment(result, at, "operator", msg`${{ name: part }}, ${{ name: text }}${lasts}${others}`)];
   });
 }
 
 /** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, and an overload that a rule missed. */
 export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
-  const groupOf = ({ atMs, kind, part, text }: Event) =>
-    `${kind} ${part} ${text.split(" ")[0]} ${trouble !== undefined && atMs >= trouble.atMs}`;
+  const groupOf = ({ atMs, kind, part, servers = 0 }: Event) =>
+    `${kind} ${part} ${Math.sign(servers)} ${trouble !== undefined && atMs >= trouble.atMs}`;
   return firstEvents(result, ["scale", "scaleMissed"], groupOf).map(({ at, part, text }) =>
-    moment(result, at, "hand", msg`Scaling rule: ${{ name: part }} ${{ name: text }}`),
+    moment(result, at, "scaling", msg`${{ name: part }} ${{ name: text }}`),
   );
 }
 
@@ -66,7 +77,7 @@ export function failedChecks(result: Result): Moment[] {
       .filter((fault) => takesCampuses(fault.kind) || endsOf(fault.part).at(-1) === part)
       .every(({ kind }) => kind === "grayService" && isOneOut(result, part));
   return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
-    moment(result, at, "broke", failedChecksText(result, part), [], part),
+    moment(result, at, "health", failedChecksText(result, part), [], part),
   );
 }
 
@@ -75,7 +86,7 @@ const NOTICED_MS = 1000;
 
 /** When servers of a service first had no connection to another one, because that refused more. */
 export function refusedConnections(result: Result): Moment[] {
-  const isEnd = ({ kind, text }: Event) => kind === "connections" && !text.startsWith("no ");
+  const isEnd = (event: Event) => event.kind === "connections" && withFacts(event).servers === 0;
   const isNoticed = (event: Event) =>
     !result.timeline.some(
       (end) =>
@@ -84,31 +95,43 @@ export function refusedConnections(result: Result): Moment[] {
         end.atMs >= event.atMs &&
         end.atMs <= event.atMs + NOTICED_MS,
     );
-  return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(({ at, part, text }) => {
-    // The timeline has an event whenever more servers lack connections.
-    const since = result.timeline.filter(
-      (event) => event.kind === "connections" && event.part === part && event.atMs >= at.value,
-    );
-    const end = since.findIndex(isEnd);
-    const most = since.slice(0, end < 0 ? undefined : end).at(-1)?.text ?? text;
-    const later = most === text ? [] : msg`later ${{ name: most.replace(/^.* (?=on )/, "") }}`;
-    // Requests fail only once these servers have started, so the time would seem wrong.
-    const areStarting =
-      Number(scenarioValue(result, "services", part, "start", "takes")) >= NOTICED_MS &&
-      result.timeline.some(
-        (event) => event.kind === "scale" && event.part === part && event.atMs === at.value,
+  return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(
+    ({ at, part, text, servers }) => {
+      // The timeline has an event whenever more servers lack connections.
+      const since = result.timeline.filter(
+        (event) => event.kind === "connections" && event.part === part && event.atMs >= at.value,
       );
-    const which = areStarting ? ", counting those that are still starting" : "";
-    const [to = ""] = connectionRefusers({ ...result, timeline: since });
-    // Without new servers, a reader who adds up the pools would not see who has the other connections.
-    const isScaled = result.timeline.some((event) => event.kind === "scale" && event.part === part);
-    const why =
-      keepsConnections(result, part, to) && !isScaled && result.services?.[to]?.timedOut
-        ? ["calls that time out keep their connections"]
-        : [];
-    const detail = joined([later, why].filter(({ length }) => length > 0));
-    return moment(result, at, "broke", msg`${{ name: part }} has ${{ name: text }}${which}`, detail, part);
-  });
+      const end = since.findIndex(isEnd);
+      const most = since
+        .slice(0, end < 0 ? undefined : end)
+        .map(withFacts)
+        .at(-1)?.servers;
+      const later = !most || most === servers ? [] : msg`later on ${count(constant(most))} servers`;
+      // Requests fail only once these servers have started, so the time would seem wrong.
+      const areStarting =
+        Number(scenarioValue(result, "services", part, "start", "takes")) >= NOTICED_MS &&
+        result.timeline.some(
+          (event) => event.kind === "scale" && event.part === part && event.atMs === at.value,
+        );
+      const which = areStarting ? ", counting those that are still starting" : "";
+      const [to = ""] = connectionRefusers({ ...result, timeline: since });
+      // Without new servers, a reader who adds up the pools would not see who has the other connections.
+      const isScaled = result.timeline.some((event) => event.kind === "scale" && event.part === part);
+      const why =
+        keepsConnections(result, part, to) && !isScaled && result.services?.[to]?.timedOut
+          ? ["calls that time out keep their connections"]
+          : [];
+      const detail = joined([later, why].filter(({ length }) => length > 0));
+      return moment(
+        result,
+        at,
+        "connections",
+        msg`${{ name: part }} has ${{ name: text }}${which}`,
+        detail,
+        part,
+      );
+    },
+  );
 }
 
 /**
@@ -117,17 +140,23 @@ export function refusedConnections(result: Result): Moment[] {
  * @param kinds by default all of them
  */
 export const overloads = (result: Result, kinds = ["overload", "switch", "breaker", "cap"]): Moment[] =>
-  firstEvents(result, kinds, ({ kind }) => kind).flatMap(({ at, part, text }) => {
+  firstEvents(result, kinds, ({ kind }) => kind).flatMap(({ at, kind, part, text }) => {
     const opened = part.includes(" > ") ? openings(result, part) : [];
     return opened.length > 0
       ? opened
-      : moment(result, at, "broke", msg`${{ name: part }}: ${{ name: text }}`, [], part);
+      : moment(
+          result,
+          at,
+          kind === "switch" ? "route" : kind === "breaker" ? kind : "overload",
+          msg`${{ name: part }}: ${{ name: text }}`,
+          [],
+          part,
+        );
   });
 
 /** The first and the last time that a circuit breaker opened. Each may begin an outage of its own. */
 function openings(result: Result, pair: string): Moment[] {
-  const all = result.timeline.flatMap(({ part, text }, i) => {
-    const [, why] = /^calls stopped: (.+)/.exec(text) ?? [];
+  const all = result.timeline.map(withFacts).flatMap(({ part, openedBy: why }, i) => {
     return part === pair && why !== undefined ? { at: eventAt(result, i), why } : [];
   });
   const again = all.length === 2 ? " again" : " for the last time";
@@ -135,24 +164,27 @@ function openings(result: Result, pair: string): Moment[] {
     .filter((_, i) => i === 0 || i === all.length - 1)
     .map(({ at, why }, i) => {
       const text = msg`The circuit breaker ${{ name: pairText(pair) }} opens${i === 0 ? "" : again}`;
-      return moment(result, at, "broke", text, [{ name: why }], pair);
+      return moment(result, at, "breaker", text, [{ name: why }], pair);
     });
 }
 
+/** Each feature that a ladder switched off, from its first time to its last. */
 export function givenUp(result: Result): Moment[] {
-  const { timeline, ladder = [] } = result;
-  const first = timeline.findIndex(({ kind }) => kind === "rung");
-  const part = timeline[first]?.part;
-  if (part === undefined) return [];
-  const taken = ladder.flatMap(({ rung, parts }, i) => (parts > 0 ? [{ rung, parts, i }] : []));
-  const [widest] = taken.toSorted((a, b) => b.parts - a.parts);
-  const who =
-    widest === undefined || widest.parts === 1
-      ? msg`${{ name: part }}`
-      : msg`Up to ${withText(sumAt(result, "ladder", widest.i, "parts"), countText)} parts`;
-  const names = taken.length === 0 ? [] : [{ name: taken.map(({ rung }) => rung).join(", ") }];
-  const text = msg`${who} switched off features to reduce load`;
-  return [moment(result, eventAt(result, first), "saved", text, names, part)];
+  const all = result.timeline.flatMap((event, place) => {
+    const { rung = "", state, part, untilMs } = withFacts(event);
+    return state === "up" ? { rung, place, part, untilMs: untilMs ?? Number.POSITIVE_INFINITY } : [];
+  });
+  return groups(all, ({ rung }) => rung).flatMap(([rung, taken]) => {
+    const [first, last] = [taken[0], greatest(taken, ({ untilMs }) => untilMs)];
+    if (first === undefined || last === undefined) return [];
+    const until = Number.isFinite(last.untilMs)
+      ? withTimeText(result, sumAt(result, "timeline", last.place, "untilMs"))
+      : "the end";
+    const text = msg`“${{ name: rung }}” off until ${until}`;
+    const i = (result.ladder ?? []).findIndex((one) => one.rung === rung);
+    const many = i < 0 ? [] : msg`${count(sumAt(result, "ladder", i, "requests"))} requests`;
+    return moment(result, eventAt(result, first.place), "degradation", text, many, first.part);
+  });
 }
 
 /** Masked sets without a fault. */
@@ -173,7 +205,7 @@ export function masks(result: Result): Moment[] {
     moment(
       result,
       eventAt(result, first),
-      "broke",
+      "masking",
       text,
       [`${masked.value < 2 ? "it gets" : "they get"} no new orders`],
       part,
@@ -189,5 +221,5 @@ export function money(result: Result): Moment[] {
   // For credits that were late before `fromMs` there is no event.
   const at = wrong < 0 ? sumAt(result, "clock", "fromMs") : eventAt(result, wrong);
   const text = wrong < 0 ? msg`Credits are late from the beginning` : msg`Credits fall behind`;
-  return [moment(result, at, "broke", text, lateText(result), "wallet")];
+  return [moment(result, at, "queueLag", text, lateText(result), "wallet")];
 }

@@ -23,6 +23,7 @@ import { hasPackets } from "../../../result/steps.ts";
 import { faultsOf, inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
 import { inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
+import { endOfFault } from "../harm-at-time.ts";
 import { eventAt, moment } from "./moment.ts";
 
 /**
@@ -47,7 +48,7 @@ export function faults(result: Result): Moment[] {
     const harm = joined(harmOf(result, places));
     return first === undefined
       ? []
-      : [{ first, harm, parts: equal.map(({ part }) => part), names: equal.map(nameOf) }];
+      : [{ first, harm, places, parts: equal.map(({ part }) => part), names: equal.map(nameOf) }];
   });
   const byParts = groups(faultsByPart, ({ first: { atMs, untilMs }, harm, names }) =>
     JSON.stringify([names, atMs, untilMs, plainText(harm)]),
@@ -69,7 +70,14 @@ export function faults(result: Result): Moment[] {
               : msg` for ${withText(minus(sumAt(result, "incidents", first.place, "untilMs"), at), durationText)}`;
     const name = mergedText(sameParts.map(({ first: { text } }) => text));
     const what = msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name }}${lasts}${hasSpareServer(result, first) ? "; a second server starts first" : ""}`;
-    return [moment(result, at, "fault", what, harm, parts.join(", "))];
+    const places = sameParts.flatMap((same) => same.places);
+    return [
+      {
+        ...moment(result, at, "fault", what, harm, parts.join(", ")),
+        incidents: places,
+        until: endOfFault(result, first.place),
+      },
+    ];
   });
   // Older results have no incidents.
   const others = timeline.flatMap(({ kind, atMs, part, text }, i) => {
@@ -158,7 +166,7 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
 /** By default, the update of an only server starts a second one before it stops the first one. Not every platform does. */
 function hasSpareServer(result: Result, incident: Incident): boolean {
   return (
-    incident.text.startsWith("rolling update") &&
+    incident.updatedAfterMs !== undefined &&
     scenarioValue(result, "services", incident.part, "servers") === 1 &&
     faultsOf(result, incident).every(({ maxUnavailable }) => maxUnavailable === undefined)
   );

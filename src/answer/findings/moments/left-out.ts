@@ -28,7 +28,7 @@ export function leftOut(result: Result): Moment[] {
         ...moment(
           result,
           first.value > start.value || isStillOut ? first : start,
-          "broke",
+          "health",
           failedChecksText(result, name),
           since < crowded || (isStillOut && first.value < start.value) ? [] : msg`${called} rejects requests`,
           name,

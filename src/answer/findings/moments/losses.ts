@@ -13,7 +13,7 @@ import { stepsOf } from "../../../result/steps.ts";
 import { unansweredForChart } from "../../../result/unanswered.ts";
 import { count } from "../count-text.ts";
 import type { FindingOf, Moment } from "../finding.ts";
-import { requestFindings } from "../harms.ts";
+import { lossesOf } from "../outage.ts";
 import { failingCall, mostLostAt } from "./lost-at.ts";
 import { answeredIn, moment, requests, sinceFault, startOf, windowAt } from "./moment.ts";
 
@@ -26,7 +26,7 @@ export interface Trouble {
 
 export function troubleOf(result: Result, windows: readonly Window[]): Trouble {
   const reported = new Set(windowsWithLosses(result, windows));
-  const lost = requestFindings(result).find((finding) => finding.kind === "unanswered");
+  const lost = lossesOf(result);
   const isInSpell = ({ atMs, toMs }: Window) =>
     lost?.spells.some((spell) => atMs < spell.toMs.value && toMs > spell.fromMs.value) === true;
   const isTroubled = (window: Window) => reported.has(window) || (window.lost > 0 && isInSpell(window));
@@ -60,7 +60,7 @@ export function silence(result: Result, windows: readonly Window[]): Moment[] {
     moment(
       result,
       at,
-      "broke",
+      "standstill",
       msg`Fewer than ${withText(constant(ANSWERED_MIN), () => "1 in 100")} requests are answered`,
       detail,
     ),
@@ -106,7 +106,7 @@ export function firstLosses(
   const early = lostBetween(result, start.value, main.value);
   if (main.value >= first.toMs && early.value > 1) {
     const text = msg`Until ${withTimeText(result, main)}, ${count(early)} requests go unanswered`;
-    return [moment(result, start, "broke", text)];
+    return [moment(result, start, "losses", text)];
   }
   const [worst] = busyWindows(troubled)
     .map((window) => minus(constant(1), answeredIn(result, window)))
@@ -116,6 +116,6 @@ export function firstLosses(
   const many =
     worst && msg`${withText(worst, lossShareText)} of the requests were lost in the worst ten seconds`;
   return [
-    moment(result, main.value < first.toMs && main.value > start.value ? main : start, "broke", text, many),
+    moment(result, main.value < first.toMs && main.value > start.value ? main : start, "losses", text, many),
   ];
 }

@@ -15,7 +15,7 @@ import {
 import type { Result } from "../../../result/result.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import { databaseWords } from "../../first/words.ts";
-import type { Moment } from "../finding.ts";
+import { type Moment, ROLES } from "../finding.ts";
 
 /** The start of a window of `series.steps` or `series.parts`. */
 export function startOf(
@@ -82,7 +82,7 @@ function withDatabaseWords(result: Result, text: Sentence): Sentence {
 export const moment = (
   result: Result,
   at: SourcedNumber,
-  role: Moment["role"],
+  event: Moment["event"],
   text: Sentence,
   detail: Sentence = [],
   part?: string,
@@ -93,9 +93,10 @@ export const moment = (
   text: withDatabaseWords(result, text),
   // Late requests may still be in flight then, and meet a later fault.
   detail:
-    at.value > result.clock.toMs && role !== "end" && role !== "open"
+    at.value > result.clock.toMs && ROLES[event] !== "end" && event !== "unrecovered"
       ? joined([["after the traffic had ended"], ...(detail.length === 0 ? [] : [detail])])
       : detail,
-  role,
+  event,
+  role: ROLES[event],
   ...(part === undefined ? {} : { part }),
 });

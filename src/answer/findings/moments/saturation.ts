@@ -332,7 +332,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     ...moment(
       result,
       at,
-      "broke",
+      load.late === undefined ? "overload" : "queueLag",
       msg`${isStill ? msg`A minute after the fault, ${lowerArticle(describe(`still ${saturated.how}`))}` : text}${waits}`,
       waits.length > 0 || isTold ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
       part,

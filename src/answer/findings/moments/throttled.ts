@@ -38,5 +38,5 @@ export function throttled(result: Result): Moment[] {
   const limits = msg`CPU limit${isOne ? "" : "s"} of ${{ name: listText(names) }}`;
   const start = startOf(result, "partWindowMs", Math.min(...windows));
   const text = msg`The ${limits} throttle${isOne ? "s its" : " their"} servers in ${withText(most, upToText)} CFS periods`;
-  return [moment(result, start, "broke", text, [], first)];
+  return [moment(result, start, "throttling", text, [], first)];
 }

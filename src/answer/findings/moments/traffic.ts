@@ -12,6 +12,7 @@ import {
   dividedBy,
   msg,
   plainText,
+  type SourcedNumber,
   sumAt,
   withText,
 } from "../../../result/message.ts";
@@ -23,6 +24,7 @@ import { hasPackets, stepsOf } from "../../../result/steps.ts";
 import { requestNoun } from "../../first/words.ts";
 import { hasClosedClients } from "../closed-clients.ts";
 import type { Moment } from "../finding.ts";
+import { endOfRound } from "../outlasted.ts";
 import type { Trouble } from "./losses.ts";
 import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
 
@@ -36,9 +38,7 @@ const SURGE_MIN = 1.5;
 /** Steps whose traffic began or surged just before the first losses, or before a later outage. */
 export function surges(result: Result, { troubled: [first], lost }: Trouble): Moment[] {
   if (first === undefined || hasPackets(result)) return [];
-  const later = (lost?.spells ?? [])
-    .map(({ fromMs }) => fromMs.value)
-    .filter((ms) => ms > first.atMs + SURGE_MS);
+  const later = (lost?.spells ?? []).map(({ fromMs }) => fromMs.value).filter((ms) => ms > first.toMs);
   const all = [first.atMs, ...later].flatMap((ms) => surgesBefore(result, ms));
   return groups(all, ({ atMs, text }) => `${atMs} ${plainText(text)}`).flatMap(([, same]) =>
     same.slice(0, 1),
@@ -85,11 +85,35 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
       : msg`far more ${many} arrive than ten seconds before`;
     const text =
       name === "" ? unnamed : msg`the rush ${name === "rush" ? [] : msg`“${{ name }}” `}of ${many} begins`;
-    return [{ step, surge: moment(result, start, "fault", capitaliseSentence(text)) }];
+    const until = endOfSurge(result, step, [before.atMs, now.toMs]);
+    return [{ step, surge: { ...moment(result, start, "rush", capitaliseSentence(text)), until } }];
   });
   // Requests that follow others only repeat their surge.
   const own = all.filter(({ step }) => !isFollowing(result, step));
   return (own.length > 0 ? own : all).map(({ surge }) => surge);
+}
+
+/** The end of the rounds and bursts of a step that begin within a time; undefined if none does. */
+function endOfSurge(
+  result: Result,
+  step: string,
+  [fromMs, toMs]: readonly [number, number],
+): SourcedNumber | undefined {
+  const beginsThen = (ms: unknown) =>
+    Number(ms) >= fromMs && Number(ms) < toMs && Number(ms) > result.clock.fromMs;
+  const ends = [
+    ...scenarioList(result, "traffic", step, "rounds").flatMap(({ at }, place) =>
+      beginsThen(at) ? endOfRound(result, step, place) : [],
+    ),
+    ...scenarioList(result, "traffic", step, "background").flatMap(({ from, to }, place, all) =>
+      // A rate that another one follows at once may be a step upwards.
+      beginsThen(from) &&
+      !all.some((next) => next.from === to && Number(next.rate) >= Number(all[place]?.rate))
+        ? sumAt(result, "scenario", "resolved", "traffic", step, "background", place, "to")
+        : [],
+    ),
+  ];
+  return greatest(ends, ({ value }) => value);
 }
 
 const isFollowing = (result: Result, step: string): boolean =>
@@ -127,7 +151,7 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
     startOf(result, "stepWindowMs", (busy[calm + 1] ?? first).span[0]),
     WINDOW_MS,
   );
-  return [moment(result, at, "broke", [`${who} retry`], many)];
+  return [moment(result, at, "retries", [`${who} retry`], many)];
 }
 
 /** The service whose retries put most load on another service, and may keep it down. */
@@ -155,5 +179,5 @@ export function callsAgain(result: Result): Moment[] {
   const many = msg`up to ${withText(tries, (value) => factorText(value, 2))} attempts per call on average`;
   const text = msg`${{ name: from }} retries calls to ${{ name: to }}`;
   const at = sinceFault(result, startOf(result, "partWindowMs", most.first), partWindowMs);
-  return [moment(result, at, "broke", text, many)];
+  return [moment(result, at, "retries", text, many)];
 }

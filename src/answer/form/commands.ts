@@ -1,0 +1,36 @@
+import { changedCommand } from "../../result/command-text.ts";
+import type { Column, Explanation } from "../../result/form.ts";
+import type { Result } from "../../result/result.ts";
+import { commandOn, nextQuestion } from "../first/next-question.ts";
+import { present } from "./cells.ts";
+
+export interface NextCommand {
+  readonly label: string;
+  readonly command: string;
+  readonly isDetail?: boolean | undefined;
+}
+
+const LABELS = { why: "Find causes", cure: "Find fixes", room: "Headroom" } as const;
+
+/** The commands that try the changes, and those that find out more. */
+export function commandsOf(result: Result, { columns, lines }: Explanation): NextCommand[] {
+  const changes = columns.filter(({ kind }) => kind === "remedy" || kind === "rejected");
+  const isEnough = ({ id, kind }: Column) =>
+    kind === "remedy" && !lines.some((line) => line.column === id && line.goals !== undefined);
+  const next = nextQuestion(result);
+  const questions = present<keyof typeof LABELS>([
+    next === "cure" && !columns.some(({ kind }) => kind === "cause" || kind === "tooSmall") && "why",
+    !changes.some(isEnough) && next,
+  ]);
+  return [
+    ...changes.map(({ id, set, isDetail }) => ({
+      label: `Try ${id}`,
+      command: changedCommand(commandOn(result, "run"), set),
+      isDetail,
+    })),
+    ...questions.map((question) => ({
+      label: LABELS[question],
+      command: commandOn(result, "ask", question),
+    })),
+  ];
+}

@@ -1,0 +1,87 @@
+import { min, range, sum } from "d3-array";
+import { countsUnanswered } from "../../result/figure-text.ts";
+import type { Note } from "../../result/form.ts";
+import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import { type JsonRecord, textMember } from "../../result/resolved.ts";
+import type { Goal, Result, Step } from "../../result/result.ts";
+import { hasPackets, stepsOf, stepsOfBudget } from "../../result/steps.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
+import { hasClosedClients } from "../findings/closed-clients.ts";
+import { areManyRequests } from "../findings/count-text.ts";
+import { isBeyond, slowAnswers } from "../findings/slow-answers.ts";
+import { budgetIdOf, budgetOf, countsCopies, figureOfGoal } from "../first/goal-words.ts";
+import { present } from "./cells.ts";
+import { note } from "./note-codes.ts";
+
+/** How a goal counts, where its verdict would otherwise seem to contradict the harm. */
+export function countingNotes(result: Result, goal: Goal): Note[] {
+  const rule = hasPackets(result) ? undefined : RULES[figureOfGoal(result, goal)];
+  return present(rule?.(result, goal, budgetOf(result, goal) ?? {}) ?? []).map((text) =>
+    note("counting", text, [goal.id]),
+  );
+}
+
+type Rule = (result: Result, goal: Goal, budget: JsonRecord) => (string | false)[];
+
+export const ONLY_ANSWERS = "only answered requests count";
+
+/** By the goal's figure. */
+const RULES: Readonly<Record<string, Rule>> = {
+  latency(result, goal, budget) {
+    const step = stepsOf(result).find((name) => name === budget.step);
+    if (step === undefined) return [];
+    const slow = slowAnswers(result).find(({ id }) => id === budgetIdOf(goal));
+    const hasLosses = areManyRequests(result, unansweredRequests(result, step));
+    return [
+      isBeyond(goal) &&
+        (slow?.isTippedByLosses ?? goal.inTime !== undefined) &&
+        "unanswered requests count as too slow",
+      !isBeyond(goal) && hasLosses && !countsUnanswered(goal) && ONLY_ANSWERS,
+      slow !== undefined &&
+        hasClosedClients(result, step) &&
+        "these clients wait for each answer, so real users would see more slow ones",
+    ];
+  },
+  recovery(result, { isKept, max }, budget) {
+    if (isKept !== false) return [];
+    const shortestMs = min(result.incidents ?? [], ({ atMs, untilMs }) => (untilMs ?? 0) - atMs) ?? 0;
+    return [
+      budget.fault !== undefined &&
+        shortestMs > (max ?? shortestMs) &&
+        "the time counts from the start of the fault, which itself lasts longer than the goal allows",
+      isBelowBeforeFaults(result, stepsOfBudget(result, budget), Number(budget.good)) &&
+        "some seconds before the fault had too few answers, too",
+    ];
+  },
+  queueAge(result, goal, budget) {
+    const queue = textMember(budget, "queue");
+    const hasLate = Boolean(result.books?.[queue]?.late);
+    const allowsMore = (goal.max ?? 0) > allowedLagMs(result, queue).value;
+    return [
+      hasLate &&
+        allowsMore &&
+        `messages count as late after queues.${queue}.allowedLag, not after this goal’s longer limit`,
+      goal.isKept === false &&
+        !hasLate &&
+        Boolean(result.books?.[queue]?.missing) &&
+        "lost messages count as too old",
+      hasLate && !allowsMore && goal.isKept === true && "only the wait for a consumer counts",
+      goal.isKept === false &&
+        countsCopies(result, goal) &&
+        "copies that are delivered again after the visibility timeout count, too",
+    ];
+  },
+};
+
+/** Losses that a system has anyway may keep it from ever counting as recovered. */
+function isBelowBeforeFaults(result: Result, steps: readonly Step[], good: number): boolean {
+  const firstMs = min(result.incidents ?? [], ({ atMs }) => atMs) ?? result.series.fromMs;
+  const series = steps.flatMap((step) => result.series.steps[step] ?? []);
+  const windows = Math.floor((firstMs - result.series.fromMs) / result.series.stepWindowMs);
+  return range(windows).some((at) => {
+    const lost = sum(series, ({ refused, failed }) => (refused[at] ?? 0) + (failed[at] ?? 0));
+    return (
+      lost > (1 - good) * (lost + sum(series, ({ full, degraded }) => (full[at] ?? 0) + (degraded[at] ?? 0)))
+    );
+  });
+}

@@ -1,0 +1,263 @@
+import { greatest } from "d3-array";
+import type { Line } from "../../result/form.ts";
+import { LONG_MS, REPORTED_MIN } from "../../result/loss-windows.ts";
+import { LOSS_SHARES } from "../../result/losses.ts";
+import {
+  constant,
+  dividedBy,
+  minus,
+  msg,
+  plus,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  times,
+  withTimeText,
+} from "../../result/message.ts";
+import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/people-of.ts";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { hasPackets, usedSteps } from "../../result/steps.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
+import { sumOf } from "../findings/accounts.ts";
+import { hasRetriesByUsers } from "../findings/caveat.ts";
+import { kinds, SHARE_MIN } from "../findings/count-text.ts";
+import type { FindingOf } from "../findings/finding.ts";
+import { harmAtTimeOf, messagesOf, SLOW_MS } from "../findings/harm-at-time.ts";
+import { lossesOf } from "../findings/outage.ts";
+import { slowAnswers } from "../findings/slow-answers.ts";
+import { faultGroupsOf } from "../first/fault-groups.ts";
+import { serviceMissing } from "../first/left-out.ts";
+import { partLabel, requestNoun } from "../first/words.ts";
+import { isWorse, judgementOf } from "../judgement.ts";
+import { lossWords } from "../undelivered.ts";
+import { countIn, lasting, percent, present } from "./cells.ts";
+
+/** Requests or messages that suffered in one way. */
+export interface Harm {
+  readonly kind: Line["kind"];
+  readonly about?: string[];
+  readonly count: SourcedNumber;
+  /** All requests or messages of their kind. */
+  readonly of?: SourcedNumber;
+  /** Follows the count: "requests unanswered". */
+  readonly what: Sentence;
+}
+
+/** Every harm of a run. The count of unanswered requests is always there, and comes last if it is 0. */
+export function harmsOf(result: Result): Harm[] {
+  const of = sumAt(result, "totals", "*", "offered");
+  const lost: Harm = {
+    kind: "unanswered",
+    count: unansweredRequests(result),
+    of,
+    what: ["requests unanswered"],
+  };
+  const all = [
+    lost,
+    ...inUsersWords(result),
+    ...lostWrites(result),
+    ...ofMessages(result),
+    ...ofAnswers(result),
+  ];
+  return present([
+    ...all.filter(({ count }) => count.value > 0),
+    lost.count.value === 0 && of.value > 0 && { ...lost, kind: "answered" },
+  ]);
+}
+
+export const harmLines = (result: Result): Line[] =>
+  harmsOf(result).map(({ count, of, what, ...harm }) => {
+    const line = { question: "what", label: "Harm", ...harm, count: count.value } as const;
+    // Older results lack the number of all messages.
+    if (!of?.value) return { ...line, text: msg`${harmCount(result, count)} ${what}` };
+    const share = count.value === 0 || isFew(result, count) ? [] : msg` (${percent(dividedBy(count, of))})`;
+    return {
+      ...line,
+      of: of.value,
+      text: msg`${harmCount(result, count)} of ${countIn(result, of)} ${what}${share}`,
+    };
+  });
+
+/** At a coarse scale, a few simulated requests or messages may be chance. */
+const isFew = ({ scale: { k } }: Result, { value }: SourcedNumber): boolean =>
+  k > 1 && value > 0 && value < REPORTED_MIN * k;
+
+export const harmCount = (result: Result, count: SourcedNumber): Sentence =>
+  isFew(result, count)
+    ? msg`fewer than ${countIn(result, times(constant(REPORTED_MIN), sumAt(result, "scale", "k")))}`
+    : [countIn(result, count)];
+
+/** What users lose without an answer, if the scenario has a word for it. */
+const inUsersWords = (result: Result): Harm[] =>
+  usedSteps(result).flatMap((step) => {
+    const name = scenarioValue(result, "words", step, "lost");
+    const counts = { count: unansweredRequests(result, step), of: sumAt(result, "totals", step, "offered") };
+    return typeof name === "string"
+      ? { kind: "lost", about: [step], ...counts, what: msg`${{ name }} lost` }
+      : [];
+  });
+
+function lostWrites(result: Result): Harm[] {
+  const ofItems = Object.keys(result.items ?? {}).map(
+    (name): Harm => ({
+      kind: "lostWrites",
+      about: [name],
+      count: sumAt(result, "items", name, "lost"),
+      what: msg`acknowledged writes of ${{ name }} lost`,
+    }),
+  );
+  return ofItems.some(({ count }) => count.value > 0)
+    ? ofItems
+    : [
+        {
+          kind: "lostWrites",
+          count: sumAt(result, "staleness", "lostWrites"),
+          what: ["acknowledged writes lost"],
+        },
+      ];
+}
+
+/** Of the gala's queues, only payments affect users, and its reconciliation takes repeated ones back. */
+function ofMessages(result: Result): Harm[] {
+  const isGala = hasPackets(result);
+  return (isGala ? ["wallet"] : Object.keys(result.books ?? {})).flatMap((queue) => {
+    const harm = (kind: Harm["kind"], count: SourcedNumber, how: Sentence): Harm => ({
+      kind,
+      about: [queue],
+      count,
+      of: sumAt(result, "books", queue, "owed"),
+      what: msg`${messagesOf(result, queue)} ${how}`,
+    });
+    const counted = (name: string) =>
+      isGala ? sumAt(result, "money", `${name}Credits`) : sumAt(result, "books", queue, name);
+    return present([
+      harm("missing", counted("missing"), [lossWords(result, queue) ?? "unhandled at the end"]),
+      harm("late", counted("late"), msg`later than ${lasting(allowedLagMs(result, queue))}`),
+      !isGala && harm("twice", repeatedMessages(result, queue), ["handled twice"]),
+    ]);
+  });
+}
+
+/** "page answers over 500 ms at the servers" */
+export const slowLabel = ({ step, limitMs, isAtServers }: LatencyLimit): Sentence =>
+  msg`${{ name: step }} answers over ${lasting(limitMs)}${isAtServers ? " at the servers" : ""}`;
+
+export const WAITED_LABEL = msg`answers over ${lasting(constant(LONG_MS))}`;
+
+/** Answers that were slow, lacked something, or took several attempts. */
+function ofAnswers(result: Result): Harm[] {
+  const total = (...path: string[]) => sumAt(result, "totals", "*", ...path);
+  const of = total("answered", "*");
+  // Requests whose work alone takes that long have no count of waits.
+  const waiting = usedSteps(result).filter((step) => result.totals[step].waited);
+  const missing = serviceMissing(result);
+  return present<Harm>([
+    ...slowAnswers(result).map(
+      (slow): Harm => ({
+        kind: "slow",
+        about: [slow.step],
+        count: slow.count,
+        of: slow.of,
+        what: slowLabel(slow),
+      }),
+    ),
+    ...(slowAnswers(result).length > 0 ? [] : slowDuringFault(result)),
+    {
+      kind: "waited",
+      count: sumOf((step) => slowerThan(result, step, LONG_MS), waiting),
+      of,
+      what: WAITED_LABEL,
+    },
+    {
+      kind: "reduced",
+      count: total("answered", "degraded"),
+      of,
+      what: msg`answers degraded${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
+    },
+    hasRetriesByUsers(result) && {
+      kind: "retries",
+      count: minus(total("attempts"), total("offered")),
+      what: ["retries by clients"],
+    },
+  ]);
+}
+
+/** Without a missed goal on latency, the fault with most slow answers tells what is slow. */
+function slowDuringFault(result: Result): Harm[] {
+  const all = faultGroupsOf(result).flatMap((fault) => harmAtTimeOf(result, fault) ?? []);
+  const most = greatest(
+    all.filter(({ harm }) => harm.kind === "slow"),
+    ({ count }) => count.value,
+  );
+  if (most === undefined) return [];
+  const { harm, count } = most;
+  const which = harm.of === undefined ? [] : msg`${{ name: harm.of }} `;
+  return [
+    {
+      kind: "slow",
+      about: present([harm.of]),
+      count,
+      what: msg`${which}answers over ${lasting(constant(SLOW_MS))} during a fault`,
+    },
+  ];
+}
+
+type Period = FindingOf<"unanswered">["spells"][number];
+
+/** The times in which a notable share of the requests went unanswered. */
+export function outageLines(result: Result): Line[] {
+  const lost = lossesOf(result);
+  if (lost === undefined || lost.count.value < REPORTED_MIN) return [];
+  const { spells, steps, rest, isOnAndOff, isOpenEnded } = lost;
+  const end = sumAt(result, "clock", "toMs");
+  const lines = spells.flatMap((spell, i) => {
+    const isLast = i === spells.length - 1 || spell.toMs.value >= end.value;
+    return spell.share.value < SHARE_MIN ? [] : outageLine(result, spell, isOpenEnded && isLast, isOnAndOff);
+  });
+  // Losses that are spread over the whole run may hide a bad minute.
+  const { worst } = judgementOf(result);
+  if (
+    worst !== undefined &&
+    isWorse(worst, Math.max(LOSS_SHARES.some, 2 * lost.share.value)) &&
+    lines.length === 0
+  ) {
+    const share = minus(constant(1), worst.answered);
+    const minute = { fromMs: worst.at, toMs: worst.until, steps: [worst.step], share };
+    lines.push({ ...outageLine(result, minute, false), kind: "worstMinute", label: "Bad minute" });
+  }
+  if (rest !== undefined)
+    lines.push(
+      outageLine(result, { fromMs: minus(end, rest.forMs), toMs: end, steps, share: rest.share }, true),
+    );
+  return lines;
+}
+
+function outageLine(result: Result, period: Period, isOpenEnded: boolean, isOnAndOff = false): Line {
+  const { fromMs, toMs, steps, share } = period;
+  // After the traffic, only requests that were still waiting end, so no share describes them.
+  const isAfter = fromMs.value >= result.clock.toMs;
+  const until = isOpenEnded && !isAfter ? "the end, NOT RECOVERED" : withTimeText(result, toMs);
+  const what = isAfter
+    ? msg`waiting ${kinds(result, steps)} failed after the traffic had ended`
+    : msg`${percent(share)} of ${kinds(result, steps)} unanswered`;
+  return {
+    ...{ question: "what", kind: "outage", label: "Outage", about: [...steps] },
+    ...{ fromMs: fromMs.value, toMs: toMs.value, share: share.value, isOpenEnded: isOpenEnded && !isAfter },
+    text: msg`${withTimeText(result, fromMs)} to ${until}${isOnAndOff ? ", on and off" : ""}: ${what}`,
+  };
+}
+
+/** Other scenarios that were simulated over the same hours, by the requests that the picture shows. */
+export function besideLines(result: Result): Line[] {
+  const { step } = judgementOf(result).who;
+  return (result.reruns ?? []).flatMap(({ series, what: name, missed }, at): Line[] => {
+    if (series?.[step] === undefined || name === undefined) return [];
+    const total = (counts: string) => sumAt(result, "reruns", at, "series", step, counts);
+    const share = dividedBy(total("unanswered"), plus(total("answered"), total("unanswered")));
+    const goals = `${missed.length} goal${missed.length === 1 ? "" : "s"}`;
+    const text = msg`“${{ name }}”: ${{ name: goals }} missed, ${percent(share)} of ${requestNoun(result, step)} unanswered`;
+    return [{ question: "what", kind: "beside", label: "Beside", goals: missed, text }];
+  });
+}

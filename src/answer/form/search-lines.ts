@@ -1,0 +1,96 @@
+import type { Line } from "../../result/form.ts";
+import type { Result } from "../../result/result.ts";
+import type { SearchEnd } from "../../result/trials.ts";
+import type { Finding } from "../findings/finding.ts";
+import { partLabel } from "../first/words.ts";
+import { triedText, UNTRIED } from "../trial-text.ts";
+import { isRejected, meetsAll } from "./trials.ts";
+import { verdictOf } from "./verdict.ts";
+
+/** What a search without a find says, by how it ended. */
+const ENDS: Readonly<Record<SearchEnd | "none", readonly [Line["kind"], string]>> = {
+  complete: ["notFound", "none found"],
+  limited: ["notFound", "none found before the search reached its limit"],
+  interrupted: ["notFound", "none found before the search was interrupted"],
+  failed: ["notFound", "none found before a run of the search failed"],
+  tooLong: ["notSearched", "not searched: the run is too long for a short search"],
+  tooCoarse: ["notSearched", "not searched: the scale is too coarse"],
+  none: ["notSearched", "not searched"],
+};
+
+/** Maximum number of changes without success that a terminal lists. */
+const TRIED_MAX = 4;
+
+export const incompleteLines = ({ search }: Result): Line[] =>
+  search?.isInterrupted
+    ? [
+        {
+          question: "sure",
+          kind: "incomplete",
+          label: "INCOMPLETE",
+          text: "interrupted: causes, fixes and runs with other seeds may be missing",
+        },
+      ]
+    : [];
+
+/** Says that a search found nothing, or that there was none although the run went wrong. */
+function withoutFind(result: Result, question: "why" | "help", end: SearchEnd | undefined): Line[] {
+  if (end === undefined && verdictOf(result) !== "missed") return [];
+  const [kind, text] = ENDS[end ?? "none"];
+  return [{ question, kind, label: question === "why" ? "Cause" : "Fix", text }];
+}
+
+export function causeSearchLines(result: Result, findings: readonly Finding[]): Line[] {
+  if (findings.some(({ kind }) => kind === "cause" || kind === "tooSmall")) return [];
+  // Older results do not say how a search ended.
+  const older = result.reruns?.some(({ set }) => set.length > 0) ? "complete" : undefined;
+  return withoutFind(result, "why", result.search?.causes ?? older);
+}
+
+export function fixSearchLines(result: Result, findings: readonly Finding[]): Line[] {
+  if (findings.some(({ kind }) => kind === "remedy")) return [];
+  if (result.search?.tried?.some(isRejected))
+    return [{ question: "help", kind: "notFound", label: "Fix", text: "none found without a drawback" }];
+  const older = result.runsWithoutCure || result.cures ? "complete" : undefined;
+  return withoutFind(result, "help", result.search?.fixes ?? older);
+}
+
+/** What else may help, what was tried in vain, and what was not tried. Beside a fix for all goals, these are details. */
+export function triedLines(result: Result, findings: readonly Finding[]): Line[] {
+  const { search, changesTried = [] } = result;
+  const isFixed = findings.some((one) => one.kind === "remedy" && meetsAll(one));
+  const tried =
+    search?.tried?.filter((change) => !isRejected(change)).map((change) => triedText(change)) ?? changesTried;
+  const question = "help";
+  return [
+    ...findings
+      .filter((one) => one.kind === "standby")
+      .map(
+        ({ part }): Line => ({
+          question,
+          kind: "standby",
+          label: "Idea",
+          about: [part],
+          text: `a standby for ${partLabel(result, part)} (not simulated)`,
+        }),
+      ),
+    ...tried.map(
+      (text, i): Line => ({
+        question,
+        kind: "tried",
+        label: "Tried",
+        text,
+        isDetail: isFixed || i >= TRIED_MAX,
+      }),
+    ),
+    ...(search?.untried ?? []).map(
+      (kind): Line => ({
+        question,
+        kind: "untried",
+        label: "Not tried",
+        text: UNTRIED[kind],
+        isDetail: isFixed,
+      }),
+    ),
+  ];
+}

@@ -1,0 +1,171 @@
+import { sort } from "d3-array";
+import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
+import {
+  type FormattedNumber,
+  joined,
+  msg,
+  type Sentence,
+  type SourcedNumber,
+  withTimeText,
+} from "../../result/message.ts";
+import type { Result } from "../../result/result.ts";
+import { kinds, SHARE_MIN } from "../findings/count-text.ts";
+import type { FindingOf, Moment } from "../findings/finding.ts";
+import { momentsOf } from "../findings/findings.ts";
+import { lossesOf } from "../findings/outage.ts";
+import { faultGroupsOf } from "../first/fault-groups.ts";
+import { countIn, percent, present } from "./cells.ts";
+import { effectsOf } from "./fault-effects.ts";
+
+/** The closed list of words for what happens in a run. */
+export const EVENT_LABELS = {
+  fault: "FAULT",
+  rush: "RUSH",
+  over: "over",
+  operator: "operator",
+  scaling: "scaling",
+  overload: "overload",
+  throttling: "throttling",
+  health: "health check",
+  connections: "connections",
+  breaker: "breaker",
+  retries: "retries",
+  losses: "losses",
+  standstill: "standstill",
+  degradation: "degradation",
+  fallback: "fallback",
+  recovery: "recovery",
+  caughtUp: "caught up",
+  unrecovered: "at the end",
+  route: "backup route",
+  masking: "set masked",
+  failover: "failover",
+  replicaLag: "replica lag",
+  queueLag: "queue lag",
+  users: "users",
+  reach: "reach",
+} as const satisfies Record<Moment["event"], string> & Record<string, string>;
+
+export interface TimelineEntry {
+  readonly event: keyof typeof EVENT_LABELS;
+  readonly atMs: number;
+  /** Its time of day. Absent for an effect, which follows its fault. */
+  readonly at?: FormattedNumber;
+  readonly text: Sentence;
+  readonly part?: string | undefined;
+  readonly isDetail?: boolean;
+}
+
+/** Maximum number of entries in a terminal. */
+const ENTRIES_MAX = 20;
+
+/** The events that a terminal keeps first. */
+const MAIN: readonly TimelineEntry["event"][] = [
+  "unrecovered",
+  "recovery",
+  "caughtUp",
+  "fault",
+  "rush",
+  "over",
+  "overload",
+];
+
+/** The course of the run: each fault with its effects, and all other events at their own times. */
+export function timelineOf(result: Result): TimelineEntry[] {
+  const moments = momentsOf(result);
+  const lost = lossesOf(result);
+  const outage = lost && lost.share.value >= SHARE_MIN && lost.count.value >= REPORTED_MIN ? lost : undefined;
+  const faults = faultGroupsOf(result);
+  const lastOf = new Map(
+    faults.map((fault) => [
+      fault,
+      moments.findLast((one) => one.incidents?.some((place) => fault.places.includes(place))),
+    ]),
+  );
+  const entries = moments.flatMap((moment): TimelineEntry[] => {
+    const { event, atMs, at, text, detail, part } = moment;
+    if (event !== "fault")
+      return [
+        {
+          event,
+          atMs,
+          at,
+          part,
+          text: detail.length === 0 ? text : joined([text, detail]),
+          isDetail: outage === undefined ? event === "recovery" : event === "standstill",
+        },
+      ];
+    const effects = faults.flatMap((fault) => (lastOf.get(fault) === moment ? effectsOf(result, fault) : []));
+    return present<TimelineEntry>([
+      { event, atMs, at, part, text },
+      ...effects.map((effect) => ({ ...effect, atMs, part })),
+      detail.length > 0 && { event: "reach", atMs, part, text: detail, isDetail: true },
+    ]);
+  });
+  const all = [...entries, ...(outage ? outageEntries(result, outage, moments) : [])].sort(
+    (a, b) => a.atMs - b.atMs,
+  );
+  const rankOf = ({ event }: TimelineEntry) => (MAIN.includes(event) ? MAIN.indexOf(event) : MAIN.length);
+  const shown = new Set(
+    sort(
+      all.filter(({ isDetail }) => !isDetail),
+      rankOf,
+    ).slice(0, ENTRIES_MAX),
+  );
+  return all.map((entry) => ({ ...entry, isDetail: !shown.has(entry) }));
+}
+
+/** The ends of faults and rushes that an outage outlasts, and the phases of that outage. */
+function outageEntries(
+  result: Result,
+  lost: FindingOf<"unanswered">,
+  moments: readonly Moment[],
+): TimelineEntry[] {
+  const { spells, steps, waitingSinceMs, earlier, later, peak } = lost;
+  const [first, last] = [spells[0], spells.at(-1)];
+  const time = (ms: SourcedNumber) => withTimeText(result, ms);
+  const entry = (event: TimelineEntry["event"], ms: SourcedNumber, text: Sentence, isDetail = false) => ({
+    event,
+    atMs: ms.value,
+    at: time(ms),
+    text,
+    isDetail,
+  });
+  const isOutlasted = ({ value }: SourcedNumber) =>
+    spells.some(({ fromMs, toMs }) => fromMs.value < value + WINDOW_MS && value + WINDOW_MS < toMs.value);
+  const stalledUntil = lost.isStandstill ? first?.toMs : lost.stalledUntilMs;
+  const which = kinds(result, steps);
+  return present([
+    ...moments.map(
+      ({ event, at, until }) =>
+        until &&
+        until.value > at.value &&
+        isOutlasted(until) &&
+        entry("over", until, msg`The ${event} of ${at} ends`),
+    ),
+    first &&
+      stalledUntil &&
+      entry("standstill", first.fromMs, msg`Hardly any ${which} are answered until ${time(stalledUntil)}`),
+    waitingSinceMs && entry("overload", waitingSinceMs, ["Requests begin to pile up"], true),
+    earlier &&
+      entry(
+        "losses",
+        earlier.fromMs,
+        msg`${countIn(result, earlier.count)} ${which} go unanswered before the outage`,
+      ),
+    peak &&
+      entry(
+        "losses",
+        peak.fromMs,
+        msg`At worst, ${percent(peak.share)} of ${which} go unanswered, until ${time(peak.toMs)}`,
+      ),
+    last &&
+      later &&
+      entry(
+        "losses",
+        last.toMs,
+        msg`${countIn(result, later.count)} more ${which} go unanswered until ${time(later.untilMs)}`,
+        true,
+      ),
+  ]);
+}

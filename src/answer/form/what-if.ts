@@ -1,0 +1,201 @@
+import { extent, groups } from "d3-array";
+import { figureText, limitText } from "../../result/figure-text.ts";
+import type { Cell, Row } from "../../result/form.ts";
+import { constant, minus, msg, plainText, type SourcedNumber, sumAt } from "../../result/message.ts";
+import { latencyLimits } from "../../result/people-of.ts";
+import type { Goal, Result } from "../../result/result.ts";
+import { isClearlyMore } from "../../result/significance.ts";
+import { hasPackets, stepsOf, usedSteps } from "../../result/steps.ts";
+import { type Account, ownAccount, sumOf } from "../findings/accounts.ts";
+import { isMetByDefinition } from "../findings/causes/tried.ts";
+import { countIn, present } from "./cells.ts";
+import { slowLabel, WAITED_LABEL } from "./harm.ts";
+import type { Trial } from "./trials.ts";
+import { type GoalState, STATE_WORDS, stateOf } from "./verdict.ts";
+
+/** In a terminal, a longer table keeps only the goals that change, the totals, and the counts that rise. */
+const ROWS_MAX = 14;
+
+/** Every goal and every count of every run, so that no rule has to choose one. A row of zeros is left out. */
+export function rowsOf(result: Result, trials: readonly Trial[]): Row[] {
+  if (trials.length === 0) return [];
+  const rows = [...goalRows(result, trials), ...countRows(result, trials), ...seedRows(result, trials)];
+  const isNews = ({ kind, about, cells }: Row): boolean => {
+    const shown = cells.filter((_, i) => !trials[i - 1]?.column.isDetail);
+    if (kind === "goal") return rows.length <= ROWS_MAX || new Set(shown.map(({ state }) => state)).size > 1;
+    if (kind !== "figure" && shown.every(({ value }) => !value)) return false;
+    return rows.length <= ROWS_MAX || about === undefined || shown.some(({ isMore }) => isMore);
+  };
+  return rows.map((row) => ({ ...row, isDetail: !isNews(row) }));
+}
+
+const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
+  (result.goals ?? []).flatMap((goal) => {
+    const { id: about } = goal;
+    const values = trials.map((trial) =>
+      isMoot(result, trial, goal) ? null : (trial.evidence?.goals[about]?.value ?? null),
+    );
+    const cells = [ownGoalCell(result, goal), ...trials.map((trial) => goalCell(result, trial, goal))];
+    return present<Row>([
+      { kind: "goal", about, label: `goal “${about}”`, cells },
+      values.some((value) => value !== null) && {
+        kind: "figure",
+        about,
+        label: `needs ${needsText(goal)}`,
+        cells: [goal.value, ...values].map((value) => ({
+          text: goalFigure(goal, value),
+          ...(value !== null && { value }),
+        })),
+      },
+    ]);
+  });
+
+/** Without goals, no other cell says how many seeds were tried. */
+function seedRows({ goals, search }: Result, trials: readonly Trial[]): Row[] {
+  const all = [search?.unchanged, ...trials.map(({ evidence }) => evidence)];
+  const cells = all.map((evidence) =>
+    evidence ? { text: String(evidence.seeds), value: evidence.seeds } : { text: "-" },
+  );
+  return goals?.length || search === undefined ? [] : [{ kind: "seeds", label: "seeds tried", cells }];
+}
+
+export const goalFigure = ({ unit, min, max }: Goal, value: number | null): string =>
+  value === null ? "-" : figureText(value, unit, min, max);
+
+export const needsText = ({ max, min, unit }: Goal): string => limitText(max, min, unit, ["≥", "≤"]);
+
+const stateCell = (state: GoalState): Cell => ({ state, text: STATE_WORDS[state] });
+
+/** The worst verdict of any seed, and how many seeds gave it: "MISSED 7/20". */
+function seedsCell({ met, missed, undecided }: NonNullable<Cell["seeds"]>): Cell {
+  const seeds = { met, missed, undecided };
+  const state = missed > 0 ? "missed" : undecided > 0 ? "undecided" : "met";
+  return { state, seeds, text: `${STATE_WORDS[state]} ${seeds[state]}/${met + missed + undecided}` };
+}
+
+function ownGoalCell(result: Result, goal: Goal): Cell {
+  const seeds = result.search?.unchanged?.goals[goal.id];
+  if (seeds === undefined || goal.value === null) return stateCell(stateOf(result, goal));
+  if (goal.isKept !== false || seeds.state === "missed") return seedsCell(seeds);
+  // Many narrow misses have decided a goal that each seed leaves undecided.
+  const { met, missed, undecided, narrowlyMissed = 0 } = seeds;
+  return seedsCell({ met, missed: missed + narrowlyMissed, undecided: undecided - narrowlyMissed });
+}
+
+/** Whether a goal is about a fault that the trial leaves out, so that its figure proves nothing. */
+const isMoot = (result: Result, trial: Trial, goal: Goal): boolean =>
+  trial.kind === "rerun" &&
+  !trial.record.missed.includes(goal.id) &&
+  isMetByDefinition(result, goal, trial.record);
+
+export function goalCell(result: Result, trial: Trial, goal: Goal): Cell {
+  if (isMoot(result, trial, goal)) return stateCell("unknown");
+  if (trial.evidence === undefined) return stateCell(olderState(trial, goal));
+  const seeds = trial.evidence.goals[goal.id];
+  return seeds === undefined || (seeds.value === null && seeds.met + seeds.missed === 0)
+    ? stateCell("unknown")
+    : seedsCell(seeds);
+}
+
+/** Older results have only lists of goals, and none for a goal that the run itself leaves undecided. */
+function olderState(trial: Trial, { id, isKept }: Goal): GoalState {
+  if (trial.kind === "rejected") return "unknown";
+  const { missed, closeGoals, others = [] } = trial.record;
+  const has = (...lists: (readonly string[] | undefined)[]) => lists.some((list) => list?.includes(id));
+  if (has(closeGoals)) return "undecided";
+  if (has(missed)) return "missed";
+  if (has(...others.map((other) => other.missed))) return "undecided";
+  if (trial.kind === "rerun") return has(trial.record.onEdge) ? "undecided" : "met";
+  const { goals, unconfirmedGoals, probablyMissed, missedByChance } = trial.record;
+  if (has(unconfirmedGoals, probablyMissed, missedByChance?.goals)) return "undecided";
+  return isKept || has(goals) ? "met" : "unknown";
+}
+
+interface Measure extends Pick<Row, "kind" | "about" | "label"> {
+  readonly countOf: (account: Account) => SourcedNumber | undefined;
+}
+
+/** Rows that count no harm. They are shown if the runs differ by this factor. */
+const NEUTRAL = { kinds: ["sent", "kept"], apart: 1.05 };
+
+function countRows(result: Result, trials: readonly Trial[]): Row[] {
+  const own = { ...ownAccount(result), degraded: sumAt(result, "totals", "*", "answered", "degraded") };
+  const accounts = [own, ...trials.map(({ account }) => account)];
+  return [...ofRequests(result), ...ofMessages(result)].flatMap(({ countOf, ...row }) => {
+    const isHarm = !NEUTRAL.kinds.includes(row.kind);
+    const was = countOf(own)?.value ?? 0;
+    const cells = accounts.map((account): Cell => {
+      const count = countOf(account);
+      if (count === undefined) return { text: "-" };
+      const { value } = count;
+      const isMore = isHarm && (was === 0 ? value > 0 : isClearlyMore(value, was, account.k));
+      const text = msg`${isMore ? "▲ " : ""}${account.k === own.k ? "" : "~"}${countIn(result, count)}`;
+      return { text, value, isMore };
+    });
+    const [least = 0, most = 0] = extent(cells, ({ value }) => value);
+    return most > (isHarm ? 0 : NEUTRAL.apart * least) ? { ...row, cells } : [];
+  });
+}
+
+function ofRequests(result: Result): Measure[] {
+  const steps = usedSteps(result);
+  // Several goals may have the same limit.
+  const limits = groups(
+    latencyLimits(result),
+    ({ step, limitMs, isAtServers }) => `${step} ${limitMs.value} ${isAtServers}`,
+  ).flatMap(([, same]) => same.slice(0, 1));
+  return [
+    { kind: "sent", label: "requests sent", countOf: ({ asked }) => asked && sumOf(asked, stepsOf(result)) },
+    {
+      kind: "unanswered",
+      label: "requests unanswered",
+      countOf: ({ unanswered }) => sumOf(unanswered, stepsOf(result)),
+    },
+    ...(steps.length > 1 ? steps : []).map(
+      (step): Measure => ({
+        kind: "unanswered",
+        about: step,
+        label: step,
+        countOf: ({ unanswered }) => unanswered(step),
+      }),
+    ),
+    ...limits.map(
+      (limit): Measure => ({
+        kind: "slow",
+        about: limit.id,
+        label: plainText(slowLabel(limit)),
+        countOf: ({ tooSlow }) => tooSlow(limit.id),
+      }),
+    ),
+    {
+      kind: "waited",
+      label: plainText(WAITED_LABEL),
+      countOf: ({ waited }) => waited && sumOf(waited, stepsOf(result)),
+    },
+    { kind: "degraded", label: "answers degraded", countOf: ({ degraded }) => degraded },
+    { kind: "kept", label: "units of items kept", countOf: ({ kept }) => kept },
+  ];
+}
+
+function ofMessages(result: Result): Measure[] {
+  const inQueue = (about: string, name: string): Measure => ({
+    kind: "lateOrMissing",
+    about,
+    label: `${name} late or unhandled`,
+    countOf: ({ lateIn }) => lateIn?.(about),
+  });
+  if (hasPackets(result)) return [inQueue("wallet", "payments")];
+  const queues = Object.keys(result.books ?? {});
+  const onlyLate = ({ late = constant(0), missing = constant(0) }: Account) =>
+    late.value > missing.value ? minus(late, missing) : constant(0);
+  return [
+    { kind: "late", label: "messages late", countOf: onlyLate },
+    { kind: "missing", label: "messages unhandled", countOf: ({ missing = constant(0) }) => missing },
+    ...(queues.length > 1 ? queues : []).map((queue) => inQueue(queue, `${queue}:`)),
+    { kind: "twice", label: "messages handled twice", countOf: ({ twice = constant(0) }) => twice },
+  ];
+}
+
+/** Whether a row is indented, because it belongs to a row above it. */
+export const isSubRow = ({ kind, about }: Row): boolean =>
+  kind === "figure" || (kind === "unanswered" && about !== undefined);
