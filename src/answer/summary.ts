@@ -18,6 +18,7 @@ import {
   timelineTable,
   whatIfTable,
 } from "./form/tables.ts";
+import { ENTRIES_MAX } from "./form/timeline.ts";
 import { totalsOf } from "./form/totals.ts";
 import { judgementOf } from "./judgement.ts";
 
@@ -75,7 +76,7 @@ export function details(
         (picture !== undefined || form.timeline.length > 0) && "TIMELINE",
         picture,
         ...fittedTable(timelineTable(form)),
-        skipped > 0 && `and ${skipped} more in the report`,
+        skipped > 0 && form.timeline.length === ENTRIES_MAX && `and ${skipped} more in the report`,
       ]),
       fittedTable(goalsTable(result, GOALS_MAX)),
       fittedTable({ ...requestsTable(result), notes: totalsOf(result) }, "figures"),

@@ -1,4 +1,4 @@
-import { brief, formOf } from "../answer/form/form.ts";
+import { formOf } from "../answer/form/form.ts";
 import { titleOf } from "../answer/form/title.ts";
 import { searchedEvents } from "../ask/event-budget.ts";
 import { explain, type Wanted } from "../ask/explain.ts";
@@ -120,7 +120,7 @@ function findingsIn(result: Result): Findings {
       ...{ id, isKept },
       isByChance: result.missedByChance?.goals.includes(id) === true,
     })),
-    form: brief(formOf(result)),
+    form: formOf(result),
     unanswered: unansweredRequests(result).value,
   };
 }

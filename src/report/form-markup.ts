@@ -33,7 +33,7 @@ export function linesMarkup(
   return lines.length === 0 ? null : html`<dl class="form-lines">${items}</dl>`;
 }
 
-export function whatIfMarkup(form: Explanation): Markup | null {
+function whatIfMarkup(form: Explanation): Markup | null {
   const table = whatIfTable(form);
   const rows = table.rows.map((row, r) =>
     row.map((cell, i) => {

@@ -1,5 +1,10 @@
-import type { Tone } from "../result/report-table.ts";
-import { cellText, isFigureText, type ReportCell, type ReportTable } from "../result/report-table.ts";
+import {
+  cellText,
+  isFigureText,
+  type ReportCell,
+  type ReportTable,
+  type Tone,
+} from "../result/report-table.ts";
 import { html, Markup } from "./markup.ts";
 import { escapeControls, shorten } from "./safe-text.ts";
 import { sentence } from "./sentence.ts";
@@ -9,9 +14,9 @@ import { withNbsp } from "./words.ts";
 export type PageCell = ReportCell | Markup;
 
 export interface PageTable extends Omit<ReportTable<PageCell>, "marks"> {
-  /** Also "whole" for the sum of the rows above, and "same" for a row that equals the first. */
+  /** Also "whole" for the sum of the rows above. */
   readonly marks?: readonly {
-    readonly tone?: Tone | "whole" | "same" | undefined;
+    readonly tone?: Tone | "whole" | undefined;
     readonly more?: readonly string[];
   }[];
   /**

@@ -114,6 +114,3 @@ export const cureSchema = z.strictObject({
 export const CURED_EVENTS = 5e7;
 
 export type Cure = z.infer<typeof cureSchema>;
-
-/** Follows a part in the condition of a time-out that is fitted to its fault. */
-export const NO_SLOWER = "gets no slower than in this fault";

@@ -5,6 +5,3 @@ export function listText(names: readonly string[], most = 4, word: "and" | "or" 
   const last = names.length > most ? `${names.length - shown.length} more` : (names.at(-1) ?? "");
   return `${shown.join(", ")} ${word} ${last}`;
 }
-
-/** The single changes in the words of a fix: "A, and B", or "A; B; and C". */
-export const changesIn = (what: string): string[] => what.split(/, and |; (?:and )?/);

@@ -49,7 +49,7 @@ export function terminalTable(
 const COLUMNS_MAX = 80;
 
 /** Width of the longest name in a first column, and of the narrowest wrapped text. */
-const [NAME_MAX, TEXT_MIN] = [36, 24];
+const [NAME_MAX, TEXT_MIN] = [48, 24];
 
 /**
  * A table within 80 columns, with its caption in the corner of its head; no lines without rows.

@@ -97,7 +97,13 @@ test("Only a harm that grows is marked, and an unhandled message is not late as 
 });
 
 test("Slow answers, retries and lost writes are harm, with or without a goal.", () => {
-  expect(kindsOn("what", stored("refused-write"))).toEqual(["goals", "slow", "waited", "retries", "answered"]);
+  expect(kindsOn("what", stored("refused-write"))).toEqual([
+    "goals",
+    "slow",
+    "waited",
+    "retries",
+    "answered",
+  ]);
   expect(formOf(stored("lost-orders")).lines).toContainEqual(
     expect.objectContaining({ kind: "lostWrites", count: 99 }),
   );

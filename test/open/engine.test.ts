@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { brief, formOf } from "../../src/answer/form/form.ts";
+import { formOf } from "../../src/answer/form/form.ts";
 import { main } from "../../src/cli/main.ts";
 import type { AnswerPart, GivenFiles } from "../../src/open/messages.ts";
 import { unpacked } from "../../src/open/page/unpacked.ts";
@@ -84,7 +84,7 @@ describe("the engine in a real Chromium", () => {
     const { command: _, findings, reruns, cures, search, ...figures } = ran;
     expect({ ...simulated.result, command: undefined }).toEqual({ ...figures, command: undefined });
     expect(cures?.length).toBeGreaterThan(0);
-    expect({ ...mended.findings.form, commands: [] }).toEqual({ ...brief(formOf(ran)), commands: [] });
+    expect({ ...mended.findings.form, commands: [] }).toEqual({ ...formOf(ran), commands: [] });
   });
 
   test("a newer text stops the work for the older one", async () => {

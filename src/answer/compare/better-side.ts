@@ -156,12 +156,13 @@ export function betterSide(
       details: [capitalised(movedText(first)), `Perhaps ${movedText(unsure)} ${MORE_SEEDS}`],
     };
   // A rare kind of requests hardly shows in the share of all requests.
-  const hardest = /requests answered$/.test(first.text)
-    ? [...sure, ...perhaps].find(
-        ({ id, a, b }) =>
-          id.endsWith(".answered") && Math.abs(b - a) >= LARGE && (b - a) / (first.b - first.a) > 2,
-      )
-    : undefined;
+  const hardest =
+    first.unit === "share" && first.better === "more"
+      ? [...sure, ...perhaps].find(
+          ({ id, a, b }) =>
+            id.endsWith(".answered") && Math.abs(b - a) >= LARGE && (b - a) / (first.b - first.a) > 2,
+        )
+      : undefined;
   return {
     tone: !isSure ? "warn" : directionOf(first) === "better" ? "good" : "bad",
     headline: `${side} ${movedText(first)}`,

@@ -64,7 +64,7 @@ export const warningText = (caveats: readonly Caveat[] = []): string | undefined
   caveats.map(({ text }) => text).join(ALSO) || undefined;
 
 /** An optional call that began to fail with a fault, and never worked again. Degraded answers meet a goal on recovery. */
-export function stillDegradedText(result: Result): Sentence | undefined {
+function stillDegradedText(result: Result): Sentence | undefined {
   const { incidents = [], clock } = result;
   const ends = incidents.map((_, place) => endOfFault(result, place) ?? constant(clock.toMs));
   const over = greatest(ends, ({ value }) => value);
@@ -124,7 +124,7 @@ function repeatsText(result: Result): Sentence | undefined {
 }
 
 /** Many unanswered requests of a core kind that no goal on availability covers. */
-export function unjudgedLosses(result: Result) {
+function unjudgedLosses(result: Result) {
   const judged = scenarioList(result, "budgets")
     .filter(({ figure, severity }) => figure === "availability" && severity !== "off")
     .flatMap((budget) => stepsOfBudget(result, budget));
@@ -149,7 +149,7 @@ function unjudgedLossesText(result: Result): Sentence | undefined {
   );
 }
 
-export function mostlyDegradedText(result: Result): Sentence | undefined {
+function mostlyDegradedText(result: Result): Sentence | undefined {
   const most = mostReduced(result);
   if (most === undefined || most.share.value <= LOSS_SHARES.most) return undefined;
   const isAll = result.totals[most.step].answered.full === 0;

@@ -102,16 +102,10 @@ const roughCount = ({ scale: { k } }: Result, { count: part, of }: Part) =>
   isRough(part.value, of.value, k) ? withText(part, magnitudeText) : count(part);
 
 /** "21,700 of 22,400" */
-export function exactPartOf(part: Part): Sentence {
+function exactPartOf(part: Part): Sentence {
   const [some, all] = pairOf(part.count, part.of);
   return msg`${some} of ${all}`;
 }
-
-/** "nearly all" or "all", if only more digits than other sentences have could tell a part from the whole. */
-export const nearlyAllText = (part: Part): string | undefined =>
-  part.count.value < NEARLY_ALL * part.of.value || count(part.count).text !== count(part.of).text
-    ? undefined
-    : `${part.count.value < part.of.value ? "nearly " : ""}all`;
 
 /** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
 export function partOf(result: Result, part: Part): Sentence {
@@ -120,18 +114,12 @@ export function partOf(result: Result, part: Part): Sentence {
   return msg`${some}${/\d/.test(some.text) ? "" : " out"} of ${count(part.of)}`;
 }
 
-/** "11,000 requests", "hundreds of thousands of requests" */
-export function several(result: Result, part: Part, noun: Sentence): Sentence {
-  const many = roughCount(result, part);
-  return msg`${many}${/\d/.test(many.text) ? " " : " of "}${noun}`;
-}
-
 /** A number of requests a second, which may be small. */
 export const perSecond = (number: SourcedNumber) =>
   withText(number, (value) => (value < 10 ? countText(value, 2) : roundedCountText(value)));
 
 /** Two counts, with as many digits as distinguish them. */
-export function pairOf(a: SourcedNumber, b: SourcedNumber) {
+function pairOf(a: SourcedNumber, b: SourcedNumber) {
   const digits = [2, 3].find(
     (digits) => a.value === b.value || countWithDigits(a.value, digits) !== countWithDigits(b.value, digits),
   );

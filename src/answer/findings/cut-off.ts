@@ -28,7 +28,7 @@ export function cutOffText(result: Result): Sentence | undefined {
   return what && msg`${what}, so a longer run may miss goals`;
 }
 
-export function unfinishedUpdateText(result: Result): Sentence | undefined {
+function unfinishedUpdateText(result: Result): Sentence | undefined {
   const update = result.incidents?.find(({ updatedAfterMs }) => updatedAfterMs === null);
   return update && msg`the update of ${{ name: partLabel(result, update.part) }} had not finished`;
 }

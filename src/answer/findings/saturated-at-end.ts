@@ -11,7 +11,7 @@ import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
 /** A service, pool, item or queue that is saturated or nearly so when the traffic ends. Goals may be met only because its queue had no time to grow. */
-export function saturatedPartsText(result: Result): Sentence | undefined {
+function saturatedPartsText(result: Result): Sentence | undefined {
   // Clients that wait for their answers keep a service busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return undefined;
   // Blocked threads have a sentence of their own.

@@ -14,7 +14,7 @@ export function aboutOf(result: Result): string {
 }
 
 /** The first sentences of the scenario's description, up to `lengthMax` characters. */
-export function describedIn({ scenario }: Result, lengthMax: number): string[] {
+function describedIn({ scenario }: Result, lengthMax: number): string[] {
   const sentences = scenario.description.match(/.+?[.!?](?=\s|$)/gs) ?? [];
   const fitting: string[] = [];
   for (const sentence of sentences.map((text) => text.trim())) {

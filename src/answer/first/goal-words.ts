@@ -308,27 +308,6 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   }),
 };
 
-const FIGURE_NOUNS: Readonly<Record<string, (goal: GoalContext) => Sentence>> = {
-  availability: (of) => msg`share of answered ${requestsOf(of)}`,
-  meanLatency: (of) => msg`mean latency of ${stepWords(of)}`,
-  goodput: (of) => msg`rate of answers to ${requestsOf(of)}`,
-  amplification: () => ["number of attempts for each request"],
-  utilisation: (of) => msg`highest utilisation of ${partsOf(of)}`,
-  lag: () => ["longest replication lag"],
-  staleAge: () => ["age of stale data"],
-  staleReads: () => ["share of stale reads"],
-  queueAge: (of) => msg`age of the oldest message of ${queueWord(of, "queue")}`,
-};
-
-/** The figure of a goal as a noun, after "the". */
-export const figureNoun = (result: Result, goal: Goal, place: number): Sentence =>
-  FIGURE_NOUNS[figureOfGoal(result, goal)]?.({
-    result,
-    goal,
-    place,
-    budget: budgetOf(result, goal) ?? {},
-  }) ?? ["figure"];
-
 /** A recovery to this share of the requests needs no number. */
 const NEARLY_ALL = 0.999;
 
@@ -437,6 +416,3 @@ const queueWord = ({ result, budget }: GoalContext, key: string): Sentence => [
 export const countsCopies = (result: Result, goal: Goal): boolean =>
   figureOfGoal(result, goal) === "queueAge" &&
   hasRedeliveries(result, textMember(budgetOf(result, goal) ?? {}, "queue"));
-
-export const COPIES_COUNT =
-  "That goal also counts copies that are delivered again after the visibility time-out.";

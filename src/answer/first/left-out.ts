@@ -26,7 +26,7 @@ export const cameBack = (result: Result, step: Step): SourcedNumber =>
   step === "open" ? sumAt(result, "later", "answered") : constant(0);
 
 /** Share of degraded answers of a step; undefined if it is small. */
-export function muchReduced(result: Result, step: Step): SourcedNumber | undefined {
+function muchReduced(result: Result, step: Step): SourcedNumber | undefined {
   const share = dividedBy(degradedAnswers(result, step), sumAt(result, "totals", step, "answered", "*"));
   return share.value >= MANY ? share : undefined;
 }

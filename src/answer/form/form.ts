@@ -80,7 +80,7 @@ export function explanationOf(
 }
 
 /** The form without its details. It keeps every warning about the runs that it shows. */
-export function brief(form: Form): Form {
+export function brief<Whole extends Explanation & Partial<Form>>(form: Whole): Whole {
   const main = <Item extends { readonly isDetail?: boolean | undefined }>(all: readonly Item[]) =>
     all.filter(({ isDetail }) => !isDetail);
   const columns = main(form.columns);
@@ -95,7 +95,7 @@ export function brief(form: Form): Form {
     lines: main(form.lines),
     rows: columns.length > 1 ? main(form.rows).map(withMainCells) : [],
     notes: main(form.notes).filter((one) => one.columns.length === 0 || one.columns.some(isShown)),
-    timeline: main(form.timeline),
-    commands: main(form.commands),
+    timeline: main(form.timeline ?? []),
+    commands: main(form.commands ?? []),
   };
 }

@@ -27,7 +27,7 @@ export const runNotes = (result: Result): Note[] =>
   mergedNotes([
     ...present([result.missedByChance && chanceNote(result.missedByChance)]),
     ...(result.goals ?? []).flatMap((goal) => [...goalNotes(result, goal), ...countingNotes(result, goal)]),
-    ...(result.untested ?? []).map(({ path, text }) => note("untested", `${path}: ${text}`)),
+    ...(result.untested ?? []).map(({ text }) => note("untested", text)),
     ...caveatNotes(result),
     ...assumptionNotes(result),
   ]);

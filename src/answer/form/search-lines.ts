@@ -87,8 +87,8 @@ export function triedLines(result: Result, findings: readonly Finding[]): Line[]
       (kind): Line => ({
         question,
         kind: "untried",
-        label: "Not tried",
-        text: UNTRIED[kind],
+        label: "Unfinished",
+        text: `the search for ${UNTRIED[kind]}`,
         isDetail: isFixed,
       }),
     ),

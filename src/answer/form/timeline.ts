@@ -57,7 +57,7 @@ export interface TimelineEntry {
 }
 
 /** Maximum number of entries in a terminal. */
-const ENTRIES_MAX = 20;
+export const ENTRIES_MAX = 20;
 
 /** The events that a terminal keeps first. */
 const MAIN: readonly TimelineEntry["event"][] = [

@@ -57,9 +57,11 @@ function seedNotes({ evidence, kind }: Trial, { id }: Goal): Note[] {
     state === "undecided" && unsettled !== undefined && note("unsettled", unsettled, [id]),
     missed === 0 &&
       narrowlyMissed > 0 &&
-      note("close", `beyond its limit with ${narrowlyMissed} of ${of} seeds, but too close for a verdict`, [
-        id,
-      ]),
+      note(
+        "close",
+        `beyond its limit with ${narrowlyMissed} of ${of} seeds, though no single run is enough for a verdict`,
+        [id],
+      ),
   ]);
 }
 

@@ -4,7 +4,6 @@ import { QUESTIONS } from "../../ask/questions.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { documentText } from "../../result/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
-import { Interrupted } from "../../run/interrupted.ts";
 import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../alert-inputs.ts";
 import {
   type Arguments,
@@ -105,6 +104,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
 
   return withSearch(file, args, context, where, async ({ executor, signal, endProgress, onFinding }) => {
     const { RunLimitError, Stopped, Trials } = await import("../../ask/trials.ts");
+    const { Interrupted } = await import("../../run/interrupted.ts");
     const { answer } = await import("../../ask/answer.ts");
     const { buildVersion } = await import("../../execute/build-version.ts");
     const { mergeOverrides } = await import("../../ask/overrides.ts");

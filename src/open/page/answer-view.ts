@@ -1,5 +1,6 @@
+import { brief } from "../../answer/form/form.ts";
 import { EVENT_LABELS } from "../../answer/form/timeline.ts";
-import { linesMarkup, notesMarkup, whatIfMarkup } from "../../report/form-markup.ts";
+import { explanationMarkup, linesMarkup, notesMarkup } from "../../report/form-markup.ts";
 import { html, type Markup } from "../../report/markup.ts";
 import type { Column, Line } from "../../result/form.ts";
 import { plainText } from "../../result/message.ts";
@@ -46,6 +47,12 @@ export class AnswerView {
       if (act === "without" && part !== undefined) acts.goWithout(part);
       if (act === "later" && service !== undefined && partner !== undefined) acts.doLater(service, partner);
     });
+    // The answer has little room, and scrolls by itself. This event does not bubble.
+    byId("findings").addEventListener(
+      "toggle",
+      ({ target }) => (target as Element).scrollIntoView({ block: "nearest" }),
+      true,
+    );
     byId("moments").addEventListener("click", ({ target }) => {
       const { at } = (target as HTMLElement).dataset;
       if (at !== undefined) acts.seek(Number(at));
@@ -162,12 +169,21 @@ function hintOf({ form: { tone, notes } }: Findings): string {
     : "";
 }
 
-/** The form, with buttons that try its changes. The table is folded, so that the map stays in view. */
+/** The form, with buttons that try its changes. Its table and its details are folded, so that the map stays in view. */
 function findingsMarkup(answer: Answer): Markup {
   const { form } = answer.findings;
-  const lines = form.lines.filter(({ kind }) => answer.isExplained || kind !== "notSearched");
-  const table = whatIfMarkup(form);
-  return html`${linesMarkup({ ...form, lines }, (line) => buttonsOf(answer, line))}${notesMarkup(form)}${table && html`<details><summary>What if: compare these runs</summary>${table}</details>`}`;
+  const main = brief(form);
+  const lines = main.lines.filter(({ kind }) => answer.isExplained || kind !== "notSearched");
+  const buttons = (line: Line) => buttonsOf(answer, line);
+  const rest = {
+    ...form,
+    lines: form.lines.filter(({ isDetail }) => isDetail),
+    notes: form.notes.filter((one) => !main.notes.includes(one)),
+  };
+  const folded =
+    rest.lines.length + rest.rows.length > 0 &&
+    html`<details><summary>All changes that were simulated</summary>${explanationMarkup(rest, buttons)}</details>`;
+  return html`${linesMarkup({ ...main, lines }, buttons)}${notesMarkup(main)}${folded}`;
 }
 
 function buttonsOf(

@@ -1,7 +1,7 @@
 import { findingsOf } from "../../answer/findings/findings.ts";
 import { aboutOf } from "../../answer/first/about.ts";
 import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
-import { explanationOf } from "../../answer/form/form.ts";
+import { brief, explanationOf } from "../../answer/form/form.ts";
 import { titleOf } from "../../answer/form/title.ts";
 import { judgementOf } from "../../answer/judgement.ts";
 import { answerHeader } from "../answer.ts";
@@ -36,15 +36,17 @@ export function first(view: View, map?: Markup): Markup {
   // An answer to `cure` has its own fixes.
   const hasCure = view.answers.some(({ question }) => question === "cure");
   const form = explanationOf(result, hasCure ? ["why"] : ["why", "help"]);
-  const lines = form.lines.filter(
-    ({ isDetail, kind }) => !isDetail && kind !== "tried" && kind !== "untried",
+  const main = brief(form);
+  const notes = form.notes.filter(
+    (one) => isOnRun(one) || (one.level === "warning" && main.notes.includes(one)),
   );
+  const lines = main.lines.filter(({ kind }) => kind !== "tried" && kind !== "untried");
   const { before } = view;
   const top =
     before === undefined
       ? html`<header class="top"><p class="kicker"><b>A simulation:</b> <bdi>${shorten(result.scenario.name, NAME_MAX)}</bdi>, ${clock.date()}. <bdi>${shorten(aboutOf(result), ABOUT_MAX)}</bdi></p>
 <h1 class="headline ${tone}">${sentence(titleOf(result), 200)}</h1>
-${seeds.length === 0 ? null : html`<p class="stand">${sentence(judge(view), 200)}.</p>`}${linesMarkup({ tone, lines })}${notesMarkup({ ...form, notes: form.notes.filter(isOnRun) })}${published(view)}</header>`
+${seeds.length === 0 ? null : html`<p class="stand">${sentence(judge(view), 200)}.</p>`}${linesMarkup({ tone, lines })}${notesMarkup({ ...main, notes })}${published(view)}</header>`
       : answerHeader(
           changeAnswer(before, view),
           html`Compared: <bdi>${shorten(result.scenario.name, NAME_MAX)}</bdi>, A before a change, B after it`,

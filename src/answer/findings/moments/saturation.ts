@@ -8,7 +8,6 @@ import {
   dividedBy,
   maxAt,
   msg,
-  plainText,
   type Sentence,
   type SourcedNumber,
   sumAt,
@@ -111,9 +110,9 @@ export function saturationMoments(
   const [mainName = ""] = bottleneckNames;
   const main = found.find(({ load }) => load.kind.family === "services" && load.name === mainName);
   const isTold = firsts.some(({ text, detail }) =>
-    plainText([...text, " ", ...detail])
-      .split(/[\s,:;]+/)
-      .includes(mainName),
+    [...text, ...detail].some(
+      (word) => typeof word === "object" && "name" in word && word.name.split(/[\s,:]+/).includes(mainName),
+    ),
   );
   return main === undefined || isTold ? firsts : [momentOf(result, main, true), ...firsts];
 }
