@@ -1,4 +1,4 @@
-import { type AnswerFinding, growingIn, remedyFindings } from "../answer/findings/answer-text.ts";
+import { type AnswerFinding, remedyFindings } from "../answer/findings/answer-text.ts";
 import { goalsText } from "../answer/findings/verdict-text.ts";
 import { sizesText } from "../answer/sizes-text.ts";
 import { UNTRIED } from "../answer/trial-text.ts";
@@ -53,7 +53,6 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   ];
   const untried = done.untried.map((kind) => UNTRIED[kind]);
   const findings: AnswerFinding[] = [
-    growingIn(result, missed),
     ...shown.map((found) => alikeOf(result, { ...found, others: (found.others ?? []).filter(isUntold) })),
     ...maybe.map(({ goals, ...way }) => {
       const at = `in a first run with ${moreText(way)}`;

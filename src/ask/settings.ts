@@ -29,7 +29,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (drawback === undefined) {
       const change = { ...tunedChange(scenario, range), sets };
-      const cure = cureRecord(result, own, outcome, { ...change, goals });
+      const cure = trials.withEvidence(cureRecord(result, own, outcome, { ...change, goals }));
       const found = { change, cure, outcome, place: Number(range.isSwitchedOff === true) };
       better.push(await inOtherTroubles(search, own, await withManyRuns(search, own, found)));
     } else rejected.push(triedText({ what: betterValueText(range), ...effectOf(own, outcome, drawback) }));

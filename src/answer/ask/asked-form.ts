@@ -1,7 +1,15 @@
 import { sort } from "d3-array";
 import type { AskResult } from "../../result/ask/asked.ts";
+import type { Note } from "../../result/form.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { msg } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
 import { type AnswerFinding, answerRecords } from "../findings/answer-text.ts";
+import { faultName } from "../findings/causes/fault-names.ts";
+import { findingsOf } from "../findings/findings.ts";
+import { harmAtTimeOf, harmText } from "../findings/harm-at-time.ts";
+import { faultGroupsOf } from "../first/fault-groups.ts";
+import { countIn } from "../form/cells.ts";
 import { explanationOf } from "../form/form.ts";
 import { type NoteCode, note } from "../form/note-codes.ts";
 import { type FindingRecord, recordsOf, storedExplanation } from "../form/records.ts";
@@ -11,6 +19,7 @@ const CODES: Readonly<Partial<Record<AnswerFinding["kind"], NoteCode>>> = {
   unlucky: "chance",
   undecided: "chance",
   nearLimit: "close",
+  growing: "unsettled",
   growingInSome: "unsettled",
   unprovable: "few",
   unseen: "few",
@@ -37,7 +46,7 @@ export function askedForm(
   );
   const form = explanationOf(result, [question], {
     pick: (_, all) => [...all],
-    notes: others.map((other) => other.note),
+    notes: [...others.map((other) => other.note), ...(question === "why" ? unprovenFaults(result) : [])],
   });
   const notes = form.notes.filter(({ text }) => !others.some((other) => other.note.text === text));
   const isFirst = (record: FindingRecord) => form.verdict === "missed" && record.question === question;
@@ -50,4 +59,20 @@ export function askedForm(
     form: storedExplanation(form),
     findings: [...records.map(({ question: _, ...record }) => record), ...others.map(({ record }) => record)],
   };
+}
+
+/** The harm at the time of each fault that no run blames or acquits. These answers have no timeline that would show it. */
+function unprovenFaults(result: Result): Note[] {
+  const judged = findingsOf(result, ["why"]).flatMap((one) => ("faults" in one ? one.faults : []));
+  return faultGroupsOf(result).flatMap((fault) => {
+    const found = fault.places.some((place) => judged.includes(place))
+      ? undefined
+      : harmAtTimeOf(result, fault);
+    if (found === undefined || found.count.value < REPORTED_MIN) return [];
+    const harm = msg`${countIn(result, found.count)} ${harmText(result, found.harm, found.count)}`;
+    return note(
+      "unexplained",
+      msg`at the time of ${faultName(result, fault)}, which no run proves to be a cause: ${harm}`,
+    );
+  });
 }

@@ -48,7 +48,9 @@ async function rehearsed({
         ? effectText(result, finding.finding)
         : "";
   const goals = missed.filter((goal) => together?.stateOf(goal) === "kept");
-  const all = together && cureRecord(result, own, together, { what: combinedText(scenario, thrown), goals });
+  const all =
+    together &&
+    trials.withEvidence(cureRecord(result, own, together, { what: combinedText(scenario, thrown), goals }));
   const ofAll = all ? remedyFindings(result, all) : [];
   const combined = ofAll.length > 0 ? thrown : [];
   const rows = switches.map((effect) => {
@@ -60,7 +62,7 @@ async function rehearsed({
     const [hint] = notesOnGivenUp(scenario, [effect.switch]);
     const finding =
       lostMessages(own, effect, what) ??
-      ofRun(findingOf(result, own, effect, { what, ...refusedBy(effect.switch) }, hint))[0];
+      ofRun(findingOf(trials, result, own, effect, { what, ...refusedBy(effect.switch) }, hint))[0];
     const does = finding === undefined ? "nothing" : effect.does;
     const isUnsure = does !== effect.does || effect.isByChance === true;
     const inPlan = combined.find((one) => one.switch === effect.switch);
@@ -250,6 +252,7 @@ function endsOverload(before: TrialOutcome, after: TrialOutcome): boolean {
 
 /** What a switch would do, if its run proves a help or a harm. */
 function findingOf(
+  trials: Experiment["trials"],
   result: Result,
   own: TrialOutcome,
   { does, saved, spoiled, outcome }: SwitchEffect,
@@ -257,7 +260,7 @@ function findingOf(
   hint: string | undefined,
 ): FindingOf<"remedy"> | FindingOf<"harmful"> | undefined {
   const recordOf = (goals: readonly string[]) =>
-    cureRecord(result, own, outcome, { ...how, goals: [...goals] });
+    trials.withEvidence(cureRecord(result, own, outcome, { ...how, goals: [...goals] }));
   if (does === "harms") {
     const found = harmful(result, recordOf(spoiled), hint);
     return found && spoiled.length === 0 && endsOverload(own, outcome)
