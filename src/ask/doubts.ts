@@ -27,9 +27,11 @@ export async function doubtsAboutOwnRun(
   const own = await runUnchanged(trials, 1);
   if (own === undefined || own.goalsMissedIn(0).length > 0) return [];
   const missedByChance = await unluckyRuns(trials);
-  const caveat = warningText(
-    own.caveats.filter(({ kind }) => kind !== "blocked" || !told.some((one) => one.kind === kind)),
-  );
+  const untested = new Set(own.replications[0]?.budgets.flatMap((figure) => figure.untested ?? []));
+  const caveat = warningText([
+    ...[...untested].map((text) => ({ kind: "untested" as const, text })),
+    ...own.caveats.filter(({ kind }) => kind !== "blocked" || !told.some((one) => one.kind === kind)),
+  ]);
   return [
     ...(missedByChance ? [{ kind: "otherSeeds", ...missedByChance } as const] : []),
     ...(caveat ? [{ kind: "caveat", run: OWN_RUN, caveat } as const] : []),
