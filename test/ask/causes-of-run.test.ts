@@ -7,8 +7,9 @@ import { inProcess } from "../../src/execute/in-process.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { textsOn } from "../result/texts-on.ts";
 import { plantedNight } from "./planted.ts";
+
+const causesIn = (result: Result) => findingsOf(result, ["why"]).filter((one) => one.kind === "cause");
 
 /** A night with planted faults, each of which costs a share of the requests, and what a run says of why by itself. */
 async function explained(...losses: number[]): Promise<Result> {
@@ -20,12 +21,7 @@ async function explained(...losses: number[]): Promise<Result> {
 
 test("the fault that costs answers is blamed, and no other", async () => {
   const result = await explained(0, 0.04, 0);
-  expect(findingsOf(result)).toContainEqual(
-    expect.objectContaining({ kind: "cause", faults: [1], goals: ["answered"] }),
-  );
-  expect(textsOn("why", result).filter((text) => text.startsWith("Cause: "))).toEqual([
-    expect.stringMatching(/^Cause: p1 was slow, and often failed\. /),
-  ]);
+  expect(causesIn(result)).toMatchObject([{ faults: [1], goals: ["answered"] }]);
 });
 
 test("a night in which nothing went wrong is not run again", async () => {
@@ -55,12 +51,7 @@ budgets: [{id: pages, figure: availability, min: 99%}]
   const own = await run(read([]));
   const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   const result = { ...own, reruns };
-  expect(findingsOf(result)).toContainEqual(
-    expect.objectContaining({ kind: "cause", faults: [0, 1], isEachEnough: true, goals: ["pages"] }),
-  );
-  expect(textsOn("why", result)).toEqual([
-    expect.stringMatching(/^Cause: .*\. Each of them does most of the harm by itself\. /),
-  ]);
+  expect(causesIn(result)).toMatchObject([{ faults: [0, 1], isEachEnough: true, goals: ["pages"] }]);
 });
 
 test("If each of two bursts is enough for the harm, the cause is both, not a change that spares little.", async () => {
@@ -88,9 +79,12 @@ budgets: [{id: answers, figure: availability, min: 99%}]
     );
   const own = await run(read([]));
   const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
-  expect(textsOn("why", { ...own, reruns })[0]).toMatch(
-    /^Cause: the burst .* \(“question 1”\), and the burst .* \(“question 2”\)\. Each of them does most of the harm by itself\. /,
-  );
+  const [cause] = causesIn({ ...own, reruns });
+  expect(cause?.isEachEnough).toBe(true);
+  expect(reruns.find(({ set }) => set === cause?.without.set)?.leftOut).toEqual([
+    expect.stringContaining("question 1"),
+    expect.stringContaining("question 2"),
+  ]);
 });
 
 test("a scaling rule that stopped servers after the last failed request gets no run if there is time for only one", async () => {
@@ -119,7 +113,7 @@ services:
       ),
     );
   const own = { ...(await run(read([]))), events: 3.4e6 };
-  expect(own.timeline.some(({ text }) => text.startsWith("stops"))).toBe(true);
+  expect(own.timeline.some(({ servers = 0 }) => servers < 0)).toBe(true);
   const here = inProcess();
   const executor: Executor = {
     ...here,
@@ -158,5 +152,5 @@ ${harmless.join("\n")}
     );
   const own = { ...(await run(read([]))), events: 2.5e6 };
   const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
-  expect(textsOn("why", { ...own, reruns })[0]).toMatch(/^Cause: web often hung/);
+  expect(causesIn({ ...own, reruns })[0]?.faults).toEqual([5]);
 });

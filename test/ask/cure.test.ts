@@ -4,7 +4,7 @@ import { clusterServers } from "../../src/scenario/campus-weights.ts";
 import { numberParametersOf } from "../../src/scenario/dials.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { sampleResult } from "../result/sample-result.ts";
-import { asked } from "./asked.ts";
+import { asked, columnsOf } from "./asked.ts";
 import { type MadeUp, madeUpTrials } from "./made-up.ts";
 
 const NIGHT = `
@@ -43,7 +43,7 @@ test("The cure is the smallest sufficient number of a saturated part, and its co
   const [, servers = ""] = /^access\.servers=(\d+)$/.exec(first?.cure.set.join() ?? "") ?? [];
   expect(Number(servers)).toBeGreaterThanOrEqual(800);
   expect(Number(servers)).toBeLessThan(1.06 * 800);
-  expect(text.headline).toContain(`${servers} access servers instead of 600.`);
+  expect(columnsOf(text, "remedy")).toEqual([[`access.servers=${servers}`]]);
 });
 
 test("If only two changes together meet a goal, the cure has both.", async () => {
@@ -71,12 +71,8 @@ test("The cheapest cure comes first, and the answer names the goals that no cure
   expect(plain.text.search?.tried?.[0]).toMatchObject({ set: ["sets.logic.servers=84"], meets: ["core"] });
   const priced = await cured(options, "costs: {set: 900k EUR/month, logicServer: 1 EUR/month}\n");
   expect(keysOf(priced.found)).toEqual([["sets.logic.servers"]]);
-  expect(priced.text.headline).toMatch(
-    / It costs 1,\d+ EUR\/month more\. With other random numbers, this change had no effect on answered requests: .+, and as many without it\.$/,
-  );
-  expect(priced.text.told[0]).toMatch(
-    /^Also worth trying for the goals? “.+”: about 6\d sets instead of 48\.$/,
-  );
+  expect(priced.text.cures?.[0]?.cost).toBeGreaterThanOrEqual(28 * 48);
+  expect(priced.found.cures[0]?.others).toMatchObject([{ levers: [{ key: "sets.count" }] }]);
 });
 
 test("A cure that helps only at the scenario's own scale is found, too.", async () => {

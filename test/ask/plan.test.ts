@@ -41,7 +41,7 @@ test("A plan says which switch helps against which fault and until when, which h
     result: sampleResult({ totals: { ...totals, shake }, scale: { ...scale, k: 1 } }),
     answered: (scenario) => ({ core: 1 - lostAt(scenario) / 100_000 }),
   });
-  const { plan, headline, told, tries } = await asked("plan", { trials, scenario });
+  const { plan, findings, tries } = await asked("plan", { trials, scenario });
   expect(plan?.at).toBe("20:10:00");
   expect(plan?.switches.map(({ text, does }) => [text, does])).toEqual([
     ["longer pause", "helps"],
@@ -55,16 +55,8 @@ test("A plan says which switch helps against which fault and until when, which h
     keepsUntil: expect.stringMatching(/^20:1(3:5[5-9]|4:00)$/),
     helpsUntil: expect.stringMatching(/^20:1(5:5[5-9]|6:00)$/),
   });
-  expect(headline).toMatch(
-    /^What would help: the switch "longer pause", thrown at 20:10:00\. Then all requests would have been answered\. This meets the goal “core”\.$/,
-  );
-  expect(told[0]).toMatch(/^To meet the goal “core”, throw the switch by 20:1[34]:\d\d\.$/);
-  expect(told.join(" ")).toMatch(
-    /Do not use the switch "access servers: 70% of the shakes admitted".* would have gone unanswered instead of/,
-  );
-  expect(told.join(" ")).toContain(
-    'No verdict changes if you throw only the switch "wallet: 256 consumers per set".',
-  );
+  expect(findings?.[0]).toMatchObject({ kind: "remedy", set: ["switches.0.at=20:10:00"] });
+  expect(findings?.map(({ kind }) => kind)).toEqual(expect.arrayContaining(["inTime", "harmful"]));
 });
 
 /** A burst after which everybody tries again until nobody is answered in time. */
@@ -83,9 +75,8 @@ test("A plan also tries a switch at the time when the trouble begins, because so
   const scenario = read([]);
   const setup = { sets: [], read, window: windowOf(scenario), seeds: ["1", "2", "3"] };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
-  const { plan, headline } = await asked("plan", { trials, scenario });
+  const { plan, tries } = await asked("plan", { trials, scenario });
   expect(plan?.switches[0]?.does).toBe("helps");
-  expect(headline).toMatch(
-    /^What would help: the switch "block all", thrown at 09:01:\d\d\. .*meets the goal “well”\./,
-  );
+  expect(plan?.switches[0]?.saved).toEqual(["well"]);
+  expect(tries[1]?.set[0]).toMatch(/^switches\.0\.at=09:01:/);
 });

@@ -4,10 +4,9 @@ import { causesOfRun } from "../../src/ask/causes-of-run.ts";
 import { why } from "../../src/ask/find-causes.ts";
 import { withGoals } from "../../src/ask/goals.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
-import { plainText } from "../../src/result/message.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { asked } from "./asked.ts";
+import { asked, columnsOf } from "./asked.ts";
 import { trialsOf } from "./planted.ts";
 
 /** 100 requests a second wait 40 ms, later 400 ms: for that they need 40 threads. 10 servers have 100, the two left by the rule 20. */
@@ -45,18 +44,14 @@ test("A scaling rule that stops waiting servers is a cause as well as the fault:
   const [trials, scenario] = [trialsOf(read, "rule"), read([])];
   const found = await why(trials, scenario);
   expect(found.causes).toEqual([{ goal: "answered", ways: [[0], [1]] }]);
-  const { headline, told } = await asked("why", { trials, scenario });
-  expect([headline, ...told].filter((text) => text.startsWith("Cause: ")).toSorted()).toEqual([
-    expect.stringMatching(/^Cause: store was slow \(“slow store”\)\. /),
-    expect.stringMatching(/^Cause: the autoscaler’s scale-down of web\. /),
-  ]);
+  const answer = await asked("why", { trials, scenario });
+  expect(new Set(columnsOf(answer, "cause"))).toEqual(new Set(found.suspects.map(({ sets }) => sets)));
 });
 
 test("If autoscaling stopped servers, a run is repeated without this, and lists when it happened.", async () => {
   const own = await run(read([]));
-  expect(momentsOf(own).map(({ text }) => plainText(text))).toContainEqual(
-    expect.stringMatching(/^Scaling rule: web stops 8 of 10 servers: \d+ % of its cores in use$/),
-  );
+  expect(own.timeline).toContainEqual(expect.objectContaining({ part: "web", servers: -8 }));
+  expect(momentsOf(own).map(({ event }) => event)).toContain("scaling");
   const { reruns } = await causesOfRun(own, { read, window: {}, executor: inProcess() });
   expect(reruns.map(({ what, missed }) => [what, missed])).toEqual([
     [undefined, ["answered"]],

@@ -25,15 +25,12 @@ test("If only some time-outs meet a goal, the answer has their range, and names 
       return { core: timeout >= 1900 && timeout <= 3500 ? 1 : 0.9, never: 0.5 + timeout / 1e6 };
     },
   });
-  const { headline, told, settings } = await asked("settings", { trials, scenario });
-  const [, from, to] =
-    /a time-out of [\d.]+ s for calls to acquirer instead of 5 s \(([\d.]+) s to ([\d.]+) s also worked\)\. .*This meets the goal “core”, but still misses “never”\. With other random numbers, this change had no effect on answered requests: .+, and as many without it\.$/.exec(
-      headline,
-    ) ?? [];
-  expect(Number(from)).toBeGreaterThanOrEqual(1.9);
-  expect(Number(from)).toBeLessThan(2.2);
-  expect(Number(to)).toBeGreaterThan(3.1);
-  expect(Number(to)).toBeLessThanOrEqual(3.5);
+  const { told, settings } = await asked("settings", { trials, scenario });
+  const [from, to] = [settings?.[0]?.from, settings?.[0]?.to].map((time) => Number.parseFloat(time ?? ""));
+  expect(from).toBeGreaterThanOrEqual(1.9);
+  expect(from).toBeLessThan(2.2);
+  expect(to).toBeGreaterThan(3.1);
+  expect(to).toBeLessThanOrEqual(3.5);
   expect(told).toContain("No single setting that was tried is a fix for the goal “never”.");
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", now: "5s", isGood: false }]);
 });
@@ -99,11 +96,8 @@ test("A better time-out costs nothing, so this cure comes first.", async () => {
       return { core: timeout <= 3500 ? 1 : 0.9, never: 0.5 + timeout / 1e6 };
     },
   });
-  const { headline, told, settings } = await asked("cure", { trials, scenario });
-  expect(headline).toMatch(
-    /^What would help: a time-out of 1\.3 s for calls to acquirer instead of 5 s\. .*This meets the goal “core”, but still misses “never”\. With other random numbers, this change had no effect on answered requests: .+, and as many without it\.$/,
-  );
-  expect(told).toEqual(["No fix was found for the goal “never”.", expect.stringMatching(/^Tried: /)]);
+  const { cures, settings } = await asked("cure", { trials, scenario });
+  expect(cures).toMatchObject([{ goals: ["core"], set: ["partners.acquirer.timeout=1.3s"], cost: null }]);
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", from: null }]);
 });
 

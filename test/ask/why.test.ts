@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { why } from "../../src/ask/find-causes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { asked } from "./asked.ts";
+import { asked, columnsOf } from "./asked.ts";
 import { plantedNight, trialsOf } from "./planted.ts";
 import { plantedGala } from "./planted-gala.ts";
 
@@ -16,14 +16,8 @@ test("A fault is the cause if the goal is met without it; the other faults are c
   const { found, text } = await planted(0.0005, 0.04, 0.0005, 0.0005);
   expect(found.causes).toEqual([{ goal: "answered", ways: [[1]] }]);
   expect(found.innocent?.outcome.stateOf("answered")).toBe("missed");
-  expect(text.headline).toMatch(
-    /^Cause: p1 was slow, and often failed\. Without that, .*\. This would have met the goal “answered”\.$/,
-  );
-  expect(text.told).toEqual([
-    expect.stringMatching(
-      /^Hardly a cause: .*p0.* and .*p2.* and .*p3.*\. Without them, .* would have gone unanswered/,
-    ),
-  ]);
+  expect(columnsOf(text, "cause")).toEqual([found.suspects[1]?.sets]);
+  expect(columnsOf(text, "harmless")).toEqual([found.innocent?.outcome.trial.sets]);
 });
 
 test("If each of two faults suffices to miss a goal, both are the cause.", async () => {
@@ -34,7 +28,7 @@ test("If each of two faults suffices to miss a goal, both are the cause.", async
 test("Without a missed goal, there is no cause.", async () => {
   const { found, text } = await planted(0.0005, 0.0005, 0.0005);
   expect(found.causes).toEqual([]);
-  expect(text).toMatchObject({ tone: "good", headline: "No goal was missed in any run." });
+  expect(text).toMatchObject({ tone: "good", form: { verdict: "met" } });
 });
 
 test("If each of two gray sets suffices to miss a goal, both are found among five gray sets.", async () => {
@@ -58,13 +52,11 @@ budgets: [{id: answered, figure: availability, steps: [page], min: 99%}]
 
 test("A rule that causes most losses is named, even if no goal depends on it.", async () => {
   const read = (sets: readonly string[]) => scenarioOf(LATE_SERVERS, sets);
-  const { headline, told } = await asked("why", {
+  const answer = await asked("why", {
     trials: trialsOf(read, "late servers"),
     scenario: read([]),
   });
-  expect([headline, ...told]).toContainEqual(
-    expect.stringMatching(
-      /^Cause: the 1 min 30 s that new servers of web need to start\. .* instead of [^.]*\.$/,
-    ),
+  expect(columnsOf(answer, "cause").flat()).toContainEqual(
+    expect.stringMatching(/^services\.web\.start\.takes=/),
   );
 });

@@ -13,6 +13,7 @@ test.each([
   "docs/tutorials/browser.md",
   "docs/how-to/alerts.md",
   "docs/how-to/capacity.md",
+  "docs/how-to/causes-and-fixes.md",
   "docs/how-to/changes.md",
   "docs/how-to/ci.md",
   "docs/how-to/many-machines.md",

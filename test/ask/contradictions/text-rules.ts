@@ -1,6 +1,6 @@
-import { findingText } from "../../../src/answer/findings/finding-text.ts";
-import { findingsOf, momentsOf } from "../../../src/answer/findings/findings.ts";
-import { headline } from "../../../src/answer/findings/headline.ts";
+import { momentsOf } from "../../../src/answer/findings/findings.ts";
+import { formOf } from "../../../src/answer/form/form.ts";
+import { titleOf } from "../../../src/answer/form/title.ts";
 import { judgementOf } from "../../../src/answer/judgement.ts";
 import { REPORTED_MIN } from "../../../src/result/loss-windows.ts";
 import { plainText, type Sentence } from "../../../src/result/message.ts";
@@ -16,8 +16,9 @@ type Rule = (system: Examined) => Promise<readonly string[]>;
 
 /** The sentences that a run prints about itself. */
 function sentencesOf(result: Result): Sentence[] {
-  const moments = momentsOf(result).flatMap(({ text, detail }) => [text, detail]);
-  return [headline(result), ...findingsOf(result).map((finding) => findingText(result, finding)), ...moments];
+  const { lines, rows, notes, timeline } = formOf(result);
+  const all = [...lines, ...rows.flatMap(({ cells }) => cells), ...notes, ...timeline];
+  return [titleOf(result), ...all.map(({ text }) => (typeof text === "string" ? [text] : text))];
 }
 
 /** Sentences in which a figure is compared with itself, or in which a name has an article. */
@@ -73,7 +74,7 @@ const course: Rule = async ({ own }) => {
   const lastFault = Math.max(...(own.incidents ?? []).map(({ untilMs }) => untilMs ?? own.clock.endedMs));
   const goesOn = lostBetween(own, lastFault + AFTERMATH_MS, own.clock.endedMs);
   return [
-    ...(tone === "good" && (isMissed || worst > 0.1) ? [`praised: ${plainText(headline(own))}`] : []),
+    ...(tone === "good" && (isMissed || worst > 0.1) ? [`praised: ${plainText(titleOf(own))}`] : []),
     ...(wasDown && !has("open") && !has("end") ? ["an outage without an end"] : []),
     ...(isAgain && leastAnswered(own) > DOWN ? ["requests are answered again, but always were"] : []),
     ...(Number.isFinite(firstFault) && lostBetween(own, 0, firstFault) === 0
