@@ -38,5 +38,5 @@ export const UNTRIED: Readonly<Record<KindOfChange, string>> = {
   settings: "rules, limits and smaller answers",
   sizes: "larger sizes",
   switches: "prepared switches",
-  values: "other time-outs, retries, pools and breakers",
+  values: "other timeouts, retries, pools and breakers",
 };

@@ -39,7 +39,7 @@ function harderFaults(scenario: Scenario): HarderTrouble | undefined {
   return sets.length === 0 ? undefined : { sets, longer: isLonger ? LONGER : 1 };
 }
 
-/** Slowdowns of the parts whose time-outs a change shortens, each in place of all faults. No slowdown if the scenario has no fault. */
+/** Slowdowns of the parts whose timeouts a change shortens, each in place of all faults. No slowdown if the scenario has no fault. */
 export function slowdowns(scenario: Scenario, changed: AnyScenario): { when: string; sets: Overrides }[] {
   const place = scenario.faults.findIndex(isActiveFault);
   const first = scenario.faults[place];

@@ -232,7 +232,7 @@ export async function settings(
         (goal) => outcome.distanceOf(goal) <= Math.max(0, own.distanceOf(goal)) + Math.log(BEYOND),
       );
     const good = longest(factors.map((factor) => isGood(byFactor.get(factor) as TrialOutcome)));
-    // A short time-out may meet a goal on latency at too high a price, and a long one a goal on availability.
+    // A short timeout may meet a goal on latency at too high a price, and a long one a goal on availability.
     const gained = wanted.filter((goal) => screen.as.stateOf(goal) !== "kept");
     const otherRange = () =>
       gained.length === 0 ? undefined : rangeOf(dial, byFactor, [...unconfirmed, ...gained]);
@@ -303,7 +303,7 @@ export async function settings(
     return { dial, from, to, isGood: isIn, better: advised, isSwitchedOff };
   }
 
-  /** A time-out close to the usual response time fails all calls on a slightly slower day. A fallback may hide these failures from the goals. */
+  /** A timeout close to the usual response time fails all calls on a slightly slower day. A fallback may hide these failures from the goals. */
   function isTighterThanUsual({ path }: NumberParameter, { trial }: TrialOutcome): boolean {
     const [, from = "", to] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout$/.exec(path) ?? [];
     if (to === undefined) return false;

@@ -46,7 +46,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   [/^services\.([^.]+)\.threads$/, (amount, name) => `${amount} threads in each server of ${name}`],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.timeout$/,
-    (amount, name, to) => `a time-out of ${amount} for calls from ${name} to ${to}`,
+    (amount, name, to) => `a timeout of ${amount} for calls from ${name} to ${to}`,
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.retries$/,
@@ -85,9 +85,9 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
     /^queues\.([^.]+)\.retryPause$/,
     (amount, name) => `a pause of ${amount} before retries in the queue ${name}`,
   ],
-  [/^requests\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for ${name} requests`],
+  [/^requests\.([^.]+)\.timeout$/, (amount, name) => `a timeout of ${amount} for ${name} requests`],
   [/^requests\.([^.]+)\.retries$/, (amount, name) => `${retriesText(amount)} of ${name} requests`],
-  [/^partners\.([^.]+)\.timeout$/, (amount, name) => `a time-out of ${amount} for calls to ${name}`],
+  [/^partners\.([^.]+)\.timeout$/, (amount, name) => `a timeout of ${amount} for calls to ${name}`],
   [/^partners\.([^.]+)\.connections$/, (amount, name) => `${amount} connections to ${name}`],
   [
     /^(?:services|databases)\.([^.]+)\.maxConnections$/,
@@ -95,12 +95,12 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   ],
   [
     /^queues\.([^.]+)\.visibilityTimeout$/,
-    (amount, name) => `a visibility time-out of ${amount} for the queue ${name}`,
+    (amount, name) => `a visibility timeout of ${amount} for the queue ${name}`,
   ],
-  [/^network\.callTimeout$/, (amount) => `a time-out of ${amount} for calls to databases`],
+  [/^network\.callTimeout$/, (amount) => `a timeout of ${amount} for calls to databases`],
   [/^client\.retryPause$/, (amount) => `a pause of ${amount} before clients retry`],
   [/^client\.retries$/, (amount) => `${retriesText(amount)} by clients`],
-  [/^client\.timeout\.(\w+)$/, (amount, name) => `a time-out of ${amount} of clients on ${name}`],
+  [/^client\.timeout\.(\w+)$/, (amount, name) => `a timeout of ${amount} of clients on ${name}`],
 ];
 
 /** "at most 3.5s", "57 or more", "1.9s to 3.5s" */

@@ -125,7 +125,7 @@ export class Sizing {
   private readonly scenario: Scenario;
   readonly own: TrialOutcome;
   private readonly isKept: IsKept;
-  /** Time-outs that come with every size. Without them, a larger size only delays the moment when all threads are blocked. */
+  /** Timeouts that come with every size. Without them, a larger size only delays the moment when all threads are blocked. */
   readonly timeouts: ReturnType<typeof missingTimeouts>;
 
   constructor(trials: Trials, scenario: Scenario, own: TrialOutcome, isKept: IsKept) {

@@ -196,11 +196,11 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
 /** Timeouts that end calls which would have been answered. */
 export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
   ...shortTimeouts(scenario, result).map(({ from, to, timeout }) => {
-    const name = `the time-out of ${durationText(timeout)} for calls from ${from} to ${to}`;
+    const name = `the timeout of ${durationText(timeout)} for calls from ${from} to ${to}`;
     return suspectOf(name, [`services.${from}.calls.${to}.timeout=null`]);
   }),
   ...Object.entries(scenario.partners ?? {}).flatMap(([to, { timeout }]) => {
-    const name = `the time-out of ${durationText(timeout)} for calls to ${to}`;
+    const name = `the timeout of ${durationText(timeout)} for calls to ${to}`;
     const isShort = timeout <= TOO_SHORT * usualMs(scenario, to);
     return isShort ? suspectOf(name, [`partners.${to}.timeout=none`]) : [];
   }),
@@ -253,10 +253,10 @@ export const queueLossesUnderSuspicion = ({ queues }: Scenario, { books = {} }: 
     ];
   });
 
-/** Times that were too short: a visibility time-out that repeated messages, and a hold that expired before users paid. */
+/** Times that were too short: a visibility timeout that repeated messages, and a hold that expired before users paid. */
 export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
   ...shortVisibility(scenario, result).map(({ queue, ms }) => ({
-    ...suspectOf(`the visibility time-out of ${durationText(ms)} of ${queue}`, [
+    ...suspectOf(`the visibility timeout of ${durationText(ms)} of ${queue}`, [
       `queues.${queue}.visibilityTimeout=null`,
     ]),
     isAmplifier: true,

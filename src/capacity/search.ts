@@ -95,7 +95,7 @@ function firstCollapse(tested: SearchRuns, { good, bad }: Bracket, proven: numbe
 /** Maximum number of values that are tried between two ends that miss different budgets, or the same budgets. */
 const [STEPS_INSIDE, STEPS_ALIKE] = [8, 3];
 
-/** Looks for a value that meets all budgets between two ends that do not: a time-out or a pool may be too small or too large. */
+/** Looks for a value that meets all budgets between two ends that do not: a timeout or a pool may be too small or too large. */
 export async function searchInside(tested: SearchRuns): Promise<number | undefined> {
   const { span } = tested;
   const missedByBoth = ([a, b]: [number, number]) =>

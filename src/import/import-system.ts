@@ -146,5 +146,5 @@ function assumptionsText({ unmeasured }: System, model: readonly ModelService[])
   const left = unmeasured.length === 0 ? "" : ` Not measured: ${unmeasured.join(", ")}.`;
   const sidecars = [...new Set(model.flatMap(({ from }) => from.workload?.sidecars ?? []))];
   const without = sidecars.length === 0 ? "" : ` CPU of other containers left out: ${sidecars.join(", ")}.`;
-  return `Assumed: ${threadsWord}, ${isLimited ? "no other time-outs than Istio's" : "no time-outs"}.${without}${left}`;
+  return `Assumed: ${threadsWord}, ${isLimited ? "no other timeouts than Istio's" : "no timeouts"}.${without}${left}`;
 }

@@ -21,7 +21,7 @@ export interface CallLimits {
 /** The name of a service, from the host that Istio routes to. */
 export const serviceOfHost = (host: string): string => host.split(".")[0] ?? host;
 
-/** Time-outs, retries and pools of the calls to each service, from VirtualService and DestinationRule. */
+/** Timeouts, retries and pools of the calls to each service, from VirtualService and DestinationRule. */
 export function callLimitsIn(manifests: readonly Manifest[]): { limits: CallLimits[]; leftOut: LeftOut[] } {
   const read = manifests.flatMap(({ kind, name, spec, file }) => {
     if (kind !== "VirtualService" && kind !== "DestinationRule") return [];

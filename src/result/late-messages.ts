@@ -84,7 +84,7 @@ export function isLatenessAllowed(result: Result): boolean {
   );
 }
 
-/** Whether a queue with a visibility time-out delivered messages again, whether or not its consumers recognised them. */
+/** Whether a queue with a visibility timeout delivered messages again, whether or not its consumers recognised them. */
 export function hasRedeliveries(result: Result, queue: string): boolean {
   const { duplicatesStopped = 0, writtenTwice = 0 } = result.books?.[queue] ?? {};
   return (

@@ -791,7 +791,7 @@ export const resultSchema = z.strictObject({
   ladder: z.array(rung).optional(),
   /** Reads from `clock.fromMs` on; lost writes, and writes acknowledged by the primary alone, are those of the whole run. */
   staleness: z.strictObject({
-    reads: counted("reads of copies"),
+    reads: counted("reads of replicas"),
     staleReads: counted("stale reads, which missed an acknowledged write"),
     /** Age of a stale read's version: time since the next one was acknowledged, and versions behind. */
     ageMs: quantiles,

@@ -34,11 +34,11 @@ const NOT_SIMULATED: readonly { words: readonly string[]; text: string }[] = [
   },
   {
     words: ["replay", "applyrate", "replicationrate"],
-    text: "copies that replay more slowly than the primary writes are not simulated. The nearest is the fault `slowReplicas`",
+    text: "replicas that replay more slowly than the primary writes are not simulated. The nearest is the fault `slowReplicas`",
   },
   {
     words: ["rebuild", "resync", "reseed"],
-    text: "copies that are rebuilt after another one is promoted are not simulated. The nearest is the fault `crashReplica` with `disk: lost`",
+    text: "replicas that are rebuilt after another one is promoted are not simulated. The nearest is the fault `crashReplica` with `disk: lost`",
   },
   {
     words: ["saga", "compensat", "rollback"],

@@ -111,7 +111,7 @@ test("If no larger size helps, the cure is a prepared switch, thrown when the fi
   ]);
 });
 
-test("A time-out that is enough comes without a larger size.", async () => {
+test("A timeout that is enough comes without a larger size.", async () => {
   expect(await curesOfShop("figure: availability, min: 90%")).toMatchObject([
     { goals: ["answered"], set: ["services.web.calls.ratings.timeout=1s"], more: [] },
   ]);

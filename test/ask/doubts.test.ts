@@ -6,7 +6,7 @@ import { steady, system } from "./small-system.ts";
 
 const WITHOUT_DATABASE = system(`traffic: {page: ${steady(5)}}
 requests: {page: {does: [logic: 1ms]}}
-faults: [{kind: slowReplicas, factor: 10, at: 10s, for: 10s}]
+faults: [{kind: slowReplicas, sets: all, factor: 10, at: 10s, for: 10s}]
 budgets: [{id: pages, figure: availability, min: 90%}]`);
 
 test("Good news comes with a warning if a fault acts on nothing.", async () => {

@@ -12,7 +12,7 @@ traffic: {get: {background: [{from: 0s, to: 2min, rate: ${rate}/s}]}}
 requests: {get: {does: [call: api]}}
 ${text}`;
 
-/** Once the queue of db outlasts the time-out, retries keep db down. */
+/** Once the queue of db outlasts the timeout, retries keep db down. */
 const STORM = `
 services:
   api: {threads: 1000, cores: 4, does: [logic: 1ms, call: db], calls: {db: {timeout: 500ms, retries: 3}}}

@@ -23,7 +23,7 @@ budgets: [{id: up, figure: availability, min: 99.9%}]
 test.each([
   ["a queue that is too short", ["services.core.threads=2", "services.core.queue=1"], true],
   [
-    "a time-out that degrades most answers",
+    "a timeout that degrades most answers",
     ["services.edge.calls.core.timeout=5ms", "services.edge.calls.core.whenFailed=goOn"],
     true,
   ],

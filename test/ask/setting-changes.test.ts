@@ -30,7 +30,7 @@ budgets: [{id: pages, figure: availability, min: 85%}]
 
 test.each([
   [
-    "a queue made for the time-out that comes with it, if callers wait forever and then come back all at once",
+    "a queue made for the timeout that comes with it, if callers wait forever and then come back all at once",
     `${page(90, "client: {timeout: {wifi: 8s, cellular: 8s}, retries: 5, retryPause: 500ms, backOff: 1}")}
 services:
   web: {servers: 2, threads: 100, queue: 2k, does: [logic: 5ms, call: db]}
@@ -56,7 +56,7 @@ faults: [{kind: grayPartner, partner: texts, delay: 15s, at: 10s, for: 40s}]`,
     ["services.web.calls.texts.timeout=800ms", "services.web.calls.texts.whenFailed={call: other-texts}"],
   ],
   [
-    "a limit on concurrent calls with a time-out, if calls get lost",
+    "a limit on concurrent calls with a timeout, if calls get lost",
     `${NO_RETRIES}
 traffic: {read: {background: [{from: 0s, to: 60s, rate: 50/s}]}, change: {background: [{from: 0s, to: 60s, rate: 10/s}]}}
 requests: {read: {does: [call: app/read]}, change: {does: [call: app/change]}}
@@ -72,7 +72,7 @@ budgets: [{id: changes, figure: availability, steps: [change], min: 70%}]`,
     ],
   ],
   [
-    "a shorter time-out of a partner that holds up the consumers of a queue",
+    "a shorter timeout of a partner that holds up the consumers of a queue",
     `${NO_RETRIES}
 traffic: {order: {background: [{from: 0s, to: 60s, rate: 10/s}]}}
 requests: {order: {does: [publish: hooks]}}

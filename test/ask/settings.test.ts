@@ -17,7 +17,7 @@ budgets:
 
 const timeoutOf = ({ partners = {} }: Scenario) => partners.acquirer?.timeout ?? 0;
 
-test("If only some time-outs meet a goal, the answer has their range, and names the goals that no value meets.", async () => {
+test("If only some timeouts meet a goal, the answer has their range, and names the goals that no value meets.", async () => {
   const { trials, scenario } = madeUpTrials({
     text: SHOP,
     answered: (scenario) => {
@@ -88,7 +88,7 @@ test("The guess with the smallest decisive error comes first.", async () => {
   expect(guesses?.turning.map(({ key }) => key)).toEqual(["carriers.mix.wifi", "partners.acquirer.timeout"]);
 });
 
-test("A better time-out costs nothing, so this cure comes first.", async () => {
+test("A better timeout costs nothing, so this cure comes first.", async () => {
   const { trials, scenario } = madeUpTrials({
     text: SHOP,
     answered: (scenario) => {

@@ -37,7 +37,7 @@ describe("cities apart for half a minute", () => {
     }
   });
 
-  test("breakers answer most requests at once that would have failed after a time-out, in both regions", () => {
+  test("breakers answer most requests at once that would have failed after a timeout, in both regions", () => {
     const none = cities("network.breakers.minCalls=1G");
     expect(none.breakers).toEqual([]);
     expect(failed(result)).toBeLessThan(0.4 * failed(none));

@@ -386,7 +386,7 @@ spec: {host: cart, trafficPolicy: {connectionPool: {${pool}}}}`;
     expect(read("shop.measured.yaml")).toContain(written);
   });
 
-  test("a time-out of calls that no metrics show is named, not written", async () => {
+  test("a timeout of calls that no metrics show is named, not written", async () => {
     const route = `kind: VirtualService
 apiVersion: networking.istio.io/v1
 metadata: {name: web}

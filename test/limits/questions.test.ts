@@ -11,7 +11,7 @@ test.each(["claims/0", "claims/1", "claims/2", "claims/3", "claims/4", "claims/5
   },
 );
 
-/** A silent provider blocks threads for good, because calls have no time-out. */
+/** A silent provider blocks threads for good, because calls have no timeout. */
 const SHOP = `
 version: 1
 name: a provider that falls silent

@@ -41,6 +41,6 @@ items: {stock: {count: 1, turn: 10ms}}
 ${network}`);
   const said = async (network?: string) =>
     summary(await run(row(network)), { colour: false }).replace(/\s+/g, " ");
-  expect(await said()).toContain("time-out of 1 s for calls to databases is a default (network.callTimeout)");
+  expect(await said()).toContain("timeout of 1 s for calls to databases is a default (network.callTimeout)");
   expect(await said("network: {callTimeout: 1s}")).not.toContain("is a default");
 });

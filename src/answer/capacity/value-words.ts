@@ -73,7 +73,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     );
   if (status === "none holds") {
     const noun = nounAt(axis);
-    // While the varied part is still full, time-outs may keep a figure from getting better.
+    // While the varied part is still full, timeouts may keep a figure from getting better.
     const isStillFull = alwaysFull(result).some((name) => name.split(" ").includes(axis.split(".")[1] ?? ""));
     const isHopeless = !isStillFull && bound === undefined && !isBetterWithMore(result);
     return answer(

@@ -94,7 +94,7 @@ const IDLE = 0.001;
 export function isRedundant(figure: MovedFigure, all: readonly MovedFigure[]): boolean {
   const { id, a, b, move } = figure;
   const [group = "", name] = id.split(".");
-  // With many losses, a budget on latency only shows the time-out.
+  // With many losses, a budget on latency only shows the timeout.
   if (name === undefined) return figure.text.includes(NO_ANSWER_COUNTS) && !isNoticeable(figure);
   if (name === "load" && Math.max(a, b) < IDLE) return true;
   if (!isNoticeable(figure) && (move === "no change seen" || !isSeenByUsers(figure))) return true;

@@ -141,7 +141,7 @@ const LISTED = {
   limitingWarning: (all) =>
     `Missing ${goals(all)} is only a warning. For the limit of the other goals, add ${all.map((id) => `--set budgets.${id}.severity=off`).join(" ")}`,
   /** Calls and requests that a fault loses. */
-  endless: (all) => `${capitalised(names(all))} have no time-out, so they wait forever for a lost answer.`,
+  endless: (all) => `${capitalised(names(all))} have no timeout, so they wait forever for a lost answer.`,
   /** Goals with too few requests for a figure. */
   unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */
@@ -235,7 +235,7 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "inTime":
       return switchTexts(finding);
     case "blocked":
-      return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a time-out.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
+      return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a timeout.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
     case "noneMissed":
       return `No goal ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
     case "unlucky":

@@ -22,11 +22,11 @@ const losesCalls = (result: Result, part: string): boolean =>
       off !== true && [partner, service, to].includes(part) && Number(silent ?? loss) > 0,
   );
 
-/** Whether a fault loses calls that no time-out ends. */
+/** Whether a fault loses calls that no timeout ends. */
 export const neverReturn = (result: Result, from: string, to: string): boolean =>
   losesCalls(result, to) && timeoutMs(result, from, to) >= result.clock.toMs;
 
-/** Threads that a fault has blocked for good, because their calls have no time-out. Requests may be fine, until the next fault takes the rest. */
+/** Threads that a fault has blocked for good, because their calls have no timeout. Requests may be fine, until the next fault takes the rest. */
 export function blockedThreadsText(result: Result): Sentence | undefined {
   const { series, clock, incidents = [] } = result;
   const partWindowAt = (ms: number) => Math.floor((ms - series.fromMs) / series.partWindowMs);
@@ -65,6 +65,6 @@ export function endlessCallsText(result: Result, faults: readonly number[]): Sen
   if (call === undefined) return [];
   const [from = "", to = ""] = endsOf(call);
   return [
-    msg`calls from ${{ name: from }} to ${{ name: to }} have no time-out, so each lost call blocks a thread for good`,
+    msg`calls from ${{ name: from }} to ${{ name: to }} have no timeout, so each lost call blocks a thread for good`,
   ];
 }

@@ -33,7 +33,7 @@ function unfinishedUpdateText(result: Result): Sentence | undefined {
   return update && msg`the update of ${{ name: partLabel(result, update.part) }} had not finished`;
 }
 
-/** Within this time, time-outs and retries may not have shown the harm of a fault yet [ms]. */
+/** Within this time, timeouts and retries may not have shown the harm of a fault yet [ms]. */
 const SOON_MS = 30_000;
 
 const isLosing = ({ harm }: Incident): boolean => harm?.kind === "unanswered";

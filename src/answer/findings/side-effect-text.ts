@@ -43,19 +43,19 @@ export const smallerStockText = (result: Result, all: readonly string[]): Senten
     ];
   });
 
-/** The calls whose time-outs these overrides set. */
+/** The calls whose timeouts these overrides set. */
 const timedCalls = (all: readonly string[]) =>
   overridesAt(all, "services.*.calls.*.timeout").map(([from = "", to = "", time = ""]) => {
     const ms = Number.parseFloat(time) * (time.endsWith("ms") ? 1 : time.includes("min") ? 60_000 : 1000);
     return { from, to, ms };
   });
 
-/** Beside a change of another part, a time-out would seem to have nothing to do with the harm. */
+/** Beside a change of another part, a timeout would seem to have nothing to do with the harm. */
 export function whyTimeoutText(result: Result, all: readonly string[]): Sentence[] {
   const call = timedCalls(all).find(({ from, to }) => neverReturn(result, from, to));
   return call === undefined || all.every((change) => change.includes(`.calls.${call.to}.`))
     ? []
-    : [msg`the time-out frees the threads of ${{ name: call.from }} that wait for lost calls`];
+    : [msg`the timeout frees the threads of ${{ name: call.from }} that wait for lost calls`];
 }
 
 /** A partner goes on with a call that its caller has given up. With a retry or a fallback, a customer may then pay twice. */
@@ -64,7 +64,7 @@ export function doneTwiceText(result: Result, all: readonly string[]): Sentence[
     const term = (...path: string[]) => scenarioValue(result, "services", from, "calls", to, ...path);
     const isRetried = Number(term("retries")) > 0 && !all.includes(`services.${from}.calls.${to}.retries=0`);
     const isRepeated = isRetried || term("whenFailed", "call") !== undefined;
-    // With a longer time-out, fewer calls are repeated than before.
+    // With a longer timeout, fewer calls are repeated than before.
     const isLonger = ms > Number(term("timeout") ?? Number.POSITIVE_INFINITY);
     return isRepeated && !isLonger && scenarioValue(result, "partners", to) !== undefined ? to : [];
   });

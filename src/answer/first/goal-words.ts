@@ -262,7 +262,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     text: msg`${{ name: textMember(of.budget, "of") }} loses the writes of ${atMost(of)} ${bound(of)}`,
   }),
   lag: (of) => ({
-    text: msg`${of.budget.of === undefined ? ["copies"] : msg`replicas of ${{ name: textMember(of.budget, "of") }}`} ${atMost(of)} ${bound(of)} behind`,
+    text: msg`${of.budget.of === undefined ? ["replicas"] : msg`replicas of ${{ name: textMember(of.budget, "of") }}`} ${atMost(of)} ${bound(of)} behind`,
   }),
   queueAge: (of) => ({
     text: msg`${isMinimum(of) ? "some" : "no"} ${queueWord(of, "queue")} message older than ${bound(of)}`,

@@ -47,7 +47,7 @@ export function databaseWords(result: Result, name: string): string {
   const isOne = scenarioValue(result, "sets", "count") === 1;
   return name
     .replace(/^set-\d+\/(?=\D)/, isOne ? "" : "$&")
-    .replace(/\b(set-\d+)\/(\d+)\b/g, "copy $2 of $1")
+    .replace(/\b(set-\d+)\/(\d+)\b/g, "replica $2 of $1")
     .replace(/(?<!database )\bset-\d+\b/g, (set) => (isOne ? "database" : `database ${set}`));
 }
 

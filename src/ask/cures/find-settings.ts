@@ -126,7 +126,7 @@ export async function addUnconditional(search: CureSearch): Promise<void> {
   }
 }
 
-/** Fixes that leave threads blocked for good, with the time-outs that they lack. */
+/** Fixes that leave threads blocked for good, with the timeouts that they lack. */
 async function withTimeouts(
   { trials }: CureSearch,
   fixes: readonly SettingFix[],
@@ -138,7 +138,7 @@ async function withTimeouts(
   return !outcome?.hasCaveat ? [] : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
 }
 
-/** The variant of a fix with the longest time-out that meets its goals, and loses hardly more requests; none if only the tight one does. */
+/** The variant of a fix with the longest timeout that meets its goals, and loses hardly more requests; none if only the tight one does. */
 async function generousFirst(
   { trials, scenario, list }: CureSearch,
   fix: SettingFix,

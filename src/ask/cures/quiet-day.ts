@@ -14,7 +14,7 @@ const OF_TROUBLE = /^(actions|switches|faults|traffic)\b/;
 
 /**
  * Whether a lasting change does harm on a day without faults and bursts: it misses a goal, loses requests, makes users retry or degrades answers. A tight limit, or a short
- * time-out with retries, may help in an outage, and fail all other days.
+ * timeout with retries, may help in an outage, and fail all other days.
  *
  * @param k the scale, 1/k
  */

@@ -23,7 +23,7 @@ export async function withManyRuns({ trials }: Search, own: TrialOutcome, found:
   return { ...found, ...(isDoubted && (await withUnluckySeed(trials, cure, { kept, undecided }))) };
 }
 
-/** Tries a cure in a trouble that lasts longer and delays more, and in a slowdown of each part whose time-out it shortens. */
+/** Tries a cure in a trouble that lasts longer and delays more, and in a slowdown of each part whose timeout it shortens. */
 export async function inOtherTroubles(search: Search, own: TrialOutcome, found: Found): Promise<Found> {
   const { trials, scenario } = search;
   const run = (sets: Overrides, within = trials) =>
@@ -33,7 +33,7 @@ export async function inOtherTroubles(search: Search, own: TrialOutcome, found: 
   for (const { when, sets } of harder.backfires
     ? []
     : slowdowns(scenario, trials.scenarioAt(found.cure.set))) {
-    // A shorter time-out is never advised without this test.
+    // A shorter timeout is never advised without this test.
     const after = await run(mergeOverrides(sets, found.cure.set), trials.withoutEventLimit);
     const before = after && losesMany(after) ? await run(sets, trials.withoutEventLimit) : undefined;
     const backfires = before && after && backfiring(when, before, after);

@@ -79,7 +79,7 @@ export interface EdgeFound {
   readonly goal?: LastingLimit & { readonly without: TrialOutcome; readonly runMs: number };
   /** Changes with which the system recovers from a trouble that it does not recover from today [ms]. */
   readonly remedies: readonly (Remedy & { readonly recoversMs: number; readonly afterMs: number | null })[];
-  /** Calls and requests that the trouble loses, and that no time-out ends, in words. */
+  /** Calls and requests that the trouble loses, and that no timeout ends, in words. */
   readonly endless?: readonly string[];
   /** All changes that were tried, in words. */
   readonly changes?: readonly string[];

@@ -76,10 +76,10 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
   );
 }
 
-/** A slowed part gets this multiple of its mean time, if that is at most `GROWTH_MAX` times the time-out. */
+/** A slowed part gets this multiple of its mean time, if that is at most `GROWTH_MAX` times the timeout. */
 const [SLOWED_MARGIN, GROWTH_MAX] = [1.3, 3];
 
-/** Calls whose time-out is a little shorter than the time that a fault makes their callee take, with a time-out that outlasts it [ms]. */
+/** Calls whose timeout is a little shorter than the time that a fault makes their callee take, with a timeout that outlasts it [ms]. */
 export const timeoutsBelowDelay = (scenario: Scenario) =>
   scenario.faults.filter(isActiveFault).flatMap((fault) => {
     if (fault.kind !== "grayPartner" && fault.kind !== "grayService") return [];
@@ -131,7 +131,7 @@ export const callsTo = (scenario: Scenario, to: string): BlockingCalls[] =>
     callsForRequests(scenario, from).includes(to) ? [{ from, to, terms: calls[to] }] : [],
   );
 
-/** Length and overrides of a time-out that is long enough for usual answers. The overrides are empty if the calls have a shorter one. */
+/** Length and overrides of a timeout that is long enough for usual answers. The overrides are empty if the calls have a shorter one. */
 export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCalls) {
   const enoughMs = Math.max(TIMEOUT_MIN, enoughFor(scenario, to), enoughForNetwork(scenario, to));
   const isLong = terms?.timeout === undefined || terms.timeout > enoughMs;
@@ -146,7 +146,7 @@ export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCall
 /** Calls over a network that delays them for a while get this multiple of their mean time then. */
 const DELAYED_MARGIN = 2.5;
 
-/** A time-out that the calls which a bad network delivers stay well below [ms]. One just above their delay would fail all of them on a slightly worse day. */
+/** A timeout that the calls which a bad network delivers stay well below [ms]. One just above their delay would fail all of them on a slightly worse day. */
 function enoughForNetwork(scenario: Scenario, to: string): number {
   const delayMs = max(activeFaults(scenario), (fault) =>
     fault.kind === "degradeCalls" && fault.to === to && fault.loss ? fault.delay : undefined,
@@ -154,7 +154,7 @@ function enoughForNetwork(scenario: Scenario, to: string): number {
   return delayMs ? twoDigits(DELAYED_MARGIN * (usualMs(scenario, to) + delayMs)) : 0;
 }
 
-/** What callers do when a call fails. Its words take "fails or exceeds a new time-out of 300 ms". */
+/** What callers do when a call fails. Its words take "fails or exceeds a new timeout of 300 ms". */
 export function whenFailing(
   limits: readonly ReturnType<typeof timeoutFor>[],
   words: (fails: string) => string,
@@ -164,11 +164,11 @@ export function whenFailing(
     changed.length === 0 ? "its" : changed.every(({ isShortened }) => isShortened) ? "a shorter" : "a new";
   return timeoutEdit(
     limits.map(({ ms }) => ms),
-    (time) => words(`fails or exceeds ${which} time-out of ${time}`),
+    (time) => words(`fails or exceeds ${which} timeout of ${time}`),
   );
 }
 
-/** Names of the parts whose calls faults lose, so that only a time-out ends them. */
+/** Names of the parts whose calls faults lose, so that only a timeout ends them. */
 export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): ReadonlySet<string> =>
   new Set(
     faults.filter(isActiveFault).flatMap((fault) => {
@@ -177,12 +177,12 @@ export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): Readonly
     }),
   );
 
-/** Time-outs for calls and requests that a fault loses, and that would block their threads or clients for good. */
+/** Timeouts for calls and requests that a fault loses, and that would block their threads or clients for good. */
 export const missingTimeouts = (scenario: Scenario) =>
   [...partsLosingCalls(scenario)]
     .flatMap((part) => [...endlessCalls(scenario, part), ...endlessRequests(scenario, part)])
     .map(({ waiting, ms, sets }) => ({
-      what: timeoutEdit(ms, (time) => `a time-out of ${time} for ${waiting}`),
+      what: timeoutEdit(ms, (time) => `a timeout of ${time} for ${waiting}`),
       waiting,
       sets,
     }));
@@ -195,7 +195,7 @@ const endlessCalls = (scenario: Scenario, part: string) =>
     .filter((calls) => !hasTimeout(scenario, calls))
     .map((calls) => ({ ...timeoutFor(scenario, calls), waiting: `calls from ${calls.from} to ${part}` }));
 
-/** Closed clients wait without end, unless the file gives them a time-out. */
+/** Closed clients wait without end, unless the file gives them a timeout. */
 const endlessRequests = (scenario: Scenario, part: string) =>
   Object.entries(scenario.requests ?? {}).flatMap(([step, { does }]) => {
     const isCalled = callsOf(does as readonly ServiceWork[]).some(({ to }) => serviceOf(to) === part);
@@ -208,6 +208,6 @@ const endlessRequests = (scenario: Scenario, part: string) =>
     };
   });
 
-/** A new time-out of all callers of a part. */
+/** A new timeout of all callers of a part. */
 export const timeoutOfCallsTo = (to: string, ms: number): TimeoutEdit =>
-  timeoutEdit(ms, (time) => `a time-out of ${time} for calls to ${to}`);
+  timeoutEdit(ms, (time) => `a timeout of ${time} for calls to ${to}`);

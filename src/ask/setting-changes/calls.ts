@@ -56,7 +56,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
     ),
   );
   const longer = ({ from, to, timeout, enoughMs, set }: ReturnType<typeof shortTimeouts>[number]) => ({
-    what: `a time-out of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
+    what: `a timeout of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
     sets: [set],
   });
   return [
@@ -79,7 +79,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
   ];
 }
 
-/** Callers that can do without a failing part still wait for its time-out in every call, unless a circuit breaker stops the calls. */
+/** Callers that can do without a failing part still wait for its timeout in every call, unless a circuit breaker stops the calls. */
 export const missingBreakers = (scenario: Scenario): SettingChange[] =>
   [...partsHit(scenario)].flatMap((part) =>
     together(callsTo(scenario, part), ({ from, to, terms }) =>
@@ -103,7 +103,7 @@ interface CallerChange {
   readonly sets: Overrides;
 }
 
-/** At most half of a server's threads for one callee. A call that is lost would keep its place for good, so it gets a time-out, too. */
+/** At most half of a server's threads for one callee. A call that is lost would keep its place for good, so it gets a timeout, too. */
 function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
   const { to, terms } = call;
   const { threads = "none" } = scenario.services?.[call.from] ?? {};
@@ -114,7 +114,7 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
   const isEndless = partsLosingCalls(scenario).has(to) && !hasTimeout(scenario, call);
   const limits = isEndless ? sets : [];
   const within = (limit: string) =>
-    isEndless ? timeoutEdit(ms, (time) => `${limit} and a time-out of ${time} for them`) : limit;
+    isEndless ? timeoutEdit(ms, (time) => `${limit} and a timeout of ${time} for them`) : limit;
   if (places > 0 && (pool === undefined || pool > places))
     return {
       what: (from) =>
@@ -140,7 +140,7 @@ function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
   const instead = timeout === undefined ? "" : ` instead of ${durationText(timeout)}`;
   return {
     what: (from) =>
-      timeoutEdit(ms, (time) => `a time-out of ${time}${instead} for ${callsText({ from, to: call.to })}`),
+      timeoutEdit(ms, (time) => `a timeout of ${time}${instead} for ${callsText({ from, to: call.to })}`),
     sets,
   };
 }
@@ -149,7 +149,7 @@ function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
 const isLimited = (service: ServiceSpec | undefined, pool: number | undefined): boolean =>
   service !== undefined && (service.threads !== "none" || pool !== undefined);
 
-/** A time-out that ends the work of the called service, too, such as a database's statement time-out. */
+/** A timeout that ends the work of the called service, too, such as a database's statement timeout. */
 function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
   const { ms, sets } = timeoutFor(scenario, call);
   const { to, terms } = call;
@@ -159,13 +159,13 @@ function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange |
       timeoutEdit(
         ms,
         (time) =>
-          `a time-out of ${time} for ${callsText({ from, to })}, after which ${to} stops working on them`,
+          `a timeout of ${time} for ${callsText({ from, to })}, after which ${to} stops working on them`,
       ),
     sets: [...sets, `services.${call.from}.calls.${to}.cancel=true`],
   };
 }
 
-/** A time-out, and a slow service that takes up only what its cores can do in time: otherwise it works on what nobody waits for. */
+/** A timeout, and a slow service that takes up only what its cores can do in time: otherwise it works on what nobody waits for. */
 function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] {
   const [{ to = "" } = {}] = calls;
   const service = scenario.services?.[to];
@@ -182,7 +182,7 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const alone = { what: `load shedding at each server of ${to} (at most ${sizes})`, sets };
   if (changed === undefined) return [alone];
   const what = [timeoutOfCallsTo(to, changed.ms), alone.what];
-  // A shorter time-out may fail calls that the short queue lets through in time.
+  // A shorter timeout may fail calls that the short queue lets through in time.
   return [alone, { what, sets: [...limits.flatMap((limit) => limit.sets), ...sets] }];
 }
 

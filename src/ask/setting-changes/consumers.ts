@@ -57,19 +57,19 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
   });
 }
 
-/** A visibility time-out that is too short is tried this many times as long. */
+/** A visibility timeout that is too short is tried this many times as long. */
 const VISIBILITY_FACTOR = 4;
 
-/** Queues that delivered messages again, perhaps because their handling outlasted the visibility time-out [ms]. Recognised copies take time, too. */
+/** Queues that delivered messages again, perhaps because their handling outlasted the visibility timeout [ms]. Recognised copies take time, too. */
 export const shortVisibility = ({ queues }: Scenario, result: Result): { queue: string; ms: number }[] =>
   [...queuesByName(queues)].flatMap(([queue, { visibilityTimeout: ms }]) =>
     ms === undefined || !hasRedeliveries(result, queue) ? [] : { queue, ms },
   );
 
-/** For queues that delivered messages again: a longer visibility time-out, and consumers that recognise a message. */
+/** For queues that delivered messages again: a longer visibility timeout, and consumers that recognise a message. */
 export const withoutRepeats = (scenario: Scenario, result: Result): SettingChange[] => [
   ...shortVisibility(scenario, result).map(({ queue, ms }) => ({
-    what: `a visibility time-out of ${durationText(VISIBILITY_FACTOR * ms)} instead of ${durationText(ms)} for the queue ${queue}`,
+    what: `a visibility timeout of ${durationText(VISIBILITY_FACTOR * ms)} instead of ${durationText(ms)} for the queue ${queue}`,
     sets: [`queues.${queue}.visibilityTimeout=${duration.print(VISIBILITY_FACTOR * ms)}`],
   })),
   ...[...queuesByName(scenario.queues)]

@@ -4,7 +4,7 @@ import { type Edit, editsOf, isTimeout, type TimeoutEdit } from "../change.ts";
 import { twoDigits } from "../limit/edge.ts";
 import type { SettingChange } from "./change.ts";
 
-/** A time-out that a change shortens, or sets for the first time. */
+/** A timeout that a change shortens, or sets for the first time. */
 interface ShorterTimeout {
   readonly key: string;
   readonly to: string;
@@ -29,13 +29,13 @@ export function shorterTimeoutsIn(before: Scenario, changed: AnyScenario): Short
   ].filter(({ ms, beforeMs }) => ms < beforeMs);
 }
 
-/** A time-out of this length outlasts most delays of a network [ms]. */
+/** A timeout of this length outlasts most delays of a network [ms]. */
 const GENEROUS_MS = 1000;
-/** Factors on a tight time-out that are tried after the generous one. */
+/** Factors on a tight timeout that are tried after the generous one. */
 const FACTORS = [8, 3];
 
 /**
- * Variants of a change with longer time-outs, the longest first. A time-out that just fits the usual answers turns a mild slowdown into an outage.
+ * Variants of a change with longer timeouts, the longest first. A timeout that just fits the usual answers turns a mild slowdown into an outage.
  *
  * @param changed the scenario with the change
  */
@@ -47,7 +47,7 @@ export function withGenerousTimeouts(
   const all = shorterTimeoutsIn(scenario, changed);
   const [{ ms = NO_LIMIT } = {}] = all;
   const isTight = (edit: Edit): edit is TimeoutEdit => isTimeout(edit) && edit.timesMs.includes(ms);
-  // Different time-outs have no common longer value.
+  // Different timeouts have no common longer value.
   if (!editsOf(change).some(isTight) || 2 * ms > GENEROUS_MS || all.some((other) => other.ms !== ms))
     return [];
   const longer = [

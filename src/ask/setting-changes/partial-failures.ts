@@ -45,7 +45,7 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
   const isCampusLost = activeFaults(scenario).some(({ kind }) => takesCampuses(kind));
   return [
     ...(isCampusLost && spread.length > 0 ? [withoutBadServers(spread)] : []),
-    // A balancer needs no time-out, which could fail calls in another trouble.
+    // A balancer needs no timeout, which could fail calls in another trouble.
     ...toLeastBusy(
       scenario,
       (fault) => areSomeBad(fault) && fault.kind === "grayService" && (fault.failures ?? 0) === 0,
@@ -162,7 +162,7 @@ function retriesOf(calls: readonly BlockingCalls[], retries: number): SettingCha
 const withoutRetries = (calls: readonly BlockingCalls[]) =>
   calls.filter(({ terms }) => (terms?.retries ?? 0) === 0);
 
-/** One retry after a time-out, or two. */
+/** One retry after a timeout, or two. */
 function retriesAfterTimeouts(scenario: Scenario, calls: readonly BlockingCalls[]): SettingChange[] {
   const patienceMs =
     max(Object.keys(scenario.requests ?? {}), (step) => max(Object.values(usersTimeout(scenario, step)))) ??
@@ -176,7 +176,7 @@ function retriesAfterTimeouts(scenario: Scenario, calls: readonly BlockingCalls[
       what:
         timeout === undefined
           ? what
-          : timeoutEdit(timeout.ms, (time) => `a time-out of ${time} and ${changeText({ what })}`),
+          : timeoutEdit(timeout.ms, (time) => `a timeout of ${time} and ${changeText({ what })}`),
       sets: [...limits.flatMap((limit) => limit.sets), ...sets],
     }));
 }

@@ -13,7 +13,7 @@ import { blockingCalls, enoughFor, timeoutFor, whenFailing } from "./blocking-ca
 import type { SettingChange } from "./change.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
 
-/** A shorter time-out of slow partners that consumers of queues, or requests, call directly. Services have time-outs of their own. */
+/** A shorter timeout of slow partners that consumers of queues, or requests, call directly. Services have timeouts of their own. */
 export function partnerTimeouts(scenario: Scenario, result: Result): SettingChange[] {
   const { partners = {}, queues } = scenario;
   const direct = new Set([
@@ -29,7 +29,7 @@ export function partnerTimeouts(scenario: Scenario, result: Result): SettingChan
         what: timeoutEdit(
           enoughMs,
           (time) =>
-            `a time-out of ${time} for calls to ${name} instead of ${timeout === NO_LIMIT ? "none" : durationText(timeout)}`,
+            `a timeout of ${time} for calls to ${name} instead of ${timeout === NO_LIMIT ? "none" : durationText(timeout)}`,
         ),
         sets: [`partners.${name}.timeout=${duration.print(enoughMs)}`],
       },

@@ -19,11 +19,11 @@ const APART = 2;
 
 /**
  * Queues before saturated services that are short enough for an answer in time: for the caller that gives up first, and for more patient ones. If
- * callers have no short time-out, the queue is also tried together with one, and is made for it.
+ * callers have no short timeout, the queue is also tried together with one, and is made for it.
  */
 export function queueSizes(scenario: Scenario, result: Result): SettingChange[] {
   const full = partsWithoutHeadroom(result, "services");
-  // A part whose callers are stuck has nothing to do until a time-out frees them.
+  // A part whose callers are stuck has nothing to do until a timeout frees them.
   const called = blockingCalls(scenario, result).flatMap((calls) => calls.map(({ to }) => to));
   return [...new Set([...full, ...called])].flatMap((name): SettingChange[] => {
     const { threads = "none", queue = 0 } = scenario.services?.[name] ?? {};
@@ -39,7 +39,7 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
     return [
       ...(full.has(name) ? sizes : []).map((size) => queueChange(scenario, name, size)),
       ...(together >= queue ? [] : timeouts).flatMap((timeout) => [
-        // A queue that never filled up may add nothing to the time-out.
+        // A queue that never filled up may add nothing to the timeout.
         ...(full.has(name) ? [] : [timeout]),
         combined([timeout, queueChange(scenario, name, together)]),
       ]),

@@ -54,7 +54,7 @@ export function userRetryChanges(scenario: Scenario, result: Result): SettingCha
     }));
 }
 
-/** A short time-out for calls of saturated access servers whose workers wait for the answers, and overload control if they have none. */
+/** A short timeout for calls of saturated access servers whose workers wait for the answers, and overload control if they have none. */
 function ofAccess(scenario: Scenario, result: Result): SettingChange[] {
   const { access, network } = scenario;
   if (partsWithoutHeadroom(result, "clusters").size === 0) return [];
@@ -63,7 +63,7 @@ function ofAccess(scenario: Scenario, result: Result): SettingChange[] {
     ...(access.blocking && network.callTimeout > usualCallTimeout(scenario)
       ? [
           {
-            what: `a time-out of ${durationText(usualCallTimeout(scenario))} for calls from access servers instead of ${durationText(network.callTimeout)}`,
+            what: `a timeout of ${durationText(usualCallTimeout(scenario))} for calls from access servers instead of ${durationText(network.callTimeout)}`,
             sets: [`network.callTimeout=${timeout}`],
           },
         ]

@@ -133,12 +133,12 @@ const labSetsSchema = z
       database: z
         .strictObject({
           ...databaseMembers,
-          replicas: copies("Copies of the database (N)").prefault(1),
-          write: copies("Copies that must store a write before it is acknowledged (W)").prefault(1),
+          replicas: copies("Replicas of the database (N)").prefault(1),
+          write: copies("Replicas that must store a write before it is acknowledged (W)").prefault(1),
           legs: z
             .strictObject({
-              write: leg("Network delay of a write to a copy"),
-              ack: leg("Network delay of a copy's acknowledgement"),
+              write: leg("Network delay of a write to a replica"),
+              ack: leg("Network delay of a replica's acknowledgement"),
             })
             .prefault({}),
         })

@@ -10,7 +10,7 @@ import { MessageRing, NO_MESSAGE } from "./message-ring.ts";
 import { Partitions } from "./partitions.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
-/** The messages of a batch behind a call without answer or time-out have their turn later than this, that is never [ms]. */
+/** The messages of a batch behind a call without answer or timeout have their turn later than this, that is never [ms]. */
 const NEVER_MS = 1e14;
 
 /** What a queue counts, in simulated messages. At any time, published = acked + dead + lost + depth + onDisk. */

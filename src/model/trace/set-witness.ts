@@ -139,8 +139,8 @@ function watchDatabase(cell: SetCell, served: ServedRequest): void {
     const draft = served();
     if (draft === undefined) return doneMs;
     if (doneMs === Number.POSITIVE_INFINITY)
-      addTraceEvent(draft, nowMs, `${name} database`, "too few copies can acknowledge");
-    else addTraceSpan(draft, doneMs, `${name} database`, "commits; enough copies have acknowledged");
+      addTraceEvent(draft, nowMs, `${name} database`, "too few replicas can acknowledge");
+    else addTraceSpan(draft, doneMs, `${name} database`, "commits; enough replicas have acknowledged");
     return doneMs;
   });
 }

@@ -48,7 +48,7 @@ export class Attempts {
     this.timeoutsMs = timeoutsMs;
     this.stream = options.stream;
     this.retryHandler = sim.register((slot) => options.send(slot), "retry");
-    this.timeoutHandler = sim.register((slot) => this.timeOut(slot), "time-out");
+    this.timeoutHandler = sim.register((slot) => this.timeOut(slot), "timeout");
     // Nearly all requests are answered long before. Only those still open after half of the shortest timeout need an event.
     this.open = new CallDeadlines(
       sim,

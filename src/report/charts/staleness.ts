@@ -45,7 +45,7 @@ function hedges({ reads, hedgedReads = 0, hedgesWon = 0 }: View["result"]["stale
   // A hedged read queries two copies, and counts twice in `reads`.
   const first = reads - hedgedReads;
   return [
-    `${countLabel(hedgedReads)} of ${countLabel(first)} reads (${share(hedgedReads / first)}) were hedged: sent to a second copy, because the first was slow. The second copy answered ${countLabel(hedgesWon)} of them first (${share(hedgesWon / hedgedReads)}).`,
+    `${countLabel(hedgedReads)} of ${countLabel(first)} reads (${share(hedgedReads / first)}) were hedged: sent to a second replica, because the first was slow. The second replica answered ${countLabel(hedgesWon)} of them first (${share(hedgesWon / hedgedReads)}).`,
   ];
 }
 
@@ -60,7 +60,7 @@ export const staleReads: Chart = {
     const staleText =
       stale === 0
         ? `None of ${countLabel(reads)} reads was stale.`
-        : `${countLabel(stale)} (${share(stale / reads)}) of ${countLabel(reads)} reads of copies missed an acknowledged write. Half of them were stale by less than ${duration(ageMs.p50)}, 99 % by less than ${duration(ageMs.p99)}, and all by less than ${duration(ageMs.max)}.`;
+        : `${countLabel(stale)} (${share(stale / reads)}) of ${countLabel(reads)} reads of replicas missed an acknowledged write. Half of them were stale by less than ${duration(ageMs.p50)}, 99 % by less than ${duration(ageMs.p99)}, and all by less than ${duration(ageMs.max)}.`;
     const windows = shareOf(view, "staleReads");
     const old = shareOf(view, "oldReads");
     const hedged = hedges(view.result.staleness);

@@ -101,7 +101,7 @@ export class Conditions {
     return [
       ...(isService ? broken : []),
       ...(masks.length > 1 ? [`${masks.length} sets masked`] : masks),
-      ...(lagMs < LAG_MIN_MS ? [] : [`copies ${seconds(lagMs)} late`]),
+      ...(lagMs < LAG_MIN_MS ? [] : [`replicas ${seconds(lagMs)} late`]),
       ...(isService ? [] : broken),
       ...(lateMs < LATE_MIN_MS ? [] : [`${seconds(lateMs)} behind`]),
     ];

@@ -10,7 +10,10 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   ["share", "a packet is shown to a group"],
   ["grab", "a member of the group tries to get a share of the packet"],
   ["open", "a member with a share learns its amount, and is paid"],
-  ["set", "a self-contained cell of servers, caches, database copies and queues; an order stays in its set"],
+  [
+    "set",
+    "a self-contained cell of servers, caches, database replicas and queues; an order stays in its set",
+  ],
   ["masked", "a failing set gets no new orders"],
   ["rung", "a feature that is switched off under load; the ladder lists them in order"],
   ["degraded", "answered without some features, to save work"],

@@ -53,7 +53,7 @@ export const BUDGET_FIGURES = {
     BY_MINUTE,
   ),
   staleAge: figure("ms", "less", "A quantile of the time from a write to a read that missed it"),
-  lag: figure("ms", "less", "Longest replication lag of any copy in any 10 s", BY_MINUTE),
+  lag: figure("ms", "less", "Longest replication lag of any replica in any 10 s", BY_MINUTE),
   queueAge: figure("ms", "less", "Highest age of the oldest message; a lost message counts as too old", {
     ...LATE,
     ...BY_MINUTE,

@@ -28,7 +28,7 @@ export function standardFigures(result: Result): Figure[] {
     ...(hasPackets(result) ? moneyFigures(result) : []),
     ...LOADED.map((family) => loadFigure(result, family)),
     ...queueFigures(result),
-    levelFigure(result, "replicas.lag", REPLICA_LAG, "lag of a copy", "ms"),
+    levelFigure(result, "replicas.lag", REPLICA_LAG, "lag of a replica", "ms"),
     figure(result, "sets.hurt", "share", "less", "share of the sets hurt at once", hurt),
   ];
 }

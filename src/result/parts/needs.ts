@@ -206,14 +206,14 @@ export const defaultLimits = (result: Result): Sentence =>
     " ",
   );
 
-/** "The time-out of 1 s for calls to databases is a default (network.callTimeout)." */
+/** "The timeout of 1 s for calls to databases is a default (network.callTimeout)." */
 function defaultTimeout(result: Result): Sentence {
   const key = "network.callTimeout";
   const silent = scenarioValue(result, "silent");
   const isDefault = Array.isArray(silent) && silent.includes(key);
   if (!isDefault || sumAt(result, "totals", "*", "failed", "call").value === 0) return [];
   const timeout = sumAt(result, "scenario", "resolved", "network", "callTimeout");
-  return msg`The time-out of ${withText(timeout, (ms) => durationText(ms))} for calls to databases is a default (${{ name: key }}).`;
+  return msg`The timeout of ${withText(timeout, (ms) => durationText(ms))} for calls to databases is a default (${{ name: key }}).`;
 }
 
 /** "The limit of 100 waiting calls at each server is a default (services.web.queue)", if more calls came and were rejected. */

@@ -22,7 +22,7 @@ export function badSecondTest(good: number): (answered: number, all: number) => 
 }
 
 /**
- * The end of the last bad second in which requests of an outage fail [ms]. Users see a failure only after their time-outs and retries, which
+ * The end of the last bad second in which requests of an outage fail [ms]. Users see a failure only after their timeouts and retries, which
  * may be long after the last of these requests began. Losses count in their order, so those of a later outage are left out.
  *
  * @param begunMs the time until which the requests of the outage began

@@ -174,7 +174,7 @@ function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
     case "lag":
       return {
         of: REPLICA_LAG,
-        text: `longest lag of ${budget.of === undefined ? "a copy" : `a replica of ${budget.of}`}`,
+        text: `longest lag of ${budget.of === undefined ? "a replica" : `a replica of ${budget.of}`}`,
       };
   }
 }

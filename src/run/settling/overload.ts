@@ -311,7 +311,7 @@ function patienceFor(partner: string, timeoutMs: number, scenario: Scenario): nu
   const services = Object.values(scenario.services ?? {}).filter((service) =>
     callsOfService(service).includes(partner),
   );
-  // Access servers and queues wait until the partner's own time-out.
+  // Access servers and queues wait until the partner's own timeout.
   if (services.length === 0 || callsOfAccess(scenario).includes(partner)) return timeoutMs;
   return Math.min(timeoutMs, Math.max(...services.map(({ calls }) => calls[partner]?.timeout ?? timeoutMs)));
 }

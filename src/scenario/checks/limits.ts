@@ -82,11 +82,11 @@ function checkStorage({ sets }: Scenario): Finding[] {
         ]),
     ...(ackTimeout === undefined || mode === "leader"
       ? []
-      : [contradiction(at("ackTimeout"), "mode: leader, whose primary waits for copies", [at("mode")])]),
+      : [contradiction(at("ackTimeout"), "mode: leader, whose primary waits for replicas", [at("mode")])]),
     ...(hedge === undefined || (read === 1 && mode === "leader")
       ? []
       : [
-          contradiction(at("hedge"), "no hedge: a read already queries several copies", [
+          contradiction(at("hedge"), "no hedge: a read already queries several replicas", [
             at("read"),
             at("mode"),
           ]),

@@ -107,7 +107,7 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
   }),
   set: (scenario) => ({ what: "name of a set", names: setNames(scenario), uses: [["sets", "count"]] }),
   copy: ({ sets }) => ({
-    what: "copy",
+    what: "replica",
     names: Array.from({ length: sets.storage.replicas }, (_, i) => String(i)),
     uses: [["sets", "storage", "replicas"]],
   }),

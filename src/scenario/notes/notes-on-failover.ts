@@ -14,7 +14,7 @@ export function notesOnFailover({ sets }: Scenario, { storage: { loads } }: Load
         ]
       : [];
   return [
-    "sets.storage.replicas: if the primary of two copies is lost, the other never takes over, because one of two is no majority. " +
+    "sets.storage.replicas: if the primary of two replicas is lost, the other never takes over, because one of two is no majority. " +
       "For a standby that a separate system lets take over, as with managed databases, set sets.storage.failover.decidedBy=outside",
   ];
 }

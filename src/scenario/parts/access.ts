@@ -81,7 +81,7 @@ export const accessSchema = z
     ).prefault("100%"),
     failover: quantity(duration, {
       description: "Time until the handsets of a lost cluster have connected to another cluster",
-      assumed: "about one racing connect time-out",
+      assumed: "about one racing connect timeout",
     }).prefault("10s"),
     elsewhere: quantity(durationOrNone, {
       description:

@@ -95,7 +95,7 @@ export const chainSchema = (custom: CustomNames | undefined) =>
           kind: enumLeaf(["closed"], idle),
           after: positive(
             duration,
-            assumed("Idle time after which a connection is closed", "a proxy's idle time-out of a minute"),
+            assumed("Idle time after which a connection is closed", "a proxy's idle timeout of a minute"),
           ).prefault("60s"),
         }),
       ]).prefault({}),

@@ -25,7 +25,7 @@ export const costsSchema = z
     serviceServer: priceOf("Price of a server of a service").optional(),
     databaseInstance: priceOf("Price of a primary or a replica in `databases`").optional(),
     set: priceOf(
-      "Price of a set without its logic servers: its database copies, caches and queues",
+      "Price of a set without its logic servers: its database replicas, caches and queues",
     ).optional(),
     bandwidth: priceOf("Price of the bandwidth of lines between regions", bandwidthPrice).optional(),
   })

@@ -84,7 +84,7 @@ const KINDS = {
     disk: enumLeaf(
       ["kept", "lost"],
       whatIf(
-        "What happens to the copy's disk: if the disk is lost, the copy is rebuilt from other copies before it answers",
+        "What happens to the replica's disk: if the disk is lost, the replica is rebuilt from other replicas before it answers",
       ),
     ).prefault("kept"),
   }),
@@ -300,13 +300,13 @@ const KINDS = {
       sets: someSets(),
       replicas: leaf(
         z.array(replica()).min(1),
-        whatIf("The copies that the other copies cannot reach; all copies keep working"),
-        { unit: "copies", example: [2], expected: "a list of copies, counted from 0: [2]" },
+        whatIf("The replicas that the other replicas cannot reach; all replicas keep working"),
+        { unit: "replicas", example: [2], expected: "a list of replicas, counted from 0: [2]" },
       ),
       callers: quantity(
         share,
         whatIf(
-          "Share of the set's calls that come from the side of the copies cut off; by default, the share of the copies that are on this side",
+          "Share of the set's calls that come from the side of the replicas cut off; by default, the share of the replicas that are on this side",
         ),
       ).optional(),
     },
@@ -578,7 +578,7 @@ function someSets() {
 }
 
 function replica() {
-  return refersTo("copy", quantity(count, whatIf("The copy, counted from 0, which is the primary")));
+  return refersTo("copy", quantity(count, whatIf("The replica, counted from 0, which is the primary")));
 }
 
 function queue() {

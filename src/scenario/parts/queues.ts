@@ -376,7 +376,7 @@ function brokers() {
       ).prefault(2),
       flush: positive(
         duration,
-        phxqueue("Time between two flushes of a broker to its disk and its copy"),
+        phxqueue("Time between two flushes of a broker to its disk and its replica"),
       ).prefault("20ms"),
       acknowledge: enumLeaf(
         ["flushed", "taken"],
@@ -390,7 +390,7 @@ function brokers() {
       ).prefault("1.5s"),
       failover: positive(
         duration,
-        assumed("Time from the loss of a broker until its copy has taken over", "as for a set's database"),
+        assumed("Time from the loss of a broker until its replica has taken over", "as for a set's database"),
       ).prefault("10s"),
     })
     .prefault({});

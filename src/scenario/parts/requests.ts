@@ -125,7 +125,7 @@ export function setVerbsOf(custom: CustomNames | undefined) {
   return {
     read: pagesOr(
       custom,
-      "Number of pages to read, or the item whose row to read: from caches, otherwise from database copies",
+      "Number of pages to read, or the item whose row to read: from caches, otherwise from database replicas",
     ).optional(),
     hit: quantity(
       share,

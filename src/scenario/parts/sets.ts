@@ -177,7 +177,7 @@ export const setsSchema = z
     ).prefault(2),
     elsewhere: quantity(durationOrNone, {
       description:
-        "Time until a set whose campus is lost is served by other campuses, which have copies of its data; none: never",
+        "Time until a set whose campus is lost is served by other campuses, which have replicas of its data; none: never",
       assumed: "a failover has to be prepared",
     }).prefault("none"),
     health: healthSchema,

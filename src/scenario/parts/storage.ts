@@ -65,20 +65,20 @@ export const storageSchema = z
     replicas: positive(
       count,
       article(
-        "Copies of a set's data (N), with the primary; 2 for a primary and a standby, with `failover.decidedBy`",
+        "Replicas of a set's data (N), with the primary; 2 for a primary and a standby, with `failover.decidedBy`",
       ),
       { max: 15 },
     ).prefault(3),
     write: positive(
       count,
-      article("Copies that must confirm a write before it is acknowledged (W)"),
+      article("Replicas that must confirm a write before it is acknowledged (W)"),
     ).prefault(2),
-    read: positive(count, article("Copies that a read queries (R)")).prefault(1),
+    read: positive(count, article("Replicas that a read queries (R)")).prefault(1),
     ...databaseMembers,
     reads: positive(
       rate,
       assumed(
-        "Maximum rate of reads of a set's database, all copies together: 100/s for two copies that answer 50/s each; no limit by default",
+        "Maximum rate of reads of a set's database, all replicas together: 100/s for two replicas that answer 50/s each; no limit by default",
         "a what-if",
       ),
     ).optional(),
@@ -104,8 +104,8 @@ export const storageSchema = z
       .array(
         quantity(count, {
           description:
-            "Campus of each copy, counted from the set's own campus within the region; the network delay is added to `legs`. By default copies 0, 1, 2, ... are in successive campuses, and `legs` includes the delay",
-          assumed: "losing a campus should not take two copies",
+            "Campus of each replica, counted from the set's own campus within the region; the network delay is added to `legs`. By default replicas 0, 1, 2, ... are in successive campuses, and `legs` includes the delay",
+          assumed: "losing a campus should not take two replicas",
         }),
       )
       .min(1)
@@ -114,47 +114,48 @@ export const storageSchema = z
       .array(
         quantity(count, {
           description:
-            "Region of each copy, counted from the set's own region among the regions with sets; by default all copies are in the set's region. Needs `placement`",
-          assumed: "the copies of a set are in one city",
+            "Region of each replica, counted from the set's own region among the regions with sets; by default all replicas are in the set's region. Needs `placement`",
+          assumed: "the replicas of a set are in one city",
         }),
       )
       .min(1)
       .optional(),
     mode: enumLeaf(["leader", "leaderless"], {
       description:
-        "leader: a primary orders the writes, and the other copies follow. leaderless: writes and reads go to all copies at once, so there is no primary, no failover, and no asynchronous lag",
+        "leader: a primary orders the writes, and the other replicas follow. leaderless: writes and reads go to all replicas at once, so there is no primary, no failover, and no asynchronous lag",
       mark: "published",
       source: "ArchSummit deck 2014: a primary and its replicas",
     }).prefault("leader"),
     readFallback: enumLeaf(["primary", "none"], {
       description:
-        "Where a read goes when the queried copies do not have the row: to the primary, or nowhere",
+        "Where a read goes when the queried replicas do not have the row: to the primary, or nowhere",
       mark: "published",
       source: "ArchSummit deck 2014: caches, then a replica, then the primary",
     }).prefault("primary"),
     hedge: quantity(duration, {
       description:
-        "Time without an answer after which a read also queries another copy (R = 1); never by default",
+        "Time without an answer after which a read also queries another replica (R = 1); never by default",
       assumed: "a what-if: 95 % of reads are answered by 1.5 ms",
     }).optional(),
     legs: z
       .strictObject({
-        write: distribution(duration, assumed("Time for a write to reach a copy", LEGS)).prefault(
+        write: distribution(duration, assumed("Time for a write to reach a replica", LEGS)).prefault(
           law("1.5ms", "6ms"),
         ),
-        ack: distribution(duration, assumed("Time for a copy's acknowledgement to return", LEGS)).prefault(
+        ack: distribution(duration, assumed("Time for a replica's acknowledgement to return", LEGS)).prefault(
           law("0.5ms", "2ms"),
         ),
-        read: distribution(duration, assumed("Time for a read to reach a copy", LEGS)).prefault(
+        read: distribution(duration, assumed("Time for a read to reach a replica", LEGS)).prefault(
           law("0.3ms", "1.5ms"),
         ),
-        reply: distribution(duration, assumed("Time for a copy's reply to a read to return", LEGS)).prefault(
-          law("0.3ms", "1.5ms"),
-        ),
+        reply: distribution(
+          duration,
+          assumed("Time for a replica's reply to a read to return", LEGS),
+        ).prefault(law("0.3ms", "1.5ms")),
       })
       .prefault({}),
     asyncLag: distribution(duration, {
-      description: "Additional time until a write reaches the copies that it did not wait for",
+      description: "Additional time until a write reaches the replicas that it did not wait for",
       assumed: "mean 5 ms, a heavy tail at write peaks",
     }).prefault({
       mixture: [
@@ -166,7 +167,7 @@ export const storageSchema = z
       duration,
       role("wait", {
         description:
-          "How long a primary waits for the copies that must confirm a write before it acknowledges the write alone; without a limit by default",
+          "How long a primary waits for the replicas that must confirm a write before it acknowledges the write alone; without a limit by default",
         assumed: "a what-if; MySQL's semi-synchronous replication waits for 10 s by default",
       }),
     ).optional(),
@@ -174,22 +175,22 @@ export const storageSchema = z
       .strictObject({
         detection: distribution(
           duration,
-          assumed("Time until the other copies detect the loss of a primary", FAILOVER),
+          assumed("Time until the other replicas detect the loss of a primary", FAILOVER),
         ).prefault("700ms"),
         election: distribution(duration, {
           description:
-            "Time until another copy takes writes, after the detection and once enough copies are reachable (`decidedBy`)",
+            "Time until another replica takes writes, after the detection and once enough replicas are reachable (`decidedBy`)",
           assumed: FAILOVER,
         }).prefault("300ms"),
         decidedBy: enumLeaf(["copies", "outside"], {
           description:
-            "What decides that another copy takes over. copies: a majority of them, so that of two copies none ever takes over; outside: a separate system, as with managed databases, Patroni or Sentinel, so that a single standby is enough",
-          assumed: "PaxosStore's copies elect their leader",
+            "What decides that another replica takes over. copies: a majority of them, so that of two replicas none ever takes over; outside: a separate system, as with managed databases, Patroni or Sentinel, so that a single standby is enough",
+          assumed: "PaxosStore's replicas elect their leader",
         }).prefault("copies"),
       })
       .prefault({}),
     recovery: quantity(duration, {
-      description: "Time until a copy that returns has caught up",
+      description: "Time until a replica that returns has caught up",
       mark: "published",
       source: "PaxosStore paper (2017): 95 % of the throughput within 3 min",
     }).prefault("180s"),
@@ -197,7 +198,7 @@ export const storageSchema = z
       factor,
       {
         description:
-          "Speed at which a returning copy applies the writes that it missed, as a multiple of their original rate, within `recovery`; by default it takes the whole recovery time",
+          "Speed at which a returning replica applies the writes that it missed, as a multiple of their original rate, within `recovery`; by default it takes the whole recovery time",
         assumed: "no source",
       },
       { min: 1.1 },

@@ -171,7 +171,7 @@ const NOTATIONS = new Set([
   "pages",
   "servers",
   "shares",
-  "copies",
+  "replicas",
   "words",
   "figure",
   "known value",

@@ -55,7 +55,7 @@ budgets:
 
 type Pick = <Of>(items: readonly Of[]) => Of;
 
-/** Terms of calls: half of them have neither a time-out nor a pool. */
+/** Terms of calls: half of them have neither a timeout nor a pool. */
 function termsOf(draws: RandomStream, pick: Pick, optional = 0): string {
   const timeout = draws.chance(0.4) ? [`timeout: ${pick(["200ms", "1s", "5s"])}`] : [];
   const retries = draws.chance(0.2) ? [`retries: ${1 + draws.integer(2)}`] : [];

@@ -32,7 +32,7 @@ test.each([
   expect(placementOf(system, { room: PHONE, isTall: true }).width).toBeLessThanOrEqual(PHONE);
 });
 
-test("the map names masked sets, cut lines, stopped queues and copies that lag behind, at their time only", () => {
+test("the map names masked sets, cut lines, stopped queues and replicas that lag behind, at their time only", () => {
   const result = fixtureResult({ seconds: 600, setCount: 2 });
   const parts = structuredClone(result.series.parts);
   for (const { lagMaxMs, lagMs } of Object.values(parts.replicas ?? {})) {
@@ -59,7 +59,7 @@ test("the map names masked sets, cut lines, stopped queues and copies that lag b
   const { fromMs } = result.series;
   expect(at(fromMs + 110_000)).toEqual([["line cut"], ["consumers stopped"], ["set-00 masked"]]);
   expect(at(fromMs + 150_000)).toEqual([[], [], []]);
-  expect(at(fromMs + 200_000)).toEqual([[], [], ["copies 15 s late"]]);
+  expect(at(fromMs + 200_000)).toEqual([[], [], ["replicas 15 s late"]]);
 });
 
 test("a system whose services stand in two regions shows its data centres and lines", () => {

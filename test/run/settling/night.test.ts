@@ -158,7 +158,7 @@ queues: {mail: {calls: provider}}
     expect(asked(limit, "87.5/s")).toBe(message);
     expect(asked(limit, "80/s")).toBeUndefined();
   }
-  // A queue grows without end, unless it has enough consumers to wait for the time-out of every try.
+  // A queue grows without end, unless it has enough consumers to wait for the timeout of every try.
   const queueAlone = (consumers: number) =>
     asked(
       "limit: 100/s, timeout: 1s",

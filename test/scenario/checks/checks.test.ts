@@ -190,7 +190,7 @@ const CASES: [string, string, string][] = [
   [
     "a crashed replica exists",
     "faults: [{kind: crashReplica, set: set-00, replica: 3, at: 1min}]",
-    "6:53: faults.0.replica: found 3, expected a copy from 0 to 2",
+    "6:53: faults.0.replica: found 3, expected a replica from 0 to 2",
   ],
   [
     "a fault on a line has an effect",
@@ -233,12 +233,12 @@ const CASES: [string, string, string][] = [
     '6:46: faults.0.sets.1: found "set-99", expected the name of a set: set-00, set-01, set-02 ... set-47 (did you mean "set-09"?)',
   ],
   [
-    "every copy has a placement",
+    "every replica has a placement",
     "sets: {storage: {placement: [0, 1]}}",
     "6:29: sets.storage.placement: found a list, expected a place for each of the 3 replicas",
   ],
   [
-    "copies in other regions have a campus there",
+    "replicas in other regions have a campus there",
     "sets: {storage: {regions: [0, 0, 1]}}",
     "6:27: sets.storage.regions: found a list, expected a placement, and a region for each of the 3 replicas",
   ],
@@ -248,9 +248,9 @@ const CASES: [string, string, string][] = [
     '7:121: faults.1.at: found "2min", expected a time without another partition of the set',
   ],
   [
-    "copies that are cut off exist",
+    "replicas that are cut off exist",
     "faults: [{kind: partitionReplicas, sets: all, replicas: [0, 3], at: 1min}]",
-    "6:61: faults.0.replicas.1: found 3, expected a copy from 0 to 2",
+    "6:61: faults.0.replicas.1: found 3, expected a replica from 0 to 2",
   ],
   [
     "partitions of a set do not overlap",
@@ -268,7 +268,7 @@ const CASES: [string, string, string][] = [
     '6:120: faults.1.at: found "2min", expected a time without another partition of the set',
   ],
   [
-    "copies that are cut off are a list",
+    "replicas that are cut off are a list",
     "faults: [{kind: partitionReplicas, sets: all, replicas: 2, at: 1min}]",
     "6:57: faults.0.replicas: found 2, expected a list",
   ],

@@ -64,7 +64,7 @@ export class Machine {
     return port;
   }
 
-  /** A balancer over web servers, with its usual settings but for a shorter time-out. */
+  /** A balancer over web servers, with its usual settings but for a shorter timeout. */
   async nginx(servers: readonly number[]): Promise<number> {
     const port = await freePort();
     const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];

@@ -178,7 +178,7 @@ const MINOR = 0.1;
 
 function isMinorEpisode(lost: PartLoad["lost"], window: number): boolean {
   const since = lost.slice(window);
-  // These few came in the last moments of their window, and earlier losses in it are time-outs.
+  // These few came in the last moments of their window, and earlier losses in it are timeouts.
   if ((since[0] ?? 0) < (MINOR / 2) * (since[1] ?? 0)) return true;
   const end = since.findIndex((share) => !share);
   return end >= 0 && (max(since.slice(0, end), Number) ?? 0) < MINOR * (max(since, Number) ?? 0);
@@ -372,7 +372,7 @@ function firstLoss(result: Result, part: string, window: number): SourcedNumber 
   const each = result.series.partWindowMs / result.series.stepWindowMs;
   const first = (how: "refused" | "failed") =>
     range(window * each, (window + 1) * each).find((at) => requests(result, [at, at + 1], how).value > 0);
-  // Time-outs may come before the first rejection.
+  // Timeouts may come before the first rejection.
   return startOf(result, "stepWindowMs", first("refused") ?? first("failed") ?? window * each);
 }
 
