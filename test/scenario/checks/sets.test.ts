@@ -51,7 +51,7 @@ test("scenarios that are too large to simulate or to store are refused", () => {
 test.each([
   ["queues.wallet.retries=255", "254"],
   ["queues.wallet.brokers.failover=0s", "may not be zero"],
-  ["sets.storage={mode: leaderless, ackTimeout: 1s}", "mode: leader, whose primary waits for copies"],
+  ["sets.storage={mode: leaderless, ackTimeout: 1s}", "mode: leader, whose primary waits for replicas"],
   [
     "ladder={rungs: [{name: a, gives: avatars, on: 90%, off: 70%, saves: 1%}], byHand: [{rung: a, at: 1min, regions: [hs]}]}",
     "the id of a region: sz, sh",
