@@ -243,6 +243,8 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "services.front.calls.store.poolTo": { when: "a shard has several servers in a region" },
   "services.front.calls.store.breaker.per": { when: "the called service has several shards" },
   "services.front.calls.store.poolMin": { when: "the store limits connections", text: POOLS },
+  "services.front.calls.store.bytes.up": { when: "the store is in another region" },
+  "services.front.calls.store.bytes.down": { when: "the store is in another region" },
   "services.front.crowding": { when: "requests share a core", text: CROWDED },
   "services.store.crowding": { when: "requests share a core" },
   "services.front.measuredCores": { when: "its servers use more, and have no limit", text: BUSY },

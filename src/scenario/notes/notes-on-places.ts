@@ -32,6 +32,7 @@ export function notesOnPlaces(scenario: Scenario, source?: ScenarioSource): Kind
     onQueues(use),
     onWrapping(scenario),
     onMovedUsers(use),
+    onIdleBytes(scenario),
     writes("network", "campusDelay") ? onRouting(scenario) : [],
     writes("bytes", "service") ? [] : onBytes(use),
   ];
@@ -149,4 +150,16 @@ function onBytes(use: PartsInUse): string[] {
     : [
         `requests.${name}.bytes: lines between regions carry ${size.print(bytes.service)} for each read, write or call between services, not this size. Set bytes.service, or services.NAME.calls.NAME.bytes`,
       ];
+}
+
+function onIdleBytes(scenario: Scenario): string[] {
+  const { services = {} } = scenario;
+  const isAfar = (service?: ServiceSpec) => service !== undefined && namedServers(scenario, service)?.includes(0);
+  return Object.entries(services).flatMap(([name, { calls }]) =>
+    Object.entries(calls).flatMap(([to, terms]) =>
+      terms?.bytes === undefined || isAfar(services[to]) || Object.hasOwn(scenario.databases ?? {}, to)
+        ? []
+        : [`services.${name}.calls.${to}.bytes: has no effect, because these calls cross no line between regions`],
+    ),
+  );
 }
