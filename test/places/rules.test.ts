@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../src/run/run.ts";
+import { serversIn } from "../../src/scenario/places/service-places.ts";
+import type { ServiceSpec } from "../../src/scenario/services/work.ts";
 import { untestedIn } from "../../src/scenario/tested/untested.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { verdictsOf } from "../laws/verdicts-of.ts";
@@ -117,6 +119,8 @@ test.each([
   ["kind: cutLine, line: main", [LOCAL, "services.api.does=[publish: jobs]", "queues.jobs.in=[us-a]"], true],
   ["kind: loseServers, service: api, region: eu", [], false],
   ["kind: loseServers, service: api, region: eu, off: true", [], true],
+  ["kind: loseServers, service: api, region: eu", [LOCAL], true],
+  ["kind: loseServers, service: api, region: eu", [LOCAL, "services.web.servers={us: 2}"], false],
   ["kind: cutOffCampus, idc: us-b", ["services.web.servers={us-a: 2, eu: 2}"], false],
   ["kind: grayService, service: web, slower: 9", [], false],
   ["kind: grayService, service: web, delay: 9s", [], true],
@@ -152,4 +156,29 @@ test.each([
   ["queues.jobs.in=[us-a, eu-a]", "queues.jobs.in"],
 ])("%s is refused", (set, key) => {
   expect(() => scenarioOf(SHOP, [set])).toThrow(key);
+});
+
+test("a new total of servers is divided like the servers that a service names", () => {
+  const scenario = scenarioOf(SHOP, ["services.web.servers={us: 4, eu: 1}"]);
+  const web = scenario.services?.web as ServiceSpec;
+  expect([0, 1].map((region) => serversIn(scenario, region, web, 20))).toEqual([[16], [4]]);
+});
+
+const LOST_WRITES = "figure: count, of: staleness.lostWrites, max: 0";
+const CUT_AND_LOST = [
+  "services.web={threads: 100, does: [write: 1]}",
+  "faults=[{kind: partitionRegions, between: [us, eu], at: 10s}, {kind: loseRegion, region: us, at: 30s}]",
+];
+
+test.each(["leader", "leaderless"])(
+  "writes that only a lost region has are lost without a promotion, too (%s)",
+  async (mode) => {
+    const storage = `sets.storage={mode: ${mode}, write: 1, placement: [0, 1, 0], regions: [0, 0, 1]}`;
+    expect(await figureWith(LOST_WRITES, ...CUT_AND_LOST, storage)).toBeCloseTo(20 * 20, -2);
+  },
+);
+
+test("lost writes get no verdict if no replica is left", () => {
+  const scenario = scenarioOf(SHOP, [...CUT_AND_LOST, `budgets=[{id: rpo, ${LOST_WRITES}}]`]);
+  expect(untestedIn(scenario).map(({ path }) => path)).toContain("budgets.0");
 });

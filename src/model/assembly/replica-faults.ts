@@ -18,9 +18,11 @@ export class ReplicaFaults {
   private unreachable: readonly number[] = [];
   private parted: readonly number[] = [];
   private callersShare = 0;
+  private survivors: number;
 
   constructor(group: ReplicaGroup) {
     this.group = group;
+    this.survivors = group.replicas;
     this.crashes = new Int32Array(group.replicas);
     this.slowdowns = Array.from({ length: group.replicas }, () => []);
   }
@@ -41,8 +43,10 @@ export class ReplicaFaults {
   }
 
   /** Follows a change of the places and paths. A replica that is lost has to stop before the others meet again. */
-  follow({ atMs, lost, unreachable, places }: ReplicaReach): void {
+  follow({ atMs, lost, unreachable, survivors, places }: ReplicaReach): void {
     this.group.reroute(places);
+    if (survivors.length > 0 && survivors.length < this.survivors) this.group.keepOnly(survivors, atMs);
+    this.survivors = survivors.length;
     for (const replica of lost) if (!this.lost.includes(replica)) this.crash(replica, atMs);
     if (unreachable.join() !== this.unreachable.join()) {
       this.unreachable = unreachable;

@@ -13,6 +13,8 @@ export interface ReplicaReach {
   /** Replicas in lost campuses, and running replicas that the set's callers cannot reach. */
   readonly lost: readonly number[];
   readonly unreachable: readonly number[];
+  /** Replicas whose campuses are present, or will be again. */
+  readonly survivors: readonly number[];
   readonly places: CopyPlaces;
 }
 
@@ -54,7 +56,8 @@ export function reachOfReplicas(params: Params, home: number): ReplicaReach[] {
     if (!isPaused)
       unreachable = where((at) => paths.isUp(at, atMs) && paths.between(callers, at).at(atMs) === CUT);
     const lost = where((at) => !paths.isUp(at, atMs) && !(isPaused && at === home));
-    return { atMs, lost, unreachable, places: placesAt(params, callers, replicas, atMs) };
+    const survivors = where((at) => paths.gone[at].periodsOf(0).some(({ toMs }) => toMs > atMs));
+    return { atMs, lost, unreachable, survivors, places: placesAt(params, callers, replicas, atMs) };
   });
 }
 

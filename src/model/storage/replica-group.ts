@@ -222,6 +222,11 @@ export class ReplicaGroup {
     this.cutOffShare = callersShare;
   }
 
+  /** All other replicas are gone for good, with the writes that only they have. */
+  keepOnly(survivors: readonly number[], nowMs: number): void {
+    this.state.keepOnly(survivors, nowMs);
+  }
+
   /** Changes the paths to the replicas. */
   reroute(places: CopyPlaces): void {
     this.ways = new ReplicaDelays(this.replicas, places);

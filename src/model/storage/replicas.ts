@@ -147,12 +147,20 @@ export class Replicas extends ReplicaLogs {
     return this.lastArrivalMs[replica] < this.lastArrivalMs[than];
   }
 
-  /** Makes the new primary's log the reference: acknowledged writes that it lacks are lost. */
-  private truncate(primary: number, nowMs: number): void {
+  /** Loses the acknowledged writes that none of these replicas has. */
+  keepOnly(replicas: readonly number[], nowMs: number): void {
     const { log } = this;
     for (let version = log.tail; version < log.head; version++)
-      if (this.arrivalMs(version, primary) > nowMs && log.acknowledgedMs[log.at(version)] <= nowMs)
+      if (
+        log.acknowledgedMs[log.at(version)] <= nowMs &&
+        replicas.every((i) => this.arrivalMs(version, i) > nowMs)
+      )
         this.lose(version);
+  }
+
+  /** Makes the new primary's log the reference: acknowledged writes that it lacks are lost. */
+  private truncate(primary: number, nowMs: number): void {
+    this.keepOnly([primary], nowMs);
     if (this.inStep(primary, nowMs)) return;
     this.inStepMs[primary] = nowMs;
     this.lastArrivalMs[primary] = nowMs;

@@ -31,19 +31,15 @@ export function serversIn(
   const named = namedServers(scenario, service)?.[region];
   const own =
     typeof all === "number" && named !== 0
-      ? Math.max(shards, distributeByShares(all, usersServed(scenario, service), shards)[region] ?? 0)
+      ? Math.max(shards, distributeByShares(all, sharesOfServers(scenario, service), shards)[region] ?? 0)
       : (named ?? shards);
   return range(shards).map((i) => Math.floor(((i + 1) * own) / shards) - Math.floor((i * own) / shards));
 }
 
-/** By region: the share of all users who are nearest to its servers of a service. */
-function usersServed(scenario: Scenario, service: ServiceSpec): number[] {
-  const shares = scenario.regions.map(() => 0);
-  scenario.regions.forEach(({ users }, region) => {
-    const host = hostOf(scenario, region, service);
-    shares[host] = (shares[host] ?? 0) + users;
-  });
-  return shares;
+/** By region: its share of a service's servers. That follows the servers which the service names, or else the users. */
+function sharesOfServers(scenario: Scenario, service: ServiceSpec): number[] {
+  const named = namedServers(scenario, service);
+  return named?.map((servers) => servers / sum(named)) ?? scenario.regions.map(({ users }) => users);
 }
 
 /** The regions that take a region's calls to a service, the nearest first; empty if the region has servers of its own. */

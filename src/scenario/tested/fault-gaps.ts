@@ -22,7 +22,7 @@ import {
   withoutReplication,
 } from "./gaps.ts";
 import type { PartsInUse, RegionPair } from "./parts-in-use.ts";
-import { campusesInUse, crossingsInUse, homesInUse, regionsAtWork } from "./parts-in-use.ts";
+import { campusesInUse, crossingsInUse, homesInUse, regionsServing } from "./parts-in-use.ts";
 
 type FaultOf<Kind extends Fault["kind"]> = Extract<Fault, { kind: Kind }>;
 
@@ -187,9 +187,9 @@ function onServers({ service, region }: { service: string; region?: string | und
       `\`services.${service}.servers.${region}\``,
     ) ??
     gapUnless(
-      regionsAtWork(use).has(number),
-      `no call is served in ${region}`,
-      "users there, or `access.elsewhere`",
+      regionsServing(service, use).has(number),
+      `no call of ${service} is served in ${region}`,
+      "`servers` of a caller there, or `access.elsewhere`",
     )
   );
 }

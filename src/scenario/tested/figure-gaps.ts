@@ -1,3 +1,5 @@
+import { activeFaults } from "../names.ts";
+import { campusesOfReplicas, campusesTakenBy } from "../places/locations.ts";
 import type { Budget } from "../scenario.ts";
 import {
   inAnyDatabase,
@@ -16,7 +18,7 @@ import {
   withoutWrites,
 } from "./gaps.ts";
 import type { PartsInUse } from "./parts-in-use.ts";
-import { crossingsInUse } from "./parts-in-use.ts";
+import { crossingsInUse, homesInUse } from "./parts-in-use.ts";
 
 /** What a file lacks if the figure of a budget cannot move in it; undefined if it can. The compiler requires a case for each figure. */
 export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
@@ -98,9 +100,26 @@ function withoutSharedRow(use: PartsInUse): Gap | undefined {
 const withoutStaleReads = (use: PartsInUse, only?: string) =>
   inAnyDatabase(use, withoutRereadsOf, withoutSharedRow(use), only);
 
+/** Lost writes are counted at the replicas that are left. Without any, the loss depends on backups or on replicas that are only assumed. */
+function withoutSurvivor(use: PartsInUse): Gap | undefined {
+  const { scenario } = use;
+  const taken = activeFaults(scenario).flatMap((fault) =>
+    fault.for === undefined || scenario.access.elsewhere < fault.for ? campusesTakenBy(fault, scenario) : [],
+  );
+  const home = homesInUse(use).find((home) =>
+    campusesOfReplicas(scenario, home).every((campus) => taken.includes(campus)),
+  );
+  return gapUnless(
+    !use.writes || home === undefined,
+    `no replica of the sets in ${home} is left to compare with`,
+    "a replica in another place, with `sets.storage.placement` and `regions`",
+  );
+}
+
 const OF_COUNTS: Readonly<Record<string, (use: PartsInUse) => Gap | undefined>> = {
   "staleness.staleReads": withoutStaleReads,
-  "staleness.lostWrites": (use) => inAnyDatabase(use, withoutWritesTo, withoutWrites(use)),
+  "staleness.lostWrites": (use) =>
+    inAnyDatabase(use, withoutWritesTo, withoutWrites(use)) ?? withoutSurvivor(use),
   "staleness.aloneWrites": (use) => inAnyDatabase(use, withoutReplicasOf, withoutReplication(use)),
 };
 

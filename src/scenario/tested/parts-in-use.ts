@@ -17,7 +17,7 @@ import {
 import { campusesOfService, hostsAfar } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
-import { callsOfKinds, kindsOfWork, serviceOf } from "../services/work.ts";
+import { callsOfAccess, callsOfKinds, callsOfService, kindsOfWork, serviceOf } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 
@@ -125,6 +125,28 @@ export function regionsAtWork(use: PartsInUse): ReadonlySet<number> {
     for (const service of servicesInUse(use))
       for (const host of hostsAfar(scenario, region, service)) regions.add(host);
   return regions;
+}
+
+/** The regions in which calls to a service can be served: those of its callers, or the regions that these call instead. */
+export function regionsServing(name: string, use: PartsInUse): ReadonlySet<number> {
+  const { scenario, entered } = use;
+  const served = new Map<string, Set<number>>();
+  const call = (called: string, from: number): void => {
+    const service = scenario.services?.[called];
+    if (service === undefined) return;
+    const [hosts, known] = [hostsAfar(scenario, from, service), served.get(called) ?? new Set()];
+    served.set(called, known);
+    for (const region of hosts.length === 0 ? [from] : hosts) {
+      if (known.has(region)) continue;
+      known.add(region);
+      for (const next of callsOfService(service)) call(next, region);
+    }
+  };
+  for (const [called, region] of cross(callsOfAccess(scenario), entered)) call(called, region);
+  for (const queue of queuesInUse(use))
+    for (const campus of campusesOfQueue(scenario, queue))
+      call(serviceOf(queue.calls ?? ""), regionOfCampus(scenario, campus));
+  return served.get(name) ?? new Set();
 }
 
 /** The campuses whose sets are visited. */
