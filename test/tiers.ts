@@ -32,6 +32,8 @@ const SEARCHES = [
   "ask/rules",
   "ask/setting-changes",
   "ask/why",
+  "cases/long-*",
+  "cases/random-systems",
   "limits/*",
 ];
 

@@ -27,9 +27,7 @@ budgets: [{id: up, figure: availability, min: 90%}]`,
     return terminal.printed.stdout;
   };
   try {
-    expect(await checked("100%")).toMatch(
-      /But all 20 runs have this warning: all answers to page\s+requests were degraded\./,
-    );
+    expect(await checked("100%")).toContain("warning[degraded]");
     expect(await checked("10%")).not.toMatch(/degraded/);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -1,6 +1,7 @@
 # A cause that is told by slow answers names the missed goal on utilisation.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: services.app.servers, meets: cpu}
 

@@ -1,6 +1,7 @@
 # If a pool and its database are both too small, both are the cause, and the caller gets no more servers.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: [services.db.threads, services.api.calls.db.pool]}
     fixes:
       has: {keys: [services.api.calls.db.pool, services.db.servers]}

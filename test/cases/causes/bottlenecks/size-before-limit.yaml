@@ -1,6 +1,7 @@
 # A size that does nearly all the harm comes before a limit that does the rest.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: partners.psp.connections, changes: 1}
       has: {keys: items.shoes.hold}

@@ -1,9 +1,10 @@
 # A burst as the only cause comes with the part that it overloaded.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
-      first: {keys: traffic.*}
-    findings: {text: "*idp is saturated*"}
+      first: {keys: traffic.login.rounds.0.frames}
+    findings: {kind: brokeFirst, text: "*idp is saturated*"}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # A fault during an outage is not acquitted without a warning.
 x-expect:
   - ask: why
-    cleared: {facts: {text: "*during an outage*"}}
+    verdict: missed
+    cleared: {keys: faults.loseServers.off, facts: {text: "*during an outage*"}}
 
 version: 1
 name: small

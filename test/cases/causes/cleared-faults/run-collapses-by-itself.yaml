@@ -1,6 +1,7 @@
 # A fault is not cleared by a run that collapses by itself, if other seeds collapse only with the fault.
 x-expect:
   - ask: why
+    verdict: missed
     cleared: {keys: faults.loseServers.off, notes: varies}
 
 version: 1

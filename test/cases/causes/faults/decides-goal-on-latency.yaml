@@ -2,7 +2,11 @@
 x-expect:
   - ask: run
     search: causes
-    causes: {counts: {unanswered: 0}, seeds: {fast: {met: 1.., missed: 0}}}
+    verdict: missed
+    causes:
+      keys: faults.loseServers.off
+      counts: {unanswered: 0}
+      seeds: {fast: {met: 1.., missed: 0}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A fault is named as the cause of a goal that too few requests decide in a single run.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: faults.grayService.off}
 

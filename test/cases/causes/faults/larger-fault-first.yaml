@@ -1,6 +1,7 @@
 # Of two faults that each miss a goal, the one with most of the harm is told first, and by itself.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: faults.1.off, changes: 1}
       has: {keys: [faults.1.off, faults.0.off], counts: {unanswered: 0}}

@@ -2,6 +2,7 @@
 x-expect:
   - ask: run
     search: causes
+    verdict: missed
     causes: {keys: actions.0.off, changes: 1, facts: {none: {kind: role}}}
 
 version: 1

@@ -3,6 +3,7 @@
 x-expect:
   - ask: run
     search: causes
+    verdict: missed
     causes:
       - {keys: faults.0.off, changes: 1, counts: {unanswered: 1..}}
       - {keys: faults.1.off, changes: 1, counts: {unanswered: 1..}}

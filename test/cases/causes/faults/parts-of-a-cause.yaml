@@ -1,9 +1,10 @@
 # Each part of a joint cause is also left out alone.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
-      first: {keys: [items.seats.hold, traffic.*]}
-      has: [{keys: items.seats.hold, changes: 1}, {keys: traffic.*, changes: 1}]
+      first: {keys: [items.seats.hold, traffic.reserve.rounds.0.frames]}
+      has: [{keys: items.seats.hold, changes: 1}, {keys: traffic.reserve.rounds.0.frames, changes: 1}]
 
 version: 1
 name: longer

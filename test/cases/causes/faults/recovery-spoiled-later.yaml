@@ -2,6 +2,7 @@
 x-expect:
   - ask: run
     search: causes
+    verdict: missed
     causes:
       has: {keys: faults.1.off, meets: back}
       none: {keys: faults.0.off, meets: back, changes: 1}

@@ -1,6 +1,7 @@
 # Several faults beside the one with most of the harm are told after it, as the other causes.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: faults.0.off, changes: 1}
       has: {keys: [faults.0.off, faults.1.off, faults.2.off]}

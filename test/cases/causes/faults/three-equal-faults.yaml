@@ -1,6 +1,7 @@
 # Runs that put one of three faults back are not told as causes.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       only: {keys: [faults.0.off, faults.1.off, faults.2.off], counts: {unanswered: 0}}
 

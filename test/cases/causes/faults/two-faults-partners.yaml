@@ -2,6 +2,7 @@
 # Variant: partners.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: faults.0.off, changes: 1}
       has: [{keys: faults.1.off, changes: 1}, {keys: [faults.0.off, faults.1.off], meets: look}]

@@ -2,6 +2,7 @@
 # Variant: pauses.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: [faults.0.off, faults.1.off], meets: [p99, up]}
 

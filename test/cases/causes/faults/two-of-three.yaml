@@ -1,6 +1,7 @@
 # Of three faults, only the two that are each enough are the cause, and need a standby.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: [faults.1.off, faults.2.off], counts: {unanswered: 0}, changes: 2}
     cleared: {keys: faults.0.off}
     lines: {kind: standby, about: "*bank*card*"}

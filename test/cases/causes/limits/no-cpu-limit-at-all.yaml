@@ -1,6 +1,7 @@
 # The run without a CPU limit has no limit at all.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {set: {services.node.cores: "null"}, counts: {slow fast: 0}}
 

@@ -1,6 +1,7 @@
 # A rate limit that a backlog runs into is a cause of the messages that are given up.
 x-expect:
   - ask: why
+    verdict: missed
     causes: {keys: partners.smtp.limit, counts: {missing: 0}}
 
 version: 1

@@ -1,6 +1,7 @@
 # A hold that is too short is a cause, although fewer users pay without it.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: items.seats.hold}
 

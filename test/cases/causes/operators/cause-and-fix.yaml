@@ -1,6 +1,7 @@
 # A change by an operator is a cause, and leaving it out is the fix.
 x-expect:
   - ask: run
+    verdict: noGoals
     causes: {keys: actions.0.off, changes: 1}
     fixes: {keys: actions.0.off, changes: 1}
 

@@ -1,6 +1,7 @@
 # A scale-down soon after a harmless fault has its own saturation, and each of the two is a cause once.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       only: [{keys: actions.0.off, changes: 1}, {keys: [actions.0.off, faults.grayService.off]}]
 

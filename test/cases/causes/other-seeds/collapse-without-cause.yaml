@@ -1,6 +1,7 @@
 # The cause of a collapse says that retries bring the system down without it, too.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: faults.grayService.off, notes: chance}
 

@@ -2,7 +2,8 @@
 x-expect:
   - ask: run
     search: causes
-    causes: {keys: faults.*.off, notes: chance, meets: {none: fast}}
+    verdict: missed
+    causes: {keys: faults.restartServers.off, notes: chance, meets: {none: fast}}
 
 version: 1
 name: small

@@ -1,9 +1,10 @@
-# A fault whose harm is too small to prove is named with the harm at its time.
+# A fault whose harm is too small to prove is neither blamed nor cleared, and its outage is shown.
 x-expect:
   - ask: why
     causes:
-      none: {meets: [booking, searching]}
-    findings: {text: "*hrs*"}
+      only: {keys: faults.1.off, unsure: [booking, searching]}
+    outages: {from: 30..40, to: 70..80}
+    cleared: []
 
 version: 1
 name: whole

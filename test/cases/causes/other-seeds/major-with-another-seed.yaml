@@ -1,7 +1,8 @@
 # A cause is not minor if it does most of the harm with another seed.
 x-expect:
   - ask: why
-    causes: {keys: services.search.start*, notes: varies, facts: {none: {text: "*minor*"}}}
+    verdict: missed
+    causes: {keys: services.search.start.slower, notes: varies, facts: {none: {text: "*minor*"}}}
 
 version: 1
 name: small

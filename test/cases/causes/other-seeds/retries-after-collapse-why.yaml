@@ -1,7 +1,8 @@
 # After a collapse, `why` is no surer of a cause than the run.
 x-expect:
   - ask: why
-    causes: {keys: "*.retries", unsure: back}
+    verdict: missed
+    causes: {keys: services.bff.calls.pricing.retries, unsure: back}
 
 version: 1
 name: small

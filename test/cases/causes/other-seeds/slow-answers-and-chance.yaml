@@ -1,6 +1,7 @@
 # The cause of most slow answers is a cause for their goal, although chance decides that goal without it.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       only: {keys: services.front.cores, unsure: p99}
 

@@ -1,6 +1,7 @@
 # Late messages without a goal have their cause in the answer to why, and the missed goal has its own.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       - {keys: queues.receipts.consumers}
       - {keys: faults.grayPartner.off, meets: up}

@@ -1,6 +1,7 @@
 # Too few consumers are a cause, even if there are no partitions for more of them.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       first: {keys: [queues.events.consumers, queues.events.partitions]}
 

@@ -1,8 +1,9 @@
 # A hot partition is the cause of a growing backlog, before any message is late.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
-      first: {keys: queues.logs.*}
+      first: {keys: queues.logs.largest}
 
 version: 1
 name: ring

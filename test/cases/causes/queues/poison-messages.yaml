@@ -2,7 +2,7 @@
 x-expect:
   - ask: run
     causes:
-      first: {keys: queues.events.poison, counts: {late: 0, missing: 0}}
+      first: {keys: queues.events.poison, counts: {missing: 0}, meets: late}
     fixes:
       only: {set: {queues.events.retries: 0}, changes: 1}
 

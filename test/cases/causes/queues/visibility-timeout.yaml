@@ -1,6 +1,7 @@
 # Copies that consumers recognise still take their time, so the visibility timeout is a cause and a fix.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: queues.jobs.visibilityTimeout}
     fixes: {set: {queues.jobs.visibilityTimeout: 40s}}
 

@@ -1,9 +1,10 @@
 # The question why names the causes that a run names, also a fault without which another seed collapses.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       - {keys: faults.restartServers.off, notes: chance}
-      - {keys: services.gw.*.retries}
+      - {keys: services.gw.calls.users.retries}
 
 version: 1
 name: rollout

@@ -1,8 +1,9 @@
 # Retries are a cause if the system collapses without its fault, and an unreliable fix says how often it fails.
 x-expect:
   - ask: run
-    causes: {keys: [services.gw.*.retries, client.retries]}
-    fixes: {unsure: "*"}
+    verdict: missed
+    causes: {keys: [services.gw.calls.auth.retries, client.retries]}
+    fixes: {keys: services.auth.servers, unsure: up}
 
 version: 1
 name: small

@@ -2,6 +2,7 @@
 # Variant: connection limit.
 x-expect:
   - ask: why
+    verdict: missed
     causes: {keys: services.pg.maxConnections}
 
 version: 1

@@ -2,6 +2,7 @@
 # Variant: least busy balancer.
 x-expect:
   - ask: why
+    verdict: missed
     causes: {keys: services.app.choose}
 
 version: 1

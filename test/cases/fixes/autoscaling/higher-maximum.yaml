@@ -1,6 +1,7 @@
 # A scaling rule's maximum is the cause of an overload, and a higher one is the fix.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: services.web.scaling.max}
     fixes:
       only: {set: {services.web.scaling.max: 4}}

@@ -1,6 +1,7 @@
 # An autoscaled service that loses servers is given a higher minimum.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.web.scaling.min: 5..6}}
 
 version: 1

@@ -1,6 +1,7 @@
 # A lost campus blames no database that nothing uses, and its idle servers call for a lower scaling target.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       none: [{keys: sets.*}, {text: "*database*"}]
   - ask: cure

@@ -1,6 +1,7 @@
 # If new servers start too late, the advice is a minimum of as many as the scaling rule ends up with.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.web.scaling.min: 3, services.web.servers: 3}, meets: pages}
 

@@ -1,6 +1,7 @@
 # No minimum of servers is advised that exceeds the database's connections in quiet hours.
 x-expect:
   - ask: run
+    verdict: noGoals
     fixes:
       none: {set: {services.web.scaling.min: 7..}}
 

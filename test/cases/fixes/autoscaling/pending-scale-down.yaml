@@ -4,7 +4,8 @@ x-expect:
     fixes:
       first: {set: {services.api.scaling.min: 4, services.api.servers: 4}}
   - ask: why
-    causes: {keys: services.api.scaling*}
+    verdict: missed
+    causes: {keys: services.api.scaling}
 
 version: 1
 name: small

@@ -1,9 +1,10 @@
 # A breaker that opens after a few failures in a row gets a failure rate for brief faults, and a shorter pause.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      - {keys: "*.breaker*", hasCondition: true}
-      - {keys: "*.breaker.open"}
+      - {keys: services.booking.calls.seats.breaker.failures, hasCondition: true}
+      - {keys: services.booking.calls.seats.breaker.open}
 
 version: 1
 name: small

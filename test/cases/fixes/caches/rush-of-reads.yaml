@@ -2,6 +2,7 @@
 # Variant: of reads.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.web.calls.catalogue.cache, hasCondition: true}
 
 version: 1

@@ -2,6 +2,7 @@
 # Variant: with writes.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       none: {keys: "*.cache"}
 

@@ -1,7 +1,8 @@
 # Consumers and the service that they shield are enlarged together.
 x-expect:
   - ask: run
-    causes: {keys: [queues.jobs.consumers, services.coder.*]}
+    verdict: missed
+    causes: {keys: [queues.jobs.consumers, services.coder.servers]}
     fixes: {keys: [queues.jobs.consumers, services.coder.servers]}
 
 version: 1

@@ -2,7 +2,7 @@
 x-expect:
   - ask: run
     fixes:
-      first: {keys: ["*.depthMax", "*.servers"], meets: [charts, fresh], hasCondition: true}
+      first: {keys: ["*.depthMax", "*.servers"], meets: fresh, hasCondition: true, misses: []}
 
 version: 1
 name: small outage

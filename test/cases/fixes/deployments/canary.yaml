@@ -1,6 +1,7 @@
 # A change that slowed all servers down is tried on one server first.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {faults.grayService.servers: 1}, changes: 1}
 

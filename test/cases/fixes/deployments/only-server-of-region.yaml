@@ -1,7 +1,8 @@
 # The only server of a region is not saturated while it restarts, and a rolling update is the fix.
 x-expect:
   - ask: run
-    fixes: {keys: faults.*.maxSurge}
+    verdict: missed
+    fixes: {keys: faults.restartServers.maxSurge}
     timeline:
       none: {text: "*saturated*"}
 

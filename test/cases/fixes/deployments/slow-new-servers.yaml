@@ -1,6 +1,7 @@
 # A deployment whose slow new servers are overloaded says so, and gets the least busy server as advice.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.app.choose: leastBusy}}
     timeline: {event: overload, text: app *}
 

@@ -1,6 +1,7 @@
 # If a deployment restarted too many servers at a time, the fix is smaller batches.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {faults.restartServers.batches: 6}, changes: 1}
 

@@ -2,6 +2,7 @@
 # requests.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first:
         set:

@@ -1,6 +1,7 @@
 # If a few servers are slow, the advice is that callers avoid them, not more servers.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.stock.choose: leastBusy}, changes: 1}
       none: {keys: services.*.servers}

@@ -1,6 +1,7 @@
 # If only health checks call a slow service, the advice is health checks that do not need it.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       only: {keys: services.web.health.needs, changes: 1}
 

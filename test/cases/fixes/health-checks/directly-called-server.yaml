@@ -1,6 +1,7 @@
 # A single server that answers errors is taken out of service, also where requests call it directly.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: services.api.health.passive, meets: pages, changes: 1}
 

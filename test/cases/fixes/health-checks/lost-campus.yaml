@@ -1,6 +1,7 @@
 # If a campus is lost, callers are advised to avoid its servers.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.app.health.passive}
 
 version: 1

@@ -1,8 +1,9 @@
 # A lost server is taken out, instead of answering without its shard on all other days, too.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      only: {keys: "*.health.passive", meets: up, changes: 1}
+      only: {keys: services.index.health.passive, meets: up, changes: 1}
 
 version: 1
 name: small

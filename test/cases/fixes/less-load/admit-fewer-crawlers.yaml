@@ -16,3 +16,4 @@ requests: {crawl: {core: false, does: [call: web/search]}, order: {does: [call: 
 services:
   web: {threads: 50, does: {search: [call: db/search], order: [call: db/order]}}
   db: {threads: 20, cores: 2, does: {search: [logic: 100ms], order: [logic: 50ms]}}
+budgets: [{id: answered, figure: availability, min: 99.9%}]

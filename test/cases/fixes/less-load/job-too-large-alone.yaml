@@ -1,7 +1,8 @@
 # A job that is too much on its own is not moved to another time of day.
 x-expect:
   - ask: run
-    causes: {keys: traffic.mail.*}
+    verdict: missed
+    causes: {keys: traffic.mail.background.0.rate}
     fixes:
       none: {set: {traffic.mail.background.0.rate: 0/s}}
 

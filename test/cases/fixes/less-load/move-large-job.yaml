@@ -1,6 +1,7 @@
 # A job with more work than the whole run has time for is moved to a quieter time of day.
 x-expect:
   - ask: run
+    verdict: noGoals
     fixes:
       first: {set: {traffic.stats.background.0.rate: 0/s}, hasCondition: true}
 

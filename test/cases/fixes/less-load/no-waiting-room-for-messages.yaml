@@ -1,6 +1,7 @@
 # Late messages get no waiting room in which people wait longer than the messages did.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       only: {keys: queues.events.consumers, changes: 1}
 

@@ -1,8 +1,9 @@
 # If retries keep a database down, the first fix is a queue that is no longer than users wait.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      first: {set: {services.db.queue: 384}, meets: "*", changes: 1}
+      first: {set: {services.db.queue: 384}, meets: well, changes: 1}
 
 version: 1
 name: again

@@ -1,6 +1,7 @@
 # After a lost cache, the first advice is a shorter queue for the service behind it, not several times its servers.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: services.db.queue, changes: 1}
 

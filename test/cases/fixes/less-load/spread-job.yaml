@@ -1,6 +1,7 @@
 # If a job used the cores that users need, the fix spreads its requests over a longer time.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {traffic.stats.background.0.rate: 1/s}, keys: traffic.stats.background.0.to}
 

@@ -1,6 +1,7 @@
 # A waiting room comes before a cache, and lets the same number of people in.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first:
         hasCondition: true

@@ -1,7 +1,8 @@
 # Advice to answer without a part says how many answers it degrades.
 x-expect:
   - ask: run
-    fixes: {keys: "*.ads.whenFailed", more: degraded}
+    verdict: missed
+    fixes: {keys: services.web.calls.ads.whenFailed, more: degraded}
 
 version: 1
 name: small

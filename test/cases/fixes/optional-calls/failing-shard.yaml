@@ -1,7 +1,8 @@
 # An answer without a failing shard keeps the data of the other shards.
 x-expect:
   - ask: run
-    fixes: {keys: "*.breaker*", counts: {degraded: 600..899}}
+    verdict: noGoals
+    fixes: {keys: services.api.calls.users.breaker.per, counts: {degraded: 600..899}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # If a partner at its limit is optional, answers without it are advised, and never a higher limit.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       only:
         keys: [services.finder.calls.rooms.timeout, services.finder.calls.rooms.whenFailed]

@@ -2,6 +2,7 @@
 # Variant: auth.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       none: {keys: "*.auth.whenFailed"}
 

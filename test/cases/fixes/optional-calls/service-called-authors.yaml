@@ -2,7 +2,8 @@
 # Variant: authors.
 x-expect:
   - ask: run
-    fixes: {keys: "*.authors.whenFailed"}
+    verdict: missed
+    fixes: {keys: services.web.calls.authors.whenFailed}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # If the service that fails stores data, nobody is advised to answer without it.
 x-expect:
   - ask: run
+    verdict: missed
     lines: {kind: standby, about: claims}
     fixes: []
 

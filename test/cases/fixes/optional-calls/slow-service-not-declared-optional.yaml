@@ -3,6 +3,7 @@
 # Variant: not declared optional.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first:
         set: {services.web.calls.ads.timeout: 1s, services.web.calls.ads.whenFailed: goOn}

@@ -2,7 +2,8 @@
 # Variant: of a search.
 x-expect:
   - ask: run
-    fixes: {keys: "*.whenFailed"}
+    verdict: noGoals
+    fixes: {keys: services.front.calls.index.whenFailed}
 
 version: 1
 name: small

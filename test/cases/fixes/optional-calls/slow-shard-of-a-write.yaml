@@ -2,6 +2,7 @@
 # Variant: of a write.
 x-expect:
   - ask: run
+    verdict: noGoals
     fixes:
       none: {keys: "*.whenFailed"}
 

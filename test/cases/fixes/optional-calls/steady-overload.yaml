@@ -1,6 +1,7 @@
 # If the background load is too high, the advice is more servers, not answers that always lack a part.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       only: {keys: services.web.servers}
 

@@ -1,6 +1,7 @@
 # A switch is thrown at the fault that does the harm, not at an earlier one that does little.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {switches.0.at: "12:00:30"}}
 
 version: 1

@@ -1,9 +1,10 @@
 # A fix of a collapse gets as many seeds as its own, shorter runs allow.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       none: {set: {services.rules.servers: 6}, meets: up, changes: 1}
-      has: {keys: "*.queue"}
+      has: {keys: services.rules.queue}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # A run warns of a fix that meets the default goal only if users retry.
 x-expect:
   - ask: run
-    fixes: {notes: unsettled}
+    verdict: noGoals
+    fixes: {keys: services.bff.calls.ledger.timeout, notes: unsettled}
 
 version: 1
 name: small

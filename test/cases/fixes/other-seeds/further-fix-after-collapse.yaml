@@ -1,7 +1,8 @@
 # After a collapse, a fix that only the report shows is tried with other seeds, too.
 x-expect:
   - ask: run
-    fixes: {keys: services.elastic.servers}
+    fixes:
+      first: {keys: services.elastic.queue}
     result: {cures: {set: services.elastic.servers=6, unconfirmedGoals: answered}}
 
 version: 1

@@ -1,7 +1,8 @@
 # A fix that only the report shows is tried with other seeds, too.
 x-expect:
   - ask: run
-    fixes: {text: admitting*, unsure: api-up}
+    verdict: missed
+    fixes: {keys: actions, text: admitting*, unsure: api-up}
 
 version: 1
 name: small

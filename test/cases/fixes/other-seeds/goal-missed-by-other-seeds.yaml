@@ -1,7 +1,7 @@
 # A goal that three seeds meet by far, and other seeds miss, gets a fix.
 x-expect:
   - ask: cure
-    notes: {code: chance, goals: fast}
+    notes: {code: chance}
     fixes:
       first: {set: {services.web.servers: 3}}
 

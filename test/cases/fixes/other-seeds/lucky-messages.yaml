@@ -1,7 +1,8 @@
 # A fix that loses no message only with the run's seed says that the run was lucky.
 x-expect:
   - ask: run
-    fixes: {counts: {late: 0, missing: 0}, unsure: "*"}
+    verdict: missed
+    fixes: {keys: faults.stopConsumers.for, counts: {late: 0, missing: 0}, unsure: mail-age}
 
 version: 1
 name: small

@@ -1,8 +1,9 @@
 # A size that meets goals only with a lucky seed is said to miss them in most runs.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      only: {notes: chance, meets: []}
+      only: {keys: services.agg.threads, notes: chance, meets: []}
 
 version: 1
 name: small

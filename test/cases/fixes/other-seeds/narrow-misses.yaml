@@ -1,7 +1,8 @@
 # A fix that many runs miss narrowly does not probably meet its goal, and a longer search finds a better one.
 x-expect:
   - ask: run
-    fixes: {set: {"*.breaker.open": 5s}, unsure: carts}
+    verdict: missed
+    fixes: {set: {services.shop.calls.tax.breaker.open: 5s}, unsure: carts}
 
 version: 1
 name: small

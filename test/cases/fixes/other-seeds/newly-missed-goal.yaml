@@ -1,7 +1,8 @@
 # A fix says so if other seeds miss a goal that the unchanged run meets.
 x-expect:
   - ask: run
-    fixes: {keys: "*.queue", meets: {none: quick}}
+    verdict: missed
+    fixes: {keys: services.ldap.queue, meets: {none: quick}}
 
 version: 1
 name: small

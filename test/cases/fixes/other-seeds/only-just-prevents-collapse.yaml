@@ -1,6 +1,7 @@
 # A fix that only just prevents a collapse is tried with many seeds.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.app.cores: 2}, unsure: up}
 
 version: 1

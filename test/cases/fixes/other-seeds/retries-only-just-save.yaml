@@ -1,7 +1,8 @@
 # A goal that retries only just save is not said to be met if users retry.
 x-expect:
   - ask: run
-    fixes: {unsure: search-up, notes: unsettled}
+    verdict: missed
+    fixes: {keys: services.app.health.needs, unsure: search-up, notes: unsettled}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # The fix of a small system is tried with twenty seeds, even if its first runs raise no doubt.
 x-expect:
   - ask: run
-    fixes: {keys: "*.replayAfter", unsure: "*"}
+    verdict: missed
+    fixes: {keys: queues.hooks.replayAfter, unsure: delivered}
 
 version: 1
 name: small

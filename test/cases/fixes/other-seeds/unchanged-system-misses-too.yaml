@@ -1,7 +1,14 @@
 # A fix is not charged with a goal that the unchanged system can miss, too.
 x-expect:
   - ask: run
-    fixes: {notes: seeds}
+    verdict: missed
+    fixes:
+      keys:
+        - faults.restartServers.batches
+        - faults.restartServers.for
+        - faults.restartServers.maxSurge
+        - faults.restartServers.maxUnavailable
+      notes: seeds
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # If calls to a slow service block all threads, the fix is a limit on concurrent calls.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first:
         set: {services.web.calls.bank.pool: 10, services.web.calls.bank.whenFull: fail}

@@ -1,6 +1,7 @@
 # A larger pool is advised with headroom for the mean number of connections in use.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.web.calls.db.pool: 6}, changes: 1}
 

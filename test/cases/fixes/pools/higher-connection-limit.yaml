@@ -1,6 +1,7 @@
 # If smaller pools are not enough, the fix is a higher limit on connections.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.db.maxConnections: 40}, hasCondition: true, changes: 1}
 
 version: 1

@@ -1,7 +1,8 @@
 # A minimum of servers whose pools exceed a connection limit comes with smaller pools.
 x-expect:
   - ask: run
-    fixes: {keys: [services.*.scaling.min, "*.pool"], notes: includes}
+    verdict: missed
+    fixes: {keys: [services.portal.scaling.min, services.portal.calls.db.pool], notes: includes}
 
 version: 1
 name: small

@@ -4,8 +4,9 @@ x-expect:
     fixes:
       first: {set: {services.web.calls.db.pool: 7}}
   - ask: why
+    verdict: missed
     causes:
-      - {keys: services.web.scaling*}
+      - {keys: services.web.scaling.max}
       - {keys: services.db.maxConnections}
     notes: {code: why}
 

@@ -1,7 +1,8 @@
 # More servers come with smaller pools if their database takes no more connections.
 x-expect:
   - ask: run
-    fixes: {keys: [services.web.servers, "*.pool"], notes: includes}
+    verdict: missed
+    fixes: {keys: [services.web.servers, services.web.calls.pg.pool], notes: includes}
 
 version: 1
 name: small

@@ -1,8 +1,9 @@
 # If smaller pools are enough for a connection limit, no servers are advised.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      first: {keys: "*.pool", changes: 1}
+      first: {keys: services.app.calls.pg.pool, changes: 1}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # If a queue is full, more consumers are advised before a longer queue.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: queues.printing.consumers, changes: 1}
 

@@ -1,7 +1,8 @@
 # A queue that loses messages gets enough places for all of them.
 x-expect:
   - ask: run
-    fixes: {keys: "*.depthMax", counts: {missing: 0}}
+    verdict: noGoals
+    fixes: {keys: queues.ledger.depthMax, counts: {missing: 0}}
 
 version: 1
 name: small

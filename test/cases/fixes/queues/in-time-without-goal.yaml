@@ -1,7 +1,8 @@
 # Without a goal for a queue, the advised consumers have its messages in time, not just half of them.
 x-expect:
   - ask: run
-    fixes: {keys: queues.*.consumers, counts: {late: 0}}
+    verdict: noGoals
+    fixes: {keys: queues.readings.consumers, counts: {late: 0}}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # A change that saves lost messages is advised, although they come late.
 x-expect:
   - ask: run
-    fixes: {keys: "*.replayAfter", counts: {missing: 0}}
+    verdict: missed
+    fixes: {keys: queues.fulfil.replayAfter, counts: {missing: 0}}
 
 version: 1
 name: small

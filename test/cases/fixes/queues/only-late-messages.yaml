@@ -1,6 +1,7 @@
 # If only messages were late, the fix makes most of them arrive in time.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: queues.mails.consumers, fewer: late}
 

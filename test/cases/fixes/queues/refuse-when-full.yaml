@@ -1,6 +1,7 @@
 # If a full queue stops its consumers, the fix is to refuse messages.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {queues.jobs.whenFull: refuse}, meets: taken, changes: 1}
 

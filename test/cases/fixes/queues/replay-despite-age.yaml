@@ -1,6 +1,7 @@
 # A goal on the age of messages that only their loss meets does not prevent their replay.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: queues.crm.replayAfter, meets: complete}
 
 version: 1

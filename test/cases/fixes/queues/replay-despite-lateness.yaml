@@ -1,6 +1,7 @@
 # A replay of dead letters is advised, although more messages are late with it.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       only: {keys: queues.fulfil.replayAfter, counts: {missing: 0}}
 

@@ -1,6 +1,7 @@
 # A few servers that answer nearly all requests are advised before many that meet the goal.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.web.servers: 4}, changes: 1}
 

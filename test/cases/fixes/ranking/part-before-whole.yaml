@@ -1,9 +1,10 @@
 # A change comes before a larger one that contains it and loses more requests.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: services.app.calls.rank.hedge, counts: {unanswered: 0}, changes: 1}
-      has: {keys: [services.app.calls.rank.hedge, "*.timeout"]}
+      has: {keys: [services.app.calls.rank.hedge, services.app.calls.rank.timeout]}
 
 version: 1
 name: small

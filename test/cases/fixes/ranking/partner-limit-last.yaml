@@ -1,6 +1,7 @@
 # A partner's rate limit is raised only if nothing else helps, and with a condition.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       only: {keys: partners.cards.limit, hasCondition: true, changes: 1}
 

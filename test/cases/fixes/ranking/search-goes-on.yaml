@@ -1,6 +1,7 @@
 # A fix that misses another goal does not end the search.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: partners.ses.limit}
 

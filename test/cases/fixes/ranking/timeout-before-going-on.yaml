@@ -2,6 +2,7 @@
 # service.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: services.site.calls.avatars.timeout, changes: 1}
       has: {keys: services.site.calls.avatars.whenFailed, hasCondition: true}

@@ -1,6 +1,7 @@
 # An operator's action that caused an outage is undone first.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: actions.0.off, meets: pages, changes: 1}
 

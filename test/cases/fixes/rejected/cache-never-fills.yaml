@@ -1,6 +1,7 @@
 # A timeout that keeps a cache from ever filling again is no fix.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       has: {keys: "*"}
       none: {notes: unrecovered}

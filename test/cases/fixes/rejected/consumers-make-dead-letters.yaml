@@ -1,6 +1,7 @@
 # More consumers are no cause and no fix if they turn late messages into dead letters.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: services.coder.servers}
     fixes:
       only: {keys: services.coder.servers, changes: 1}

@@ -1,6 +1,7 @@
 # Servers that meet no goal and leave many requests unanswered are no advice.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {traffic.export.closed.clients: 5}, changes: 1}
       none: {keys: "*.servers"}

@@ -1,8 +1,11 @@
 # A retry of calls that change data has a condition, and a generous timeout.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      has: {set: {"*.books.timeout": 1s, "*.books.retries": 1}, hasCondition: true}
+      has:
+        set: {services.bank.calls.books.timeout: 1s, services.bank.calls.books.retries: 1}
+        hasCondition: true
       none: {keys: "*.retries", hasCondition: false}
 
 version: 1

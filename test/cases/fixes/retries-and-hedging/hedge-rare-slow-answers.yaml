@@ -1,6 +1,7 @@
 # Rare slow answers of a service with several servers are hedged.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.broker.calls.index.hedge, meets: fast}
 
 version: 1

@@ -1,6 +1,7 @@
 # If a network loses a few calls, the advice is a timeout and one retry.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.web.calls.stock.timeout: 1s, services.web.calls.stock.retries: 1}}
 

@@ -1,8 +1,9 @@
 # Lost calls get a retry, and an idle service keeps its threads.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      has: {keys: services.*.calls.auth.retries}
+      has: {keys: services.web.calls.auth.retries}
       none: {keys: services.*.threads}
 
 version: 1

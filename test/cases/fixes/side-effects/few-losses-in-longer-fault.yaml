@@ -1,7 +1,8 @@
 # A few unanswered requests do not show that a fix helps less in a longer fault.
 x-expect:
   - ask: run
-    fixes: {keys: "*.health.passive", meets: p99, notes: {none: fitted}}
+    verdict: missed
+    fixes: {keys: services.profile.health.passive, meets: p99, notes: {none: fitted}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A fix is marked as fitting only this trouble if it fails more requests a minute in a longer one.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.web.threads, notes: fitted}
 
 version: 1

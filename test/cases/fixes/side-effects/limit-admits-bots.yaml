@@ -1,7 +1,8 @@
 # A higher rate limit names the requests without a goal that it lets in.
 x-expect:
   - ask: run
-    fixes: {keys: services.*.overload.rate, notes: side-effect}
+    verdict: missed
+    fixes: {keys: services.api.overload.rate, notes: side-effect}
 
 version: 1
 name: small

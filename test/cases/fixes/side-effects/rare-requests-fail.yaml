@@ -2,8 +2,7 @@
 x-expect:
   - ask: run
     fixes:
-      first: {keys: "*.cores"}
-      has: {more: unanswered export}
+      first: [{more: []}, {keys: "*.cores"}, {more: unanswered export}]
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # Advice that slows the requests of another missed goal says so.
 x-expect:
   - ask: run
-    fixes: {keys: queues.*.consumers, more: slow *}
+    verdict: missed
+    fixes: {keys: queues.points.consumers, more: slow dash}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # Changes that save the same missing messages say how many are still handled twice.
 x-expect:
   - ask: run
-    fixes: {counts: {missing: 0, twice: 1..}}
+    verdict: missed
+    fixes: {keys: queues.jobs.replayAfter, counts: {missing: 0, twice: 1..}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # Servers that do not spread evenly are not advised for the loss of the emptier data centre without a warning.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.web.servers: 4}, notes: side-effect}
 
 version: 1

@@ -1,6 +1,7 @@
 # A database on one machine gets more cores, and is in the timeline although another service gave way first.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.mysql.cores}
     timeline: {event: overload, at: 10..19, text: mysql *}
 

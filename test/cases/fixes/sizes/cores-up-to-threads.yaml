@@ -1,6 +1,7 @@
 # No more cores are advised than the threads of a server can use.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.model.cores: 8}}
 
 version: 1

@@ -1,6 +1,7 @@
 # A size without a price is advised with headroom for other seeds.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.web.threads, notes: untuned}
 
 version: 1

@@ -1,6 +1,7 @@
 # If one of four servers is lost, the advice is a fifth server.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.web.servers: 5}, changes: 1}
 

@@ -1,8 +1,9 @@
 # Servers are added in the region that lacks them.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      only: {keys: services.web.servers*, text: "*2 servers of web in west*"}
+      only: {keys: services.web.servers, text: "*2 servers of web in west*"}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # More rows of an item share its stock.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {items.seats.count: 2, items.seats.stock: 3k}}
 
 version: 1

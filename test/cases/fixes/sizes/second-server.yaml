@@ -1,6 +1,7 @@
 # A service that loses its only server gets a second one.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       set: {services.web.servers: 2}
       keys: services.web.health.passive

@@ -1,7 +1,8 @@
 # More servers of a slowed service are advised if nothing else meets the goal.
 x-expect:
   - ask: run
-    fixes: {keys: services.index.servers, meets: "*"}
+    verdict: missed
+    fixes: {keys: services.index.servers, meets: up}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # Advice for servers in several regions says where they are.
 x-expect:
   - ask: run
-    fixes: {keys: services.api.servers*, notes: includes}
+    verdict: missed
+    fixes: {keys: services.api.servers, notes: includes}
 
 version: 1
 name: small

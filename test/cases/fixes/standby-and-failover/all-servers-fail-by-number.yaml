@@ -2,6 +2,7 @@
 # Variant: by number.
 x-expect:
   - ask: run
+    verdict: missed
     lines: {kind: standby, about: web}
     fixes: []
 

@@ -2,6 +2,7 @@
 # Variant: without a number.
 x-expect:
   - ask: run
+    verdict: missed
     lines: {kind: standby, about: web}
     fixes: []
 

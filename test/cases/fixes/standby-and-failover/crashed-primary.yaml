@@ -1,7 +1,8 @@
 # A crash of a primary is called so, and a faster failover is advised.
 x-expect:
   - ask: run
-    causes: {keys: faults.*, text: "*primary*"}
+    verdict: missed
+    causes: {keys: faults.crashReplica.off, text: "*primary*"}
     fixes: {keys: [sets.storage.failover.detection, sets.storage.failover.election]}
 
 version: 1

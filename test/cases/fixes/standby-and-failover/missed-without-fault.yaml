@@ -1,6 +1,7 @@
 # A goal that is missed without the fault, too, needs no standby.
 x-expect:
   - ask: run
+    verdict: missed
     lines:
       none: {kind: standby}
 

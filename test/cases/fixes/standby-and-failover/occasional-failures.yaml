@@ -1,6 +1,7 @@
 # A part that fails now and then needs no standby.
 x-expect:
   - ask: run
+    verdict: missed
     timeline: {event: fault, at: 19..21}
     lines:
       none: {kind: standby}

@@ -2,6 +2,7 @@
 # Variant: by one fault.
 x-expect:
   - ask: run
+    verdict: missed
     lines: {kind: standby, about: maps}
 
 version: 1

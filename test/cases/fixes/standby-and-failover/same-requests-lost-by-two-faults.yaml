@@ -2,6 +2,7 @@
 # Variant: by two faults.
 x-expect:
   - ask: run
+    verdict: missed
     lines:
       none: {kind: standby, about: maps}
 

@@ -1,6 +1,7 @@
 # If access servers wait too long for one database, a shorter timeout is advised.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {network.callTimeout: 1s}, meets: pages, changes: 1}
 

@@ -1,6 +1,7 @@
 # An advised timeout outlasts the rare slow calls of a healthy service.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.api.calls.solr.timeout: 3.9s}}
 

@@ -1,6 +1,7 @@
 # A timeout that is shorter than usual answers is lengthened, although retries keep the called service busy.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {set: {services.portal.calls.slips.timeout: 8s}, meets: slips, changes: 1}
 

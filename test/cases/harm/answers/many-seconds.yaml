@@ -2,6 +2,7 @@
 x-expect:
   - ask: run
     search: none
+    verdict: noGoals
     harm: {kind: slow, about: route}
 
 version: 1

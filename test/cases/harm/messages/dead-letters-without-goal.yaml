@@ -1,6 +1,7 @@
 # An answer warns of lost messages that no goal counts.
 x-expect:
   - ask: why
+    verdict: met
     harm: {kind: missing, about: receipts}
     tone: warn
 

@@ -1,6 +1,7 @@
 # A file without goals is not told that no goal was missed after its messages were lost.
 x-expect:
   - ask: why
+    verdict: met
     harm: {kind: missing}
     tone: warn
 

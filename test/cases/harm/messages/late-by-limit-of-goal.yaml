@@ -2,6 +2,7 @@
 x-expect:
   - ask: run
     search: none
+    verdict: missed
     harm: {kind: late, about: mails, count: 150..299}
 
 version: 1

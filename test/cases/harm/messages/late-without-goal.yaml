@@ -1,6 +1,7 @@
 # An answer states a harm that no goal covers before its cause.
 x-expect:
   - ask: why
+    verdict: met
     harm: {kind: late, about: scans}
     causes: {keys: queues.scans.consumers}
 

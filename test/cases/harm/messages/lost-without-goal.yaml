@@ -1,6 +1,7 @@
 # Lost messages that no goal limits are harm, and get a cause and a fix.
 x-expect:
   - ask: why
+    verdict: met
     harm: {kind: missing, about: jobs}
     causes:
       first: {keys: faults.stopConsumers.off}

@@ -1,8 +1,9 @@
 # A change that helps one of two queues is told by the messages of that queue.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: faults.1.off, counts: {lateOrMissing index: 0}}
-    fixes: {counts: {lateOrMissing push: 0}}
+    fixes: {keys: [queues.push.depthMax, faults.1.for], counts: {lateOrMissing push: 0}}
 
 version: 1
 name: small

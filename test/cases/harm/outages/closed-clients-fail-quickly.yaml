@@ -2,6 +2,7 @@
 x-expect:
   - ask: run
     search: none
+    verdict: met
     outages: {about: k6}
     notes: {code: standstill, text: "*requests failed*"}
 

@@ -1,9 +1,10 @@
 # An outage that outlasts its fault says so, and advice says which goal it still misses.
 x-expect:
   - ask: run
+    verdict: missed
     outages: {isOpenEnded: true}
     causes: {keys: faults.grayService.off, facts: {kind: ended}}
-    fixes: {keys: "*.queue", misses: up}
+    fixes: {keys: services.store.queue, misses: up}
     timeline: {event: unrecovered}
 
 version: 1

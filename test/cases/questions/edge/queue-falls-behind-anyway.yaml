@@ -4,7 +4,7 @@ x-expect:
     findings:
       only: {kind: overload, text: "*queue thumbs*"}
   - ask: why
-    notes: {code: unsettled, goals: soon}
+    notes: {text: "*“soon” is at risk*"}
     causes:
       only: {keys: queues.thumbs.consumers}
 

@@ -1,7 +1,7 @@
 # An answer does not call a scenario fine that collapses with many other seeds.
 x-expect:
   - ask: why
-    notes: {code: chance, goals: up}
+    notes: {code: chance}
     causes: {keys: "*"}
 
 version: 1

@@ -2,6 +2,7 @@
 # Variant: few.
 x-expect:
   - ask: why
+    verdict: undecided
     notes:
       has: {code: close, goals: fast}
       none: {code: chance}

@@ -2,7 +2,7 @@
 # Variant: many.
 x-expect:
   - ask: why
-    notes: {code: chance, goals: fast}
+    notes: {code: chance}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # No answer is greener than the run.
 x-expect:
   - ask: why
+    verdict: met
     notes: {code: saturated}
     tone: warn
   - ask: cure

@@ -1,6 +1,7 @@
 # A warning tells of many unanswered requests that no goal covers.
 x-expect:
   - ask: why
+    verdict: met
     notes: {code: unanswered}
 
 version: 1

@@ -2,9 +2,10 @@
 x-expect:
   - ask: run
     search: causes
+    verdict: missed
     goals: {age: missed}
     notes: {code: counting, goals: age}
-    causes: {keys: queues.jobs.*}
+    causes: {keys: queues.jobs.loss}
 
 version: 1
 name: small

@@ -1,10 +1,9 @@
 # An answer explains the default goal, and a goal that a fault outlasts.
 x-expect:
   - ask: cure
-    goals: {answered: missed}
     notes:
       - {code: counting, goals: back}
-      - {code: assumed, goals: answered}
+      - {text: "*“answered” was added*"}
 
 version: 1
 name: small

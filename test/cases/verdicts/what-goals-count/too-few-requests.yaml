@@ -1,11 +1,11 @@
 # A goal with too few requests is undecided, and no search is said to have failed.
 x-expect:
   - ask: why
-    goals: {fast: undecided}
+    verdict: undecided
     lines:
       none: {kind: notFound}
   - ask: cure
-    goals: {fast: undecided}
+    verdict: undecided
     lines:
       none: {kind: notFound}
 

@@ -1,0 +1,3 @@
+import { longShare, testCases } from "./driver.ts";
+
+testCases(longShare(2));

@@ -1,0 +1,4 @@
+import { testCases } from "./driver.ts";
+import { QUICK } from "./quick.ts";
+
+testCases(QUICK);
