@@ -32,3 +32,9 @@ export function hasScaling(result: Result): boolean {
     isJsonRecord(services) && Object.values(services).some((one) => isJsonRecord(one) && "scaling" in one)
   );
 }
+
+/** Number of a service's shards or cells; 1 for any other part. */
+export function shardsIn(result: Result, service: string): number {
+  const shards = scenarioValue(result, "services", service, "shards") ?? 1;
+  return shards === "sets" ? Object.keys(result.series.parts.sets ?? {}).length : Number(shards);
+}

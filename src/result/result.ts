@@ -100,6 +100,8 @@ const incidentSchema = z.strictObject({
   foundAfterMs: figure,
   /** Time until the last region stopped sending new orders or messages there; null if no region did. */
   avoidedAfterMs: figure,
+  /** For a fault of a service in cells: the sets that were masked. The times above are then those of masks, not of health checks. */
+  maskedSets: z.array(z.string()).optional(),
   /**
    * Time until the end of the last second in which 2 % more requests went unanswered inside the blast radius than outside; 0 if there was
    * no such second, null if the last one is at the end of the run. Without a blast radius, the unanswered requests of `harm` count.
@@ -627,9 +629,9 @@ const assumption = z.strictObject({
 
 /** Effects of a ladder rung, over all parts that have it. Times are simulated, counts those of the real system. */
 const rung = z.strictObject({
-  where: z.enum(["sets", "access"]),
+  where: z.enum(["sets", "access", "services"]),
   rung: z.string(),
-  /** The feature that it switches off: avatars, details, lists, credit, share, open, grab; pictures, shakes. */
+  /** The feature that it switches off: avatars, details, lists, credit, share, open, grab; pictures, shakes; or a named part. */
   gives: z.string(),
   /** Number of sets or regions that used it, how often, and for how long in total. */
   parts: count,

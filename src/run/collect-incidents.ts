@@ -205,7 +205,7 @@ function momentsOf(
   incident: IncidentSnapshot,
   sinceMs: number,
   series: Parts,
-): Pick<Incidents[number], "foundAfterMs" | "avoidedAfterMs" | "returnedAfterMs"> {
+): Pick<Incidents[number], "foundAfterMs" | "avoidedAfterMs" | "returnedAfterMs" | "maskedSets"> {
   const { atMs, lines } = incident;
   const first = (kinds: readonly TimelineKind[], parts: readonly string[], isCounted?: IsCounted) =>
     timeSince(sinceMs, latestEventMs(world, incident, kinds, parts, "first", isCounted));
@@ -227,6 +227,12 @@ function momentsOf(
     ...lostCampuses.map((other) => other.atMs),
   );
   const isOwn: IsCounted = (entry) => service === undefined || entry.atMs <= endMs;
+  const maskedSets = incident.cells.filter((set) => first(["mask"], [set], isOwn) !== null);
+  if (maskedSets.length > 0) {
+    const foundAfterMs = first(["mask"], maskedSets, isOwn);
+    const avoidedAfterMs = maskedSets.length === incident.cells.length ? foundAfterMs : null;
+    return { foundAfterMs, avoidedAfterMs, returnedAfterMs: last(["unmask"], maskedSets), maskedSets };
+  }
   const maskedAfterMs = first(["mask"], parts, isOwn);
   const isAsked = maskedAfterMs !== null && getsRequests(world, incident, sinceMs + maskedAfterMs, series);
   // A later fault of another part may take the same servers out again, if their checks need that part.

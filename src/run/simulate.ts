@@ -3,6 +3,7 @@ import { World, type WorldOptions } from "../model/world.ts";
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { asksForGood, type Figure } from "../result/figures/figure.ts";
 import type { Result } from "../result/result.ts";
+import { withoutPartsGivenUp } from "../scenario/rungs.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { bearsOn, untestedIn, untestedText } from "../scenario/tested/untested.ts";
 import { advance } from "./advance.ts";
@@ -58,7 +59,7 @@ export async function simulate(
   if (broken.length > 0)
     throw new InvariantError("world", broken.join("; "), { timeMs: world.nowMs, seed: world.params.seed });
   const overload =
-    overloadMessage(scenario, worldOptions, collected) ??
+    overloadMessage(withoutPartsGivenUp(scenario, collected), worldOptions, collected) ??
     burstRunsOut(scenario, collected) ??
     scaleDownMessage(scenario, collected);
   const waits = new Waits(world, collected);

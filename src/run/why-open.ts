@@ -4,6 +4,7 @@ import { msg, plainText } from "../result/message.ts";
 import { keysSentence, needsSentence, rareNeeds } from "../result/parts/needs.ts";
 import type { Result } from "../result/result.ts";
 import { whyNoQuantile } from "../scenario/budgets/unknown-spread.ts";
+import { operationsOf } from "../scenario/flow/operations.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
 import { asksSet, listsOf, partsMet, serviceOf } from "../scenario/services/work.ts";
 import { whyOnlyAtLeast } from "./databases/database-budgets.ts";
@@ -50,7 +51,9 @@ function partsBehind(
   const steps = "step" in budget ? [budget.step] : "steps" in budget ? budget.steps : "all";
   // Blocking workers are shared by all requests.
   if (typeof steps === "string" || access.blocking) return "all";
-  const calls = steps.flatMap((step) => (requests[step]?.does ?? []).map(({ call }) => call));
+  const calls = steps.flatMap((step) =>
+    operationsOf(requests[step]?.does ?? []).map(({ operation }) => operation.call),
+  );
   const met = partsMet(
     calls.flatMap((call) => (call === undefined ? [] : [serviceOf(call)])),
     services,

@@ -51,7 +51,7 @@ export function numberParametersOf(scenario: Scenario): NumberParameter[] {
 /** A number in its unit, or a distribution with its numbers; undefined for other values, and for a 0 that cannot grow. */
 function textOf(value: unknown, unit: string, factor: number): string | undefined {
   if (typeof value === "number") {
-    const numberUnit = unitNamed(unit === "count or none" ? "count" : unit);
+    const numberUnit = unitNamed(["count or none", "count or sets"].includes(unit) ? "count" : unit);
     if (numberUnit === undefined || unit === "scale" || value === NO_LIMIT) return undefined;
     // A count of 0 grows to 1, then to 2.
     if (value === 0)

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../kernel/compile-distribution.ts";
 import { power } from "../kernel/power.ts";
+import { operationsOf } from "./flow/operations.ts";
 import { meanMs, quantileMs, timesNeeded, type WorkTimes } from "./flow/times.ts";
 import { clientSchema } from "./parts/client.ts";
 import { networkSchema } from "./parts/network.ts";
@@ -59,7 +60,11 @@ const isOmitted = ({ silent = [] }: Scenario, key: string): boolean => silent.in
 export function usualCallTimeout(scenario: Scenario): number {
   const { ofWork } = timesNeeded(scenario, quantileMs(0.99));
   const slowest = Object.values(scenario.requests ?? {}).map(({ does }) =>
-    ofWork(does.filter(({ call }) => call === undefined)),
+    ofWork(
+      operationsOf(does).flatMap(({ share, operation }) =>
+        operation.call === undefined ? { ...operation, share } : [],
+      ),
+    ),
   );
   return Math.max(USUAL_CALL_MS, ...slowest.map((ms) => PATIENCE * ms));
 }

@@ -9,7 +9,9 @@ import { faultTarget, ofServers } from "./parts/faults.ts";
 import { queuesByName } from "./parts/queues.ts";
 import { serversIn } from "./places/service-places.ts";
 import type { AnyScenario, Fault, Scenario } from "./scenario.ts";
+import { hasNewOrders } from "./services/cells.ts";
 import { connectionDemands, exceedsLimit } from "./services/connections.ts";
+import { groupCount, hasCells } from "./services/shards.ts";
 import { serverCount } from "./services/work.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 import { duration, scale } from "./units/unit.ts";
@@ -48,6 +50,8 @@ export function coarsestScale(scenario: Scenario): number {
     ...ofOwnRequests(scenario, flow),
     ...ofServices(scenario, flow),
     ...ofSingleServers(scenario),
+    // The mask of a cell depends on single requests: those in its window, and its probes.
+    ...(hasCells(scenario) && hasNewOrders(scenario) ? [1] : []),
     ...(lacksConnections(scenario, flow) ? [1] : []),
     ...ofWorkers(scenario, flow),
   );
@@ -97,11 +101,11 @@ function ofWorkers({ access: { workers }, regions }: Scenario, { access }: LoadE
 
 /** Limits from services: the simulated share of a service's servers, or of a shard's threads, must fluctuate like the whole. */
 function ofServices(scenario: Scenario, flow: LoadEstimate): number[] {
-  const { services = {}, regions } = scenario;
+  const { services = {} } = scenario;
   return Object.entries(services).flatMap(([name, service]) => {
     const { threads, shards } = service;
     const servers = serverCount(service, scenario);
-    const ofShard = servers / shards / regions.length;
+    const ofShard = servers / groupCount(service, scenario);
     const load = inPlaces(flow.services.get(name));
     if (threads === "none" || load === 0) return [];
     if (!hasSpare(threads, load)) return [1];

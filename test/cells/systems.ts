@@ -25,3 +25,11 @@ export function expectWithin(value: number | null | undefined, low: number, high
   expect(value).toBeGreaterThanOrEqual(low);
   expect(value).toBeLessThanOrEqual(high);
 }
+
+export const figureOf = async (name: string, ...set: string[]) =>
+  (await runOf(name, ...set)).goals?.[0]?.value;
+
+export const TWO_REGIONS = [
+  "regions=[{id: us, users: 50%, campuses: [us-a, us-b]}, {id: eu, users: 50%, campuses: [eu-a, eu-b]}]",
+  "lines=[{id: sea, between: [us, eu], bandwidth: 1Gbps, delay: 40ms}]",
+];

@@ -186,3 +186,21 @@ test("A slow photo store leaves packets without avatars; if all steps wait for i
   expect(night.plain).toBeGreaterThan(0.2);
   expect(during("slow-avatars-awaited").shaken).toBeLessThan(0.7);
 });
+
+test("A bad release stops a pool for most users. In cells, browsing goes on and three carts in four are served.", () => {
+  const during = (file: string, step: string, ...set: string[]) => answered(file, step, 75, 100, ...set);
+  expect(during("bad-release", "browse")).toBeLessThan(0.4);
+  expect(during("bad-release", "browse", "services.web.calls.stock.timeout=500ms")).toBeCloseTo(0.75, 1);
+  expect(during("bad-release-cells", "browse")).toBeGreaterThan(0.98);
+  expect(during("bad-release-cells", "cart")).toBeCloseTo(0.75, 1);
+  expect(during("bad-release-cells", "browse", "sets.health.maskedMax=0%", "sets.createTries=1")).toBeCloseTo(
+    0.75,
+    1,
+  );
+  expect(answered("bad-release-cells", "browse", 62, 72, "services.web.shards=1")).toBeLessThan(0.7);
+});
+
+test("A shop answers all pages of a rush only without its recommendations.", () => {
+  expect(answered("no-recommendations", "page", 80, 110)).toBeGreaterThan(0.99);
+  expect(answered("no-recommendations", "page", 80, 110, "ladder.rungs=[]")).toBeLessThan(0.7);
+});

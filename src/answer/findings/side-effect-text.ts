@@ -3,7 +3,7 @@ import { listText } from "../../result/listed.ts";
 import { constant, msg, type Sentence, withText } from "../../result/message.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { overridesAt } from "../../result/override-path.ts";
-import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import { scenarioList, scenarioValue, shardsIn } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
@@ -99,7 +99,7 @@ export const unevenServersText = (result: Result, all: readonly string[]): Sente
     const [region, ...others] = scenarioList(result, "regions");
     const campuses = others.length === 0 && Array.isArray(region?.campuses) ? region.campuses : [];
     // Each shard begins in another data centre.
-    const isSharded = Number(scenarioValue(result, "services", service, "shards")) > 1;
+    const isSharded = shardsIn(result, service) > 1;
     const spare = isSharded ? 0 : Number(servers) % campuses.length;
     return spare > 0 && campuses.indexOf(lost) >= spare
       ? [

@@ -5,6 +5,7 @@ import {
   type JsonRecord,
   scenarioList,
   scenarioValue,
+  shardsIn,
   textMember,
 } from "../../result/resolved.ts";
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
@@ -101,9 +102,9 @@ function serversHit(
   if (!hasNumber("servers")) {
     const [hit, of] = [
       Math.max(...faults.map(({ shards }) => Number(shards))),
-      scenarioValue(result, "services", incident.part, "shards"),
+      shardsIn(result, incident.part),
     ];
-    return hasNumber("shards") && hit < Number(of) ? { hit, of: Number(of), unit: "shard" } : undefined;
+    return hasNumber("shards") && hit < of ? { hit, of, unit: "shard" } : undefined;
   }
   const of = scenarioValue(result, "services", incident.part, "servers");
   const regions = isJsonRecord(of) ? Object.keys(of) : scenarioList(result, "regions");

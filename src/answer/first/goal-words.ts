@@ -290,6 +290,9 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     text: msg`all ${queueWord(of, "of")} messages caught up ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
     value: neverCaughtUp(of) ?? byStragglers(of),
   }),
+  timeToMask: (of) => ({
+    text: msg`failing sets masked ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
+  }),
   ledgerError: (of) => ({
     text: msg`no money missing${of.goal.max === 0 ? [] : msg`, but for ${bound(of)}`}`,
     value: ifNone(of),

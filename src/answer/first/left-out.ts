@@ -49,9 +49,8 @@ export function missingFeatureText(result: Result, step: Step): Sentence {
   const missing = serviceMissing(result);
   // A bare name may read as a word: "without fraud".
   if (missing !== undefined) return ["without a reply from ", { name: partLabel(result, missing) }];
-  const where = step === "shake" ? "access" : "sets";
   const [first, ...others] = (result.ladder ?? []).filter(
-    (rung) => rung.where === where && rung.requests > 0,
+    (rung) => (rung.where === "access") === (step === "shake") && rung.requests > 0,
   );
   const steps = stepsOf(result).filter((other) => (other === "shake") === (step === "shake"));
   const all = steps.reduce((sum, other) => sum + result.totals[other].answered.degraded, 0);

@@ -65,10 +65,12 @@ function avoided(result: Result, faults: readonly FaultGroup[]): Reaction[] {
 }
 
 /** Only sets and lines have others that can take their work. */
-function detourText(result: Result, { kind, part = "" }: Incident): string {
+function detourText(result: Result, { kind, part = "", maskedSets }: Incident): string {
   if (LINES.has(kind)) return "Rerouted";
   if (hasPackets(result)) return "Sent new packets elsewhere";
-  return part.startsWith("set-") ? "Sent new work elsewhere" : "Health checks took servers out of use";
+  return maskedSets || part.startsWith("set-")
+    ? "Sent new work elsewhere"
+    : "Health checks took servers out of use";
 }
 
 /** The fault that hit a part. */

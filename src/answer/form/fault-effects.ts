@@ -42,7 +42,8 @@ function isPartOf(result: Result, part: string | undefined, whole: string): bool
 
 const hits = (result: Result, fault: FaultGroup, part: string): boolean =>
   incidentsOf(result, fault).some(
-    (one) => isPartOf(result, part, one.part) || isPartOf(result, one.part, part),
+    (one) =>
+      one.maskedSets?.includes(part) || isPartOf(result, part, one.part) || isPartOf(result, one.part, part),
   );
 
 const isDuring = ({ atMs, untilMs }: FaultGroup, ms: number): boolean => atMs <= ms && ms <= (untilMs ?? ms);
@@ -84,8 +85,8 @@ function maskedSets(result: Result, fault: FaultGroup): Effect[] {
 
 function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
   const place = places.find((at) => {
-    const { part = "", avoidedAfterMs = null } = result.incidents?.[at] ?? {};
-    return avoidedAfterMs !== null && result.services?.[part] !== undefined;
+    const { part = "", avoidedAfterMs = null, maskedSets } = result.incidents?.[at] ?? {};
+    return avoidedAfterMs !== null && maskedSets === undefined && result.services?.[part] !== undefined;
   });
   if (place === undefined) return [];
   return [

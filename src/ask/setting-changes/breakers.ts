@@ -31,7 +31,7 @@ export function breakerChanges({ services = {} }: Scenario, { timeline }: Result
   );
   const opened = all.filter(({ from, to }) => timeline.some(({ part }) => part === `${from} > ${to}`));
   return [
-    ...opened.flatMap((breaker) => ((services[breaker.to]?.shards ?? 1) > 1 ? perShard(breaker) : [])),
+    ...opened.flatMap((breaker) => ((services[breaker.to]?.shards ?? 1) !== 1 ? perShard(breaker) : [])),
     ...all.flatMap((breaker) => lessSensitive(breaker, USUAL_BREAKER.failures)),
     ...opened.flatMap(shorterPauses),
     ...opened.flatMap((breaker) => lessSensitive(breaker, FAILURES_MAX)),

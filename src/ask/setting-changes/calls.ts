@@ -119,7 +119,7 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
     return {
       what: (from) =>
         within(
-          `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) > 1 ? "each shard of " : ""}${to}`,
+          `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) !== 1 ? "each shard of " : ""}${to}`,
         ),
       sets: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
     };

@@ -2,6 +2,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { quantileMs, timesNeeded } from "../../scenario/flow/times.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { shardCount } from "../../scenario/services/shards.ts";
 import { callsOfService, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
 import { onlyIf } from "../condition.ts";
@@ -40,7 +41,7 @@ export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChang
       const afterMs = HEDGED.map((share) => Math.ceil(twoDigits(timeAt(share, to)))).find(
         (ms) => timeAt(SLOWEST, to) > LONG_TAIL * ms,
       );
-      if (serverCount(called, scenario) <= called.shards || afterMs === undefined) return [];
+      if (serverCount(called, scenario) <= shardCount(called, scenario) || afterMs === undefined) return [];
       return [
         {
           what: `hedged calls from ${from} to ${to}, sent to a second server after ${durationText(afterMs)}`,

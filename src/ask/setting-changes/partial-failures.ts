@@ -6,6 +6,7 @@ import type { Result } from "../../result/result.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { usersTimeout } from "../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import { shardCount } from "../../scenario/services/shards.ts";
 import { kindsOfWork, serverCount } from "../../scenario/services/work.ts";
 import { duration } from "../../scenario/units/unit.ts";
 import { changeText, editsOf, timeoutEdit } from "../change.ts";
@@ -40,7 +41,9 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
   });
   // A lost campus takes some servers of every service with it.
   const spread = Object.entries(services).flatMap(([name, service]) =>
-    serverCount(service, scenario) > service.shards && service.health.passive === undefined ? [name] : [],
+    serverCount(service, scenario) > shardCount(service, scenario) && service.health.passive === undefined
+      ? [name]
+      : [],
   );
   const isCampusLost = activeFaults(scenario).some(({ kind }) => takesCampuses(kind));
   return [

@@ -2,10 +2,10 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { coresOf } from "../../scenario/campus-weights.ts";
 import { Ladder } from "../control/ladder.ts";
 import type { TimelineSink } from "../control/timeline.ts";
-import { counterIncrease, growthRatio } from "../measure/part-series.ts";
+import { counterIncrease } from "../measure/part-series.ts";
 import type { AccessLayer } from "../site/access-layer.ts";
 import { AccessRungs, type AccessServer } from "../site/access-server.ts";
-import { movingMean, rungParams, takeRungsByHand } from "./ladder-look.ts";
+import { movingMean, movingRatio, rungParams, takeRungsByHand } from "./ladder-look.ts";
 import type { WorldParams } from "./world-params.ts";
 
 /**
@@ -75,7 +75,7 @@ export class AccessLadder {
           this.apply();
         }),
     };
-    takeRungsByHand(scenario, this.region, sim, taker, "access");
+    takeRungsByHand(scenario, this.region, sim, taker, this.ladder);
   }
 
   /** Means over the window: utilisation, then the figures of `FIGURES`. */
@@ -89,10 +89,7 @@ export class AccessLadder {
     const sum = (figureOf: (lane: AccessServer) => number) => () =>
       lanes.reduce((total, lane) => total + figureOf(lane), 0);
     const busyMs = counterIncrease(sum((lane) => lane.busyMs(sim.now)));
-    const ratio = (a: () => number, b: () => number) => {
-      const meter = growthRatio(a, b);
-      return movingMean((everyMs) => meter(everyMs) ?? 0, looks);
-    };
+    const ratio = (a: () => number, b: () => number) => movingRatio(a, b, looks);
     const figures = [
       movingMean((everyMs) => busyMs() / (everyMs * presentServers() * cores), looks),
       ratio(

@@ -15,6 +15,8 @@ export interface EdgeForUsers extends StepParts {
   router: Router;
   /** Ends the call of a service by a queue's consumer, or by another region. */
   answerRemote: (slot: number, ending: number, degraded: boolean, about: number) => void;
+  /** Whether the region's ladder leaves out the part of a rung now. */
+  leavesOut: (rung: number) => boolean;
   sharedQueues: SharedQueues;
   /** Receives the timeline's entries. */
   sink: TimelineSink;

@@ -144,7 +144,8 @@ export class IdcDistrict {
     const looks = this.cells.map((cell) => new LadderLook(cell, this.sim, params));
     const showLooks = Math.max(1, Math.round(catchUpMs / everyMs));
     const region = (regions[this.idc.region] as { id: string }).id;
-    for (const cell of this.cells) takeRungsByHand(params.scenario, region, this.sim, cell);
+    for (const cell of this.cells)
+      takeRungsByHand(params.scenario, region, this.sim, cell, cell.parts.ladder);
     const tick = this.sim.register(() => {
       const nowMs = this.sim.now;
       this.alike.look(this.cells, nowMs);

@@ -2,6 +2,7 @@ import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
 import { campusesTakenBy, linesBetween } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import { setsHitBy } from "../../scenario/services/cells.ts";
 import { BlastCounts } from "../measure/blast-counts.ts";
 import { regionsCutOff } from "../places/make-paths.ts";
 import type { SitePlan } from "./plan.ts";
@@ -25,6 +26,8 @@ export interface WatchedFault {
   idcs?: readonly string[];
   /** Service whose servers are affected. */
   service?: string;
+  /** Names of the sets to which these servers belong, if the service is in cells. */
+  cells: readonly string[];
   /** Names of all affected parts. */
   parts: ReadonlySet<string>;
   /** By region: ends of its requests. Empty for a fault that affects no set and no line, or begins after the end. */
@@ -52,6 +55,7 @@ export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number)
       atMs: fault.at,
       ...(untilMs === undefined ? {} : { untilMs }),
       ...broken,
+      cells: broken.service === undefined ? [] : setsHitBy(fault, scenario),
       parts,
       counts: !counted
         ? []

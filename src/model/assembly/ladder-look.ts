@@ -1,14 +1,16 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { activeActions } from "../../scenario/names.ts";
+import { orderOf, planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { RungParams } from "../control/ladder.ts";
+import { Ladder, type RungParams } from "../control/ladder.ts";
+import type { TimelineSink } from "../control/timeline.ts";
 import { growthRatio } from "../measure/part-series.ts";
 import type { SetCell } from "../site/set-cell.ts";
 import { type Load, limitLoad, poolLoad } from "./loads.ts";
 import type { WorldParams } from "./world-params.ts";
 
 /** Figures for rungs besides the load; `RungTrigger` refers to them by index. */
-const FIGURES = ["queueWait", "failures", "queueDepth"] as const;
+export const FIGURES = ["queueWait", "failures", "queueDepth"] as const;
 
 /** Rungs that also relieve the database, because they stop a whole step. All others relieve only the logic servers. */
 const CLOSES: ReadonlySet<string> = new Set(["share", "open", "grab"]);
@@ -30,7 +32,45 @@ export function rungParams(rungs: Rungs): RungParams[] {
   }));
 }
 
-/** The figures for a set's ladder: means over the ladder's window, and the current queue depth. */
+/** No load has this name, so a ladder never takes the rungs of other ladders. */
+const OF_OTHERS = "";
+
+/** The ladder of a set, a cell or a region. All number the rungs as the scenario does, but take only their own. */
+export function makeLadder(
+  scenario: Scenario,
+  part: string,
+  isOwn: (plan: RungPlan) => boolean,
+  sink: TimelineSink,
+): Ladder {
+  const { ladder } = scenario;
+  const rungs = rungParams(ladder.rungs).map((rung, i) => {
+    const plan = planOfRung(ladder.rungs[i], scenario);
+    return { ...rung, watches: isOwn(plan) ? orderOf(plan) : OF_OTHERS };
+  });
+  return new Ladder({ ...ladder, part, rungs }, sink);
+}
+
+/** The mean ratio of two totals' increases over the last `looks`; a look without an increase counts as 0. */
+export function movingRatio(sum: () => number, base: () => number, looks: number): Load {
+  const ratio = growthRatio(sum, base);
+  return movingMean((everyMs) => ratio(everyMs) ?? 0, looks);
+}
+
+/** The mean wait in a set [ms], and the share of its requests that were refused or failed. */
+export const troubleMeters = (cell: SetCell, looks: number): Load[] => [
+  movingRatio(
+    () => cell.waitedMs,
+    () => cell.parts.logic.arrived,
+    looks,
+  ),
+  movingRatio(
+    () => cell.refused + cell.expired + cell.unavailable,
+    () => cell.refused + cell.expired + cell.entered,
+    looks,
+  ),
+];
+
+/** The figures for the gala's rungs in a set's ladder: means over the ladder's window, and the current queue depth. */
 export class LadderLook {
   utilisation = 0;
   /** Utilisation of the logic servers alone. */
@@ -46,30 +86,15 @@ export class LadderLook {
     const { every, window, rungs } = scenario.ladder;
     const looks = Math.max(1, Math.round(window / every));
     const now = () => sim.now;
-    const { logic } = cell.parts;
     const logicLoad = logicMeter(cell, now);
     const databaseLoad = databaseMeter(cell, now);
     let ofLogic = 0;
     this.logicBusy = movingMean((everyMs) => (ofLogic = logicLoad(everyMs)), looks);
     this.busy = movingMean((everyMs) => Math.max(ofLogic, databaseLoad(everyMs)), looks);
-    const mean = (sum: () => number, base: () => number) => {
-      const ratio = growthRatio(sum, base);
-      return movingMean((everyMs) => ratio(everyMs) ?? 0, looks);
-    };
     // Figures that no rung uses are not computed.
     this.others = rungs.every(({ also }) => also.length === 0)
       ? []
-      : [
-          mean(
-            () => cell.waitedMs,
-            () => logic.arrived,
-          ),
-          mean(
-            () => cell.refused + cell.expired + cell.unavailable,
-            () => cell.refused + cell.expired + cell.entered,
-          ),
-          () => k * cell.wallet.queue.depth,
-        ];
+      : [...troubleMeters(cell, looks), () => k * cell.wallet.queue.depth];
   }
 
   /** Updates the figures for the last everyMs. */
@@ -118,12 +143,10 @@ export function takeRungsByHand(
   region: string,
   sim: Simulation,
   taker: PartWithRungs,
-  which: "sets" | "access" = "sets",
+  { rungs }: Ladder,
 ): void {
-  const { rungs, access } = scenario.ladder;
-  const names = (which === "sets" ? rungs : access.rungs).map(({ name }) => name);
   for (const { rung, at, for: lasts, regions } of rungsByHand(scenario)) {
-    const index = names.indexOf(rung);
+    const index = rungs.findIndex(({ name, watches }) => name === rung && watches !== OF_OTHERS);
     if (index < 0 || (regions !== "all" && !regions.includes(region))) continue;
     const untilMs = at + (lasts ?? Number.POSITIVE_INFINITY);
     if (untilMs <= sim.now) continue;

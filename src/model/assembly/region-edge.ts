@@ -5,8 +5,9 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { STEPS } from "../../result/result.ts";
 import { accessServers, coresOf } from "../../scenario/campus-weights.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { hasNewOrders } from "../../scenario/services/cells.ts";
 import { kindsOfWork } from "../../scenario/services/work.ts";
-import { accessTimeOf, hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { accessTimeOf } from "../../scenario/steps.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import type { CalleeBreakers } from "../control/callee-breakers.ts";
 import type { TimelineLog } from "../control/timeline.ts";
@@ -33,6 +34,7 @@ import { RemoteCalls } from "../workflow/remote-calls.ts";
 import { ServiceCalls } from "../workflow/service-calls.ts";
 import { type OwnVisits, SetCalls } from "../workflow/set-calls.ts";
 import type { Shake } from "../workflow/shake.ts";
+import { FIRST_OWN } from "../workflow/step.ts";
 import { AccessLadder } from "./access-ladder.ts";
 import { makeAccessClusters } from "./access-lanes.ts";
 import {
@@ -52,6 +54,7 @@ import { callUntil, makeClients, timeoutsByStep } from "./handsets.ts";
 import { latencyGrid } from "./latency-grid.ts";
 import { joinsOf, type PlannedSet } from "./plan.ts";
 import { RegionUsers } from "./region-users.ts";
+import { ServiceLadders } from "./service-ladders.ts";
 import type { SharedQueues } from "./shared-queues.ts";
 import { makePriorities, type OwnParams, type WorldParams } from "./world-params.ts";
 
@@ -77,6 +80,7 @@ export class RegionEdge {
   readonly entries: readonly CarrierEntry[];
   readonly access: AccessLayer;
   readonly accessLadder: AccessLadder;
+  readonly serviceLadders: ServiceLadders;
   readonly router: Router;
   /** The sets among which the router chooses, in its order. */
   private readonly ownSets: readonly PlannedSet[];
@@ -113,6 +117,7 @@ export class RegionEdge {
     this.chain = new ChainCounts(params.steps.length);
     this.entries = makeEntries(params, region);
     this.accessLadder = new AccessLadder(this.name, params, timeline.sink);
+    this.serviceLadders = new ServiceLadders(params, region, timeline.sink);
     this.access = this.makeAccess();
     this.tallies = new Tallies(
       this.entries.length,
@@ -147,6 +152,7 @@ export class RegionEdge {
       journey,
       calls,
       sink: timeline.sink,
+      leavesOut: (rung) => this.serviceLadders.leavesOut(rung),
       ownSets,
       sharedQueues: options.sharedQueues,
       answerRemote: (slot, ending, degraded, about) => this.remoteCalls?.ended(slot, ending, degraded, about),
@@ -181,6 +187,7 @@ export class RegionEdge {
   start(startMs: number): void {
     this.shake?.start(startMs);
     this.accessLadder.start(this.sim, this.access, (change) => this.disturb(change));
+    this.serviceLadders.start(this.sim, this.users.services);
     this.users.packets?.send.start(startMs);
     this.users.own?.start(startMs);
   }
@@ -378,7 +385,9 @@ export class RegionEdge {
   private ownVisits({ program }: OwnParams): OwnVisits {
     return {
       changes: program.changes,
-      isAnyFree: !hasOnlyCustomRequests(this.params.scenario) || program.requests.some(({ isNew }) => isNew),
+      isAnyFree: hasNewOrders(this.params.scenario),
+      usesCells: (step) => step >= FIRST_OWN && program.requests[step - FIRST_OWN].usesCell,
+      wasSlow: (slot) => this.users.cells?.wasSlow(slot),
       visited: (slot, nowMs, degraded, order) => this.users.own?.visited(slot, nowMs, degraded, order),
       refused: (slot, reply) => this.users.own?.refused(slot, reply),
     };

@@ -3,6 +3,7 @@ import { openStream, type RandomStream } from "../../kernel/random.ts";
 import { BANK } from "../../scenario/parts/bank.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { CellCalls } from "../own/cell-calls.ts";
 import { DirectPublishing } from "../own/direct-publishing.ts";
 import { OwnRequests } from "../own/own-requests.ts";
 import type { Program } from "../own/program.ts";
@@ -22,6 +23,8 @@ export class RegionUsers {
   /** Undefined if no user shakes or sends packets. */
   readonly packets: PacketUsers | undefined;
   readonly own: OwnRequests | undefined;
+  /** Only if requests call services with `shards: sets`. */
+  readonly cells: CellCalls | undefined;
   readonly services: Services | undefined;
   /** External services by name, including the bank if users send packets. */
   readonly partners: ReadonlyMap<string, Partner>;
@@ -45,6 +48,7 @@ export class RegionUsers {
     this.services = makeServices(params, region, sim, calls, edge.sink);
     if (this.packets !== undefined) partners.set(BANK, this.packets.bank);
     this.partners = partners;
+    this.cells = this.makeCells();
     this.own = this.makeOwn();
   }
 
@@ -72,6 +76,14 @@ export class RegionUsers {
     });
   }
 
+  private makeCells(): CellCalls | undefined {
+    const { sim, requests, journey, calls, params } = this.edge;
+    const program = params.own?.program;
+    if (!program?.requests.some(({ usesCell }) => usesCell)) return undefined;
+    const [sets, slowMs] = [params.plan.sets.length, params.scenario.sets.health.gray.slow];
+    return new CellCalls({ sim, requests, journey, calls, program, services: this.services, sets, slowMs });
+  }
+
   private makeOwn(): OwnRequests | undefined {
     const { sim, requests, journey, calls, entries, params, region, router, ownSets } = this.edge;
     const { own, scenario, toMs } = params;
@@ -87,6 +99,9 @@ export class RegionUsers {
       direct: journey.parts.direct,
       items,
       services: this.services,
+      cells: this.cells,
+      leavesOut: this.edge.leavesOut,
+      salt: params.salt,
       askers: makeAskers(params, region, entries),
       publishing: this.makePublishing(program),
       region,

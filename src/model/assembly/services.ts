@@ -3,7 +3,15 @@ import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { estimateLoad, type PartLoad } from "../../scenario/flow/flow.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
-import { hostsAfar, namedCampuses, namedServers, serversIn } from "../../scenario/places/service-places.ts";
+import {
+  hostsAfar,
+  isCalledFromAfar,
+  namedCampuses,
+  placesOfCells,
+  serversIn,
+} from "../../scenario/places/service-places.ts";
+import { isInCells } from "../../scenario/services/shards.ts";
+import { serverCount } from "../../scenario/services/work.ts";
 import { overloadParams } from "../control/create-overload-control.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import { NamedDatabase } from "../database/database.ts";
@@ -51,13 +59,17 @@ export function makeServices(
         workShareOf(asked.get(name)),
       ),
     serversAfar: (name) => {
-      if (topologyOf(params, name) !== undefined) return undefined;
+      if (topologyOf(params, name) !== undefined || isInCells(services[name])) return undefined;
       const [host] = Object.hasOwn(services, name) ? hostsAfar(scenario, region, services[name]) : [];
       return host === undefined
         ? undefined
         : serversAtScale(serversIn(scenario, host, services[name]), k).servers[0];
     },
-    isCalledFromAfar: (spec) => namedServers(scenario, spec)?.includes(0) ?? false,
+    serversOfCellAfar: (name) =>
+      isInCells(services[name]) && serversIn(scenario, region, services[name]).includes(0)
+        ? Math.ceil(serverCount(services[name], scenario) / params.plan.sets.length / k)
+        : undefined,
+    isCalledFromAfar: (spec) => isCalledFromAfar(scenario, spec),
     overloadOf: ({ overload }) =>
       overload &&
       overloadParams(overload, { businesses: makePriorities(scenario, overload).businesses, k: 1 }),
@@ -98,6 +110,11 @@ function placementOf(params: WorldParams, region: number): Placement {
       campuses: campuses.map((campus) => locationOfCampus(scenario, campus)),
       weights: named.length === 0 ? undefined : named.map(([, servers]) => servers),
       hosts: hostsAfar(scenario, region, service),
+      ...(isInCells(service) && {
+        instances: placesOfCells(scenario, service).map((cell) =>
+          cell.campus === undefined ? cell.region : locationOfCampus(scenario, cell.campus),
+        ),
+      }),
     };
   });
   return { paths, region, services, accessAt: (nowMs) => access.locationOf(0, nowMs) };
@@ -159,7 +176,7 @@ export function watchServices(
   });
   for (const link of links) {
     const from = graph.services[link.plan.from];
-    if (from === undefined || from.servers[0] === 0) continue;
+    if (from === undefined || from.servers.every((count) => count === 0)) continue;
     const record = new PartRecorder(series, "calls", named(link.name), k);
     const groups = from.servers.map((_, shard) => firstGroup[link.plan.from] + shard);
     record.rate("callsRps", () => link.calls);
@@ -185,10 +202,12 @@ export function watchServices(
         pool.toEachServer
           ? called.reduce((sum, group) => sum + (servers.members[group]?.length ?? 0), 0)
           : pool.shards;
+      // A server in a cell has pools only to its own cell.
+      const cells = from.isInCells && graph.services[link.plan.to].isInCells ? pool.shards : 1;
       const allowed = counterIncrease(() => pool.allowed.sumMs(0, sim.now));
       const passed = counterIncrease(() => sim.now);
       record.level("poolUtilisation", () => {
-        const [size, pools, serversMs] = [allowed() / passed() || pool.max, each(), there()];
+        const [size, pools, serversMs] = [allowed() / passed() || pool.max, each() / cells, there()];
         // A pool may have no limit, and its service no server.
         const capacityMs = pools * serversMs === 0 ? 0 : size * pools * serversMs;
         // Calls of a lost server end slightly later than the server.

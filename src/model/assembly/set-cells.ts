@@ -9,7 +9,6 @@ import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { Histogram } from "../../stats/histogram.ts";
 import { createOverloadControl, overloadParams } from "../control/create-overload-control.ts";
-import { Ladder } from "../control/ladder.ts";
 import type { TimelineLog } from "../control/timeline.ts";
 import { BackOffice } from "../messaging/back-office.ts";
 import { Book } from "../messaging/book.ts";
@@ -34,7 +33,7 @@ import type { PlaceInLoad } from "../storage/shared-load.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import type { CallForConsumer } from "./consumer-calls.ts";
 import { makeGrabEngine } from "./grab-engines.ts";
-import { rungParams } from "./ladder-look.ts";
+import { makeLadder } from "./ladder-look.ts";
 import { makeOwnData } from "./own-parts.ts";
 import { partnerOfQueue } from "./partners.ts";
 import type { PlannedSet } from "./plan.ts";
@@ -89,7 +88,7 @@ export function makeSetCell(options: CellOptions): SetCell {
     priorities,
     ...storage,
     office: makeBackOffice(options),
-    ladder: new Ladder({ ...ladder, part: set.name, rungs: rungParams(ladder.rungs) }, timeline.sink),
+    ladder: makeLadder(scenario, set.name, ({ isInSets }) => isInSets, timeline.sink),
     gives: ladder.rungs.map((rung) => rung.gives),
     saves: ladder.rungs.map((rung) => rung.saves),
     stream: stream("logic"),

@@ -100,7 +100,14 @@ function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): v
     if (evenings.has(entry)) record.level("capacityShare", () => entry.capacityShare);
   }
   watchClusters(series, edge, params);
-  const { services } = edge.users;
+  const { services, cells } = edge.users;
+  // The result has the higher of a set's two shares of failures: that of its data, and that of its cell.
+  if (cells !== undefined)
+    for (const { name, index } of params.plan.sets)
+      new PartRecorder(series, "sets", name).share("failShare", () => [
+        cells.failed[index],
+        cells.ended[index],
+      ]);
   if (services !== undefined) watchServices(series, services, edge.sim, params, edge.name);
   watchWaits(series, edge, params);
   watchLines(series, edge, params);

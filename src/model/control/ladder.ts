@@ -1,3 +1,4 @@
+import { range, rollup } from "d3-array";
 import type { TimelineSink } from "./timeline.ts";
 
 /** An additional reason to take a rung, beside the load of the part. */
@@ -15,6 +16,8 @@ export interface RungParams {
   off: number;
   /** Whether the rung depends on the load of the whole part, not only on the load that most rungs relieve. */
   wide?: boolean;
+  /** Names the load that decides, if it comes through `follow`, not through `update`. */
+  watches?: string | undefined;
   /**
    * The rung is also taken when one of these figures is at or above its `on`. It is given back only when all are below
    * their `off`.
@@ -39,11 +42,17 @@ export interface RungSwitch {
   on: boolean;
 }
 
+/** Rungs that depend on the same load, as indices into all rungs, and how many of them that load has taken. */
+interface Order {
+  readonly rungs: readonly number[];
+  level: number;
+}
+
 const NO_FIGURES: readonly number[] = [];
 
 /**
  * The features that a part gives up under load, in order. Each is a rung. To *take* a rung is to stop its feature, to
- * *give it back* is to resume it. The rung taken last is given back first. Wide rungs have an order of their own.
+ * *give it back* is to resume it. The rung taken last is given back first. Each load has an order of its own.
  *
  * Two thresholds (hysteresis) and a dwell time, in which a rung may not switch again, prevent flapping. When the load
  * jumps, several rungs may be taken at once. They are given back one by one, a settling time apart, so that the load
@@ -58,8 +67,8 @@ export class Ladder {
   private givenBackMs = Number.NEGATIVE_INFINITY;
   /** Switches that the load caused, in the order of time. */
   readonly history: RungSwitch[] = [];
-  /** The two orders of rungs, normal and wide: indices into `rungs`, and how many of them the load has taken. */
-  private readonly orders: readonly { rungs: readonly number[]; level: number; wide: boolean }[];
+  /** By the name of the watched load, or else by whether their rungs are wide. */
+  private readonly orders: ReadonlyMap<string | boolean, Order>;
   /** Rungs that the load has taken: bit i stands for rung i. */
   private takenByLoad = 0;
   /** Rungs that are taken, by the load or by hand: bit i stands for rung i. */
@@ -81,9 +90,12 @@ export class Ladder {
         if (!(off <= on)) throw new RangeError(`rung ${rung.name}: off ${off} is above on ${on}`);
     }
     const { length } = params.rungs;
-    const indices = (wide: boolean) =>
-      params.rungs.flatMap((rung, i) => ((rung.wide ?? false) === wide ? [i] : []));
-    this.orders = [false, true].map((wide) => ({ rungs: indices(wide), level: 0, wide }));
+    const loadOf = ({ watches, wide = false }: RungParams) => watches ?? wide;
+    this.orders = rollup(
+      range(length),
+      (rungs) => ({ rungs, level: 0 }),
+      (rung) => loadOf(params.rungs[rung]),
+    );
     this.part = params.part;
     this.rungs = params.rungs;
     this.dwell = params.dwell;
@@ -113,7 +125,7 @@ export class Ladder {
 
   /** Number of rungs that the load has taken. */
   get level(): number {
-    return this.orders.reduce((sum, { level }) => sum + level, 0);
+    return [...this.orders.values()].reduce((sum, { level }) => sum + level, 0);
   }
 
   /**
@@ -124,22 +136,30 @@ export class Ladder {
    * @param wide the load for wide rungs
    */
   update(nowMs: number, metric: number, figures: ArrayLike<number> = NO_FIGURES, wide = metric): void {
-    for (const order of this.orders) {
-      const load = order.wide ? wide : metric;
-      while (order.level < order.rungs.length) {
-        const rung = order.rungs[order.level];
-        if (!this.maySwitch(rung, nowMs) || !isReached(this.rungs[rung], load, figures)) break;
-        order.level++;
-        this.switch(nowMs, rung, true);
-      }
-      while (order.level > 0) {
-        const rung = order.rungs[order.level - 1];
-        if (!this.maySwitch(rung, nowMs) || nowMs - this.givenBackMs < this.settle) break;
-        if (!isOver(this.rungs[rung], load, figures)) break;
-        this.givenBackMs = nowMs;
-        order.level--;
-        this.switch(nowMs, rung, false);
-      }
+    this.climb(this.orders.get(false), nowMs, metric, figures);
+    this.climb(this.orders.get(true), nowMs, wide, figures);
+  }
+
+  /** Takes and gives back the rungs that watch a named load. */
+  follow(watched: string, nowMs: number, load: number, figures: ArrayLike<number>): void {
+    this.climb(this.orders.get(watched), nowMs, load, figures);
+  }
+
+  private climb(order: Order | undefined, nowMs: number, load: number, figures: ArrayLike<number>): void {
+    if (order === undefined) return;
+    while (order.level < order.rungs.length) {
+      const rung = order.rungs[order.level];
+      if (!this.maySwitch(rung, nowMs) || !isReached(this.rungs[rung], load, figures)) break;
+      order.level++;
+      this.switch(nowMs, rung, true);
+    }
+    while (order.level > 0) {
+      const rung = order.rungs[order.level - 1];
+      if (!this.maySwitch(rung, nowMs) || nowMs - this.givenBackMs < this.settle) break;
+      if (!isOver(this.rungs[rung], load, figures)) break;
+      this.givenBackMs = nowMs;
+      order.level--;
+      this.switch(nowMs, rung, false);
     }
   }
 

@@ -1,8 +1,10 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../kernel/distribution.ts";
+import { hasCalls } from "../../scenario/flow/operations.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { reachOf } from "../../scenario/services/cells.ts";
 import {
   isOfSet,
   itemsOfWork,
@@ -43,8 +45,11 @@ export function compileRequests(scenario: Scenario): Program | undefined {
     places.push(...messagesLast(spec.does).flatMap((work) => placesOf(work, lookup)));
     places.push({ verb: verbs.END, which: 0, share: 1 });
     while (requestOf.length < places.length) requestOf.push(number);
+    const { usesCell, commits } = reachOf(spec.does, scenario);
     return {
       name,
+      usesCell,
+      commits,
       start,
       item: lookup.items.indexOf(itemsOfWork(spec.does as ServiceWork[], services)[0] ?? ""),
       isNew: spec.home === "new",
@@ -75,9 +80,13 @@ export function compileRequests(scenario: Scenario): Program | undefined {
     which: Int32Array.from(places, ({ which }) => which),
     law: places.map(({ law }) => law),
     share: Float64Array.from(places, ({ share }) => share),
-    next: Int32Array.from(places, ({ length }, at) =>
-      length === undefined ? endOfVisit(places, at) : at + 1 + length,
-    ),
+    next: Int32Array.from(places, (_, at) => endOfVisit(places, at)),
+    afterPart: Int32Array.from(places, ({ length = 0 }, at) => at + 1 + length),
+    entersCell: Uint8Array.from(places, ({ verb, which }, at) => {
+      if (verb !== verbs.CALL || !requests[requestOf[at]].usesCell) return 0;
+      const { usesCell, usesSet } = reachOf([{ call: lookup.called[which] }], scenario);
+      return Number(usesCell || usesSet);
+    }),
     changes: Uint8Array.from(places, (_, at) =>
       places.slice(at, endOfVisit(places, at)).some(({ verb }) => CHANGES.includes(verb)) ? 1 : 0,
     ),
@@ -99,7 +108,7 @@ function messagesLast(does: readonly Work[]): Work[] {
   const ordered: Work[] = [];
   let messages: Work[] = [];
   for (const work of does) {
-    if (work.call !== undefined) {
+    if (hasCalls(work)) {
       ordered.push(...messages);
       messages = [];
     }
@@ -108,11 +117,8 @@ function messagesLast(does: readonly Work[]): Work[] {
   return [...ordered, ...messages];
 }
 
-/** Verbs that end a visit, because the access layer does them. */
-const ENDS: readonly number[] = [verbs.END, verbs.CALL];
-
 function endOfVisit(places: readonly Place[], from: number): number {
-  const length = places.slice(from).findIndex(({ verb }) => ENDS.includes(verb));
+  const length = places.slice(from).findIndex(({ verb }) => verbs.endsVisit(verb));
   return from + length;
 }
 
@@ -136,9 +142,13 @@ function placesOf(work: Work, lookup: Lookup): Place[] {
     const law = times && compileDistribution(times);
     return [{ verb: verbs.PUBLISH, which: lookup.queues.indexOf(publish), share: 1, law }];
   }
-  const inside = does.flatMap((work) => placesOf(work, lookup));
+  const isCalling = hasCalls(work);
+  const inside = (isCalling ? messagesLast(does) : does).flatMap((work) => placesOf(work, lookup));
   const which = lookup.rungs.indexOf(part ?? "");
-  return [{ verb: verbs.PART, which, share, length: inside.length }, ...inside];
+  return [
+    { verb: isCalling ? verbs.CALLING_PART : verbs.PART, which, share, length: inside.length },
+    ...inside,
+  ];
 }
 
 /** A number means that many pages; a name means a row of that item. */

@@ -3,7 +3,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import { DONE, FAILED_LAPSED, FAILED_PARTNER, REFUSED_BY_SET, SOLD_OUT } from "../measure/step-counts.ts";
 import type { CarrierEntry } from "../network/carrier.ts";
 import { FAILED, OK } from "../service/link.ts";
-import { scattered } from "../service/scattered.ts";
+import { callNumber, drawOfRequest, scattered } from "../service/scattered.ts";
 import type { Services } from "../service/services.ts";
 import { HOLD_EXPIRED, isFinal, NONE_LEFT } from "../service/tasks.ts";
 import type { AccessServer } from "../site/access-server.ts";
@@ -16,11 +16,12 @@ import { callService, serviceFailed } from "../workflow/service-calls.ts";
 import type { VisitReply } from "../workflow/set-calls.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import type { StepWorkflow } from "../workflow/step-workflow.ts";
+import type { CellCalls } from "./cell-calls.ts";
 import { type ClientGroup, ClosedClients } from "./closed-clients.ts";
 import type { DirectPublishing } from "./direct-publishing.ts";
 import type { ItemPlan } from "./item-plan.ts";
 import type { Program } from "./program.ts";
-import { CALL, END, NONE } from "./program.ts";
+import { CALL, CALLING_PART, END, NONE } from "./program.ts";
 
 /** The request is not about any row or order yet. */
 const NO_ORDER = -1;
@@ -50,6 +51,11 @@ export interface OwnRequestsOptions extends StepParts {
   direct: CarrierEntry | undefined;
   items: readonly ItemPlan[];
   services: Services | undefined;
+  cells: CellCalls | undefined;
+  /** Whether the region's ladder leaves out the part of a rung now. */
+  leavesOut: (rung: number) => boolean;
+  /** See `drawOfRequest`. */
+  salt: number;
   /** Only if a queue has places of its own. */
   publishing: DirectPublishing | undefined;
   region: number;
@@ -184,6 +190,7 @@ export class OwnRequests implements StepWorkflow {
     this.requests.setPlace(slot, start);
     this.requests.setDegraded(slot, false);
     this.requests.setOrder(slot, about);
+    this.options.cells?.begin(slot);
   }
 
   retried(slot: number): void {
@@ -218,8 +225,10 @@ export class OwnRequests implements StepWorkflow {
     requests.setPlace(slot, place);
     if (degraded) requests.setDegraded(slot, true);
     requests.setOrder(slot, order);
-    if (program.verb[place] === END) this.options.calls.answer(slot, nowMs, requests.isDegraded(slot), DONE);
-    else this.goOn(slot, nowMs, nowMs);
+    if (program.verb[place] === END) {
+      this.options.cells?.succeeded(slot);
+      this.options.calls.answer(slot, nowMs, requests.isDegraded(slot), DONE);
+    } else this.goOn(slot, nowMs, nowMs);
   }
 
   /** Continues when the access layer has finished its work at `doneMs`: it calls a service or a set, or answers. */
@@ -227,13 +236,34 @@ export class OwnRequests implements StepWorkflow {
     const { program, requests, options } = this;
     const place = requests.place(slot);
     const verb = program.verb[place];
-    if (verb === END) options.journey.answer(slot, nowMs, doneMs, requests.isDegraded(slot), DONE);
-    else if (verb === CALL) {
+    if (verb === END) {
+      options.cells?.succeeded(slot);
+      options.journey.answer(slot, nowMs, doneMs, requests.isDegraded(slot), DONE);
+    } else if (verb === CALLING_PART) {
+      requests.setPlace(slot, this.doesPart(slot, place) ? place + 1 : program.afterPart[place]);
+      this.goOn(slot, nowMs, doneMs);
+    } else if (verb === CALL) {
       if (doneMs > options.sim.now) options.sim.post(doneMs, this.callHandler, slot);
       else this.call(slot);
     } else if (options.publishing?.replaces(place)) this.publish(slot, options.publishing, nowMs, doneMs);
     else if (requests.order(slot) >= 0) options.calls.call(slot, setOfOrder(requests.order(slot)), doneMs);
     else options.sim.post(Math.max(doneMs, options.sim.now), this.createHandler, slot);
+  }
+
+  /** Whether a request does a part with calls. If a rung leaves the part out, the answer is degraded. */
+  private doesPart(slot: number, place: number): boolean {
+    const { program, requests, options } = this;
+    const draw = drawOfRequest(
+      options.salt,
+      requests.member(slot),
+      requests.step(slot),
+      callNumber(0, place),
+    );
+    if (draw >= program.share[place]) return false;
+    const rung = program.which[place];
+    if (rung === NONE || !options.leavesOut(rung)) return true;
+    requests.setDegraded(slot, true);
+    return false;
   }
 
   private publish(slot: number, publishing: DirectPublishing, nowMs: number, doneMs: number): void {
@@ -256,6 +286,7 @@ export class OwnRequests implements StepWorkflow {
         partner.ending === OK ? this.partnerOkHandler : this.partnerFailedHandler,
         slot,
       );
+    else if (options.cells?.takes(slot)) options.cells.call(slot);
     else if (!callService(options, options.services, kind, slot, requests.order(slot)))
       options.journey.abandon(slot);
   }
@@ -327,10 +358,12 @@ export class OwnRequests implements StepWorkflow {
   served(slot: number, tag: number, ending: number, degraded: boolean, about: number): void {
     const { requests, options } = this;
     if (requests.generation(slot) !== tag) return;
+    if (options.cells?.takes(slot) && options.cells.triesOtherAfter(slot, ending)) return;
     const nowMs = options.sim.now;
     if (ending === OK) {
       if (degraded) requests.setDegraded(slot, true);
       if (isFinal(about)) {
+        options.cells?.succeeded(slot);
         options.journey.catchUp();
         if (about === HOLD_EXPIRED) options.journey.fail(slot, nowMs, nowMs, FAILED_LAPSED);
         else options.journey.answer(slot, nowMs, nowMs, requests.isDegraded(slot), SOLD_OUT);

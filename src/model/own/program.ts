@@ -14,6 +14,11 @@ export const KEEP = 8;
 export const PUBLISH = 9;
 /** Only a share of the requests does the verbs inside. All skip them while the ladder has given up their rung. */
 export const PART = 10;
+/** A part with a call, on which the access layer decides. */
+export const CALLING_PART = 11;
+
+/** Whether a verb ends a visit to a set, because the access layer does it. */
+export const endsVisit = (verb: number): boolean => verb === END || verb === CALL || verb === CALLING_PART;
 
 /** No item, rung or row. */
 export const NONE = -1;
@@ -32,8 +37,11 @@ export interface Program {
   readonly law: readonly (Distribution | undefined)[];
   /** By place: the share of pages that caches may hold, or of requests that do a part. */
   readonly share: Float64Array;
-  /** By place: where the part, or the visit that begins here, ends. */
+  /** By place: where the visit that begins here ends, and where the part does. */
   readonly next: Int32Array;
+  readonly afterPart: Int32Array;
+  /** By place: 1 for a call that reaches the servers or the data of a cell. */
+  readonly entersCell: Uint8Array;
   /** By place: 1 if the visit that begins here writes. Its answer then proves that the database works. */
   readonly changes: Uint8Array;
   /** By place: its request; `NONE` for work that sets do for services. */
@@ -52,6 +60,9 @@ export interface CustomRequest {
   readonly item: number;
   /** Whether any set can serve it. */
   readonly isNew: boolean;
+  /** Whether it can reach a service with `shards: sets`, and whether it can commit in its set. */
+  readonly usesCell: boolean;
+  readonly commits: boolean;
   /** Share of retries that sets take for new requests. */
   readonly unrecognised: number;
   /** The user's next requests after a success. */

@@ -20,7 +20,7 @@ import { FIRST_OWN } from "../workflow/step.ts";
 import { keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { OwnData } from "./own-data.ts";
 import type { CustomRequest, Program } from "./program.ts";
-import { CALL, END, KEEP, LOGIC, NONE, PART, PUBLISH, READ, READ_ROW, TAKE, WRITE } from "./program.ts";
+import { endsVisit, KEEP, LOGIC, NONE, PART, PUBLISH, READ, READ_ROW, TAKE, WRITE } from "./program.ts";
 import type { Rows } from "./rows.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -158,8 +158,7 @@ export class SetWork {
 
   /** Whether the set has no more work to do. */
   private isOver({ place }: Visit): boolean {
-    const verb = this.program.verb[place];
-    return verb === END || verb === CALL;
+    return endsVisit(this.program.verb[place]);
   }
 
   private goOn(number: number): void {
@@ -356,7 +355,7 @@ export class SetWork {
     const isWanted = drawOfRequest(this.salt, visit.user, visit.step, callNumber(visit.call, place)) < share;
     const isLeftOut = isWanted && rung !== NONE && cell.leavesOutRung(rung);
     if (isLeftOut) visit.degraded = true;
-    if (!isWanted || isLeftOut) visit.place = this.program.next[place];
+    if (!isWanted || isLeftOut) visit.place = this.program.afterPart[place];
   }
 
   /** Whether this place has already changed the user's data. A retry is answered when the first change is on disk. */

@@ -5,6 +5,7 @@ import type { CircuitBreaker } from "../control/breaker.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import type { NamedDatabase } from "../database/database.ts";
 import { CallDeadlines } from "../workflow/call-deadlines.ts";
+import { setOfOrder } from "../workflow/order-number.ts";
 import type { CallBreakers } from "./call-breakers.ts";
 import type { CallCache } from "./call-cache.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
@@ -165,6 +166,10 @@ export class Calls {
       service,
       database: this.options.databases[service],
       isAfar: shards.map((count) => count === 0),
+      cellOf: (from, group) =>
+        graph.services[from].isInCells && graph.services[service].isInCells
+          ? group - firstGroup[from]
+          : undefined,
       dismiss: (task) => this.over(task, LOST),
       groups: shards.map((_, shard) => firstGroup[service] + shard),
       each: maxConnections * size,
@@ -212,8 +217,7 @@ export class Calls {
     tasks.tries[task] = 0;
     const { length: shards } = graph.services[service].servers;
     tasks.group[task] =
-      this.options.firstGroup[service] +
-      (shard < 0 ? this.shardOf(service, tasks.user[task]) : shard % shards);
+      this.options.firstGroup[service] + (shard < 0 ? this.shardOf(service, task) : shard % shards);
     link.calls++;
     link.waiting.change(0, 1, this.sim.now);
     const { madeShare } = link;
@@ -238,11 +242,13 @@ export class Calls {
     return cache.answers(entry, this.callerIndex(tasks.caller[task]));
   }
 
-  private shardOf(service: number, user: number): number {
-    const { servers, largest } = this.graph.services[service];
+  private shardOf(service: number, task: number): number {
+    const { servers, largest, isInCells } = this.graph.services[service];
     const shards = servers.length;
     if (shards === 1) return 0;
-    const hash = scattered(user);
+    // Only the health check of a shared service belongs to no set.
+    if (isInCells && this.tasks.about[task] >= 0) return setOfOrder(this.tasks.about[task]);
+    const hash = scattered(this.tasks.user[task]);
     if (largest === undefined) return hash % shards;
     const place = hash / 2 ** 32;
     return place < largest ? 0 : 1 + Math.floor(((place - largest) / (1 - largest)) * (shards - 1));
@@ -492,8 +498,12 @@ export class Calls {
     }
     const checks = this.checks[link.plan.to];
     // A call that a caller's breaker stopped says nothing about the server.
-    if (checks?.looksAtCalls === true && caller !== CHECK && ending !== STOPPED)
-      checks.called(tasks.server[task], ending);
+    if (caller !== CHECK && ending !== STOPPED) {
+      const { closed, failed } = this.options.servers;
+      closed[tasks.group[task]]++;
+      if (ending !== OK) failed[tasks.group[task]]++;
+      if (checks?.looksAtCalls === true) checks.called(tasks.server[task], ending);
+    }
     if (link.breakers !== undefined && ending !== STOPPED && ending !== NO_CONNECTION)
       this.breakerOf(task, link.breakers).report(ending === OK, tasks.calledMs[task], this.sim.now);
     if ((tasks.flags[task] & CONNECTED) !== 0) this.disconnect(task, link, caller);

@@ -3,6 +3,7 @@ import type { Distribution } from "../../kernel/distribution.ts";
 import { queryKind } from "../../scenario/databases/queries.ts";
 import { READ_SOURCES, type ReadSource, type ServiceWork } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { isInCells } from "../../scenario/services/shards.ts";
 import { fallbackOf, isOfSet, kindsCalled, listsOf, splitIntoVisits } from "../../scenario/services/work.ts";
 import type { OverloadParams } from "../control/create-overload-control.ts";
 import type { ScalingTerms } from "./autoscaler.ts";
@@ -28,6 +29,8 @@ interface CompileOptions {
   serversOf: (name: string, spec: ServiceSpec, total?: number) => ServersAtScale;
   /** If the region has no servers of a service: those of a shard in the region that it calls instead, at the run's scale. */
   serversAfar?: (name: string) => number | undefined;
+  /** If some cells of a service are in other regions: the servers of each, at the run's scale. */
+  serversOfCellAfar?: (name: string) => number | undefined;
   /** Whether some region has no servers of a service. */
   isCalledFromAfar?: (spec: ServiceSpec) => boolean;
   overloadOf?: (spec: ServiceSpec) => OverloadParams | undefined;
@@ -57,6 +60,7 @@ export function compileServices({
   visits = new Map(),
   serversOf,
   serversAfar,
+  serversOfCellAfar,
   isCalledFromAfar,
   overloadOf,
 }: CompileOptions): ServiceGraph {
@@ -70,7 +74,7 @@ export function compileServices({
     const existing = linkNumbers.get(key);
     if (existing !== undefined) return existing;
     const terms = services[names[from]]?.calls[name];
-    const plan = withPoolAfar(linkPlan(terms), serversAfar?.(name));
+    const plan = withPoolAfar(linkPlan(terms), serversAfar?.(name) ?? serversOfCellAfar?.(name));
     // The number of a partner's servers is unknown, so its pool is for the partner as a whole.
     const poolToEachServer =
       plan.poolToEachServer && services[name] !== undefined && databases[name] === undefined;
@@ -228,6 +232,7 @@ function planOf(name: string, spec: ServiceSpec): Omit<ServicePlan, keyof Server
   return {
     name,
     largest,
+    isInCells: isInCells(spec),
     threads: threads === "none" ? verbs.UNLIMITED : threads,
     threadsPerPeer,
     maxConnections,

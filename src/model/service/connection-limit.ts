@@ -26,6 +26,8 @@ interface ConnectionLimitOptions {
   /** By shard: whether its servers are in another region, which says how many connections this one may have. */
   isAfar: readonly boolean[];
   database: NamedDatabase | undefined;
+  /** The only shard that a group of a calling service uses, if both services are in cells. */
+  cellOf: (from: number, group: number) => number | undefined;
   /** Fails a call that waits for a connection to an instance which its caller no longer uses. */
   dismiss: (task: number) => void;
   /** Connections that each simulated server takes. */
@@ -125,6 +127,7 @@ export class ConnectionLimit {
 
   /** Whether a calling server uses a shard now. Of a database it uses only some instances. */
   isCalled(pool: LimitedPool, server: number, shard: number): boolean {
+    if ((pool.cells[server] ?? shard) !== shard) return false;
     return (
       pool.from < 0 || (this.options.database?.isCalled(pool.from, pool.locations[server], shard) ?? true)
     );
@@ -156,8 +159,11 @@ export class ConnectionLimit {
   }
 
   /** A server of a calling service starts, and opens its pools. */
-  start(service: number, server: number, location: number): void {
-    for (const pool of this.pools) if (pool.from === service) pool.locations[server] = location;
+  start(service: number, server: number, location: number, group: number): void {
+    for (const pool of this.pools.filter(({ from }) => from === service)) {
+      pool.locations[server] = location;
+      pool.cells[server] = this.options.cellOf(service, group);
+    }
     for (const pool of this.pools)
       if (
         pool.from === service &&
@@ -270,8 +276,9 @@ export class LimitedPool extends ConnectionPool {
   readonly size: number;
   /** Whether the pool stands for the callers of all other regions. */
   readonly isFromAfar: boolean;
-  /** By calling server: its campus. */
+  /** By calling server: its campus, and its cell if it calls no other. */
   readonly locations: number[] = [];
+  readonly cells: (number | undefined)[] = [];
   /** The calling server of each abandoned task that still uses its connection. */
   readonly blocked = new Map<number, number>();
   /** By shard: connections in use, and those that stay open for other regions. */

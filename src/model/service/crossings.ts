@@ -34,8 +34,9 @@ interface CrossingsOptions {
 }
 
 /** Whether a path can lose or delay any call of a region. Otherwise calls need not ask. */
-export const callsCrossPaths = ({ paths, services }: Placement, graph: ServiceGraph): boolean =>
+export const callsCrossPaths = ({ paths, region, services }: Placement, graph: ServiceGraph): boolean =>
   paths.campusTurnsMs.length > 0 ||
+  services.some(({ instances }) => instances?.some((location) => paths.regionOf[location] !== region)) ||
   services.some(({ hosts }, service) => hosts.length > 0 || graph.services[service].routing !== undefined);
 
 /**

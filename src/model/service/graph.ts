@@ -64,6 +64,8 @@ export interface ServicePlan {
   readonly name: string;
   /** Servers of each shard. The user decides which shard a task needs. A database has a shard for each instance, with no server if that is in another region. */
   readonly servers: readonly number[];
+  /** Whether the shards are cells, with the numbers of their sets. Those in other regions have no servers here. */
+  readonly isInCells?: boolean;
   /** Share of the users whose data is in the first shard; default: all shards are equal. */
   readonly largest?: number | undefined;
   /** How many real servers each simulated server represents at the run's scale: about 1. */

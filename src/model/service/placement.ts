@@ -9,7 +9,7 @@ export interface ServicePlace {
   readonly weights?: readonly number[] | undefined;
   /** If the region has no servers: the regions that do, the nearest first. */
   readonly hosts: readonly number[];
-  /** Only for a database: the location of each instance, which may be in another region. */
+  /** The location of each instance of a database, or of each cell, perhaps in another region. An edge stands for its `campuses`. */
   readonly instances?: readonly number[];
 }
 
@@ -39,7 +39,7 @@ export class CampusChoice {
   next(service: number, shard: number, group: number, atMs: number): number {
     const { paths, services } = this.placement;
     const { campuses, weights, instances } = services[service];
-    if (instances !== undefined) return instances[shard];
+    if (instances !== undefined && instances[shard] !== this.placement.region) return instances[shard];
     const all = [...campuses.keys()];
     const present = all.filter((i) => paths.isPresent(campuses[i], atMs));
     const among = present.length > 0 ? present : all;

@@ -34,7 +34,12 @@ export class ServerConnections {
     this.stopping.delete(server);
     const { servers, limits, serviceOf } = this.options;
     for (const limit of limits)
-      limit.start(serviceOf(servers.group[server]), servers.index[server], servers.location[server]);
+      limit.start(
+        serviceOf(servers.group[server]),
+        servers.index[server],
+        servers.location[server],
+        servers.group[server],
+      );
   }
 
   /**

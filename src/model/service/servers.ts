@@ -90,6 +90,9 @@ export class Servers extends ServerTable {
   /** By group: tasks that arrived, and tasks that were rejected. */
   readonly came: Float64Array;
   readonly refused: Float64Array;
+  /** By group: tries that have ended for their callers, and those without a good answer. */
+  readonly closed: Float64Array;
+  readonly failed: Float64Array;
   /** Rejected tasks that an overload control turned away. */
   readonly turnedAway: Float64Array;
   /** By group: periods in which a server worked, and those in which it used up its CPU limit. */
@@ -130,6 +133,8 @@ export class Servers extends ServerTable {
     this.zones = Array.from({ length: groups }, () => []);
     this.came = new Float64Array(groups);
     this.refused = new Float64Array(groups);
+    this.closed = new Float64Array(groups);
+    this.failed = new Float64Array(groups);
     this.turnedAway = new Float64Array(groups);
     this.periods = new Float64Array(groups);
     this.throttled = new Float64Array(groups);

@@ -5,6 +5,7 @@ import type { Priorities } from "../control/priorities.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import type { DatabaseHost, NamedDatabase } from "../database/database.ts";
 import { counterIncrease } from "../measure/part-series.ts";
+import { orderNumber } from "../workflow/order-number.ts";
 import { audit } from "./audit.ts";
 import { Autoscaler } from "./autoscaler.ts";
 import type { CallCache } from "./call-cache.ts";
@@ -376,7 +377,9 @@ export class Services {
     tasks.caller[task] = CHECK;
     tasks.slot[task] = server;
     tasks.user[task] = server;
-    tasks.about[task] = NO_ORDER;
+    tasks.about[task] = this.graph.services[service].isInCells
+      ? orderNumber(servers.group[server] - this.firstGroup[service], 0)
+      : NO_ORDER;
     tasks.step[task] = 0;
     // No check is a retry of another.
     tasks.call[task] = this.links[link].calls;
@@ -435,6 +438,12 @@ export class Services {
     this.work.doPart(part, share);
   }
 
+  /** Lets a rung decide on a part of the work, such as "web/tips". */
+  leaveOut(part: string, isLeftOut: (shard: number) => boolean): void {
+    const first = this.firstGroup[this.graph.services.findIndex(({ name }) => part.startsWith(`${name}/`))];
+    this.work.leaveOut(part, (group) => isLeftOut(group - first));
+  }
+
   /** Sets the share of all calls to a service that is made. */
   make(name: string, share: number): void {
     const { services } = this.graph;
@@ -490,11 +499,13 @@ export class Services {
     return servers.waiting.value[group] + onCores;
   }
 
-  /** Groups of a service's first shards; default: of all. */
+  /** Groups of a service's first shards, without the cells of other regions; default: of all. */
   groupsOf(service: number, shards = Number.POSITIVE_INFINITY): number[] {
     const first = this.firstGroup[service];
-    const { servers } = this.graph.services[service];
-    return servers.slice(0, shards).map((_, shard) => first + shard);
+    const { servers, isInCells } = this.graph.services[service];
+    return servers
+      .flatMap((count, shard) => (isInCells && count === 0 ? [] : first + shard))
+      .slice(0, shards);
   }
 
   /** Adds the effect of a fault to all servers of some groups, including servers added later. */

@@ -67,6 +67,8 @@ export class Work {
   private readonly streams: readonly RandomStream[];
   /** By place: current share of the tasks that does a part of the work. */
   private readonly doneShare: Float64Array;
+  /** By place of a part with a rung: whether a group of servers leaves it out now. */
+  private readonly rungs = new Map<number, (group: number) => boolean>();
   /** By kind of work: tasks that wait until a lock ends. */
   private readonly locked = new WaitingLines();
   /** By locked kind of work: its first place, and the number of its locks. */
@@ -330,7 +332,7 @@ export class Work {
     return slower[server] * (slowParts.get(server)?.get(this.graph.part[place]) ?? 1);
   }
 
-  /** Whether a task does a part of the work. If operators have switched the part off, the answer is degraded. */
+  /** Whether a task does a part of the work. If operators or a rung have switched the part off, the answer is degraded. */
   private doesPart(task: number, place: number): boolean {
     const { tasks } = this;
     const doneShare = this.doneShare[place];
@@ -339,7 +341,7 @@ export class Work {
     const isOn = share * this.streamOf(task).uniform() < doneShare;
     const call = callNumber(tasks.call[task], place);
     if (drawOfRequest(this.options.salt, tasks.user[task], tasks.step[task], call) >= share) return false;
-    if (isOn) return true;
+    if (isOn && this.rungs.get(place)?.(tasks.group[task]) !== true) return true;
     tasks.flags[task] |= DEGRADED;
     return false;
   }
@@ -374,6 +376,13 @@ export class Work {
     const { graph, doneShare } = this;
     for (const [place, verb] of graph.verb.entries())
       if (verb === PART && graph.part[place] === part) doneShare[place] = share ?? graph.share[place];
+  }
+
+  /** Lets a rung decide on a part of the work. */
+  leaveOut(part: string, isLeftOut: (group: number) => boolean): void {
+    const { graph } = this;
+    for (const [place, verb] of graph.verb.entries())
+      if (verb === PART && graph.part[place] === part) this.rungs.set(place, isLeftOut);
   }
 
   /** Answers a task whose work is done, after the delay that faults add. */

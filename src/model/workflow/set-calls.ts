@@ -78,6 +78,9 @@ export interface OwnVisits {
   readonly changes: Uint8Array;
   /** Whether any request may use another set than that of its data. If not, masks are useless. */
   readonly isAnyFree: boolean;
+  /** Whether the requests of a step use cells. `CellCalls` reports their successes, and counts what services do for them. */
+  usesCells(step: number): boolean;
+  wasSlow(slot: number): void;
   visited(slot: number, nowMs: number, degraded: boolean, order: number): void;
   /** Called if a set has not done the work of a service. */
   refused(slot: number, reply: VisitReply): void;
@@ -365,15 +368,16 @@ export class SetCalls {
   }
 
   /** Counts the first failed call of a request. */
-  private countFirstFailure(slot: number, nowMs: number): void {
+  countFirstFailure(slot: number, nowMs: number): void {
     if (!this.tried.has(slot) && !this.again.has(slot)) this.countForFaults(slot, FIRST_CALL_FAILED, nowMs);
   }
 
   /** Counts a request that has ended, or whose first call has failed, for the faults that may have caused it. */
-  private countForFaults(slot: number, how: number, nowMs: number): void {
+  countForFaults(slot: number, how: number, nowMs: number): void {
     const { requests } = this;
     // A user who returns was counted before.
     if (this.blasts.length === 0 || requests.isBack(slot)) return;
+    if (requests.isOfService(slot) && this.own?.usesCells(requests.step(slot))) return;
     const home = this.creates(slot)
       ? this.ownSets[this.router.ring.lookup(requests.ringKey(slot))]
       : setOfOrder(requests.order(slot));
@@ -385,13 +389,27 @@ export class SetCalls {
    * Own requests that do not write count only if they fail.
    */
   private report(slot: number, ok: boolean, nowMs: number): void {
-    const set = this.requests.set(slot);
-    const step = this.requests.step(slot);
+    const { requests, own } = this;
+    const step = requests.step(slot);
+    if (step === GRAB || step === SHARE || requests.isLuckless(slot)) return;
+    const isSlow = nowMs - this.calledMs[slot] > this.slowMs;
+    if (own?.usesCells(step) && !requests.isProbe(slot) && (ok || requests.isOfService(slot))) {
+      if (isSlow) own.wasSlow(slot);
+      return;
+    }
+    this.tellRouter(
+      requests.set(slot),
+      ok,
+      isSlow,
+      nowMs,
+      step < FIRST_OWN || own?.changes[requests.place(slot)] !== 0,
+    );
+  }
+
+  /** See `Router.report`. The router knows only the sets where this region creates orders. */
+  tellRouter(set: number, ok: boolean, isSlow: boolean, nowMs: number, proves: boolean): void {
     const index = this.ownIndex[set] ?? -1;
-    if (index < 0 || step === GRAB || step === SHARE || this.requests.isLuckless(slot)) return;
-    if (this.own?.isAnyFree === false) return;
-    const proves = step < FIRST_OWN || this.own?.changes[this.requests.place(slot)] !== 0;
-    this.router.report(index, ok, nowMs - this.calledMs[slot] > this.slowMs, nowMs, proves);
+    if (index >= 0 && this.own?.isAnyFree !== false) this.router.report(index, ok, isSlow, nowMs, proves);
   }
 
   /** Reports a call to its set's breaker. New orders do not count, because they can use other sets. */
@@ -404,14 +422,25 @@ export class SetCalls {
 
   /** Sends a new order to another set after a failure, a limited number of times. */
   private triesOther(slot: number, nowMs: number): boolean {
+    const next = this.nextSet(slot);
+    if (next !== undefined) this.createIn(this.ownIndex[next], slot, nowMs);
+    return next !== undefined;
+  }
+
+  /** The set that a new order tries first, perhaps as a probe; undefined if all are masked. */
+  firstSet(slot: number): number | undefined {
+    return this.ownSets[this.router.choose(this.requests.ringKey(slot), this.sim.now)];
+  }
+
+  /** The set that a new order tries after a failure; undefined if it has no try or no set left. */
+  nextSet(slot: number): number | undefined {
     const { requests, tried } = this;
-    if (!this.creates(slot) || requests.isLuckless(slot)) return false;
+    if (!this.creates(slot) || requests.isLuckless(slot)) return undefined;
     const failed = tried.next(slot, this.ownIndex[requests.set(slot)]);
-    if (failed === undefined) return false;
+    if (failed === undefined) return undefined;
     const next = this.router.chooseAfter(failed, requests.ringKey(slot));
     if (next < 0) tried.forget(slot);
-    else this.createIn(next, slot, nowMs);
-    return next >= 0;
+    return this.ownSets[next];
   }
 }
 

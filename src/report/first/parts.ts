@@ -18,7 +18,7 @@ import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
-import { scenarioValue } from "../../result/resolved.ts";
+import { scenarioValue, shardsIn } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { html, type Markup } from "../markup.ts";
@@ -136,7 +136,7 @@ function nameOf(result: Result, room: Headroom): { name: string; more: string } 
 /** "busiest shard"; undefined if the figures are those of a whole part. */
 function sectionOf(result: Result, { load: { kind, part, name } }: Headroom): string | undefined {
   if (kind.family !== "services" || part === name) return undefined;
-  return Number(scenarioValue(result, "services", name, "shards")) > 1 ? "busiest shard" : "busiest region";
+  return shardsIn(result, name) > 1 ? "busiest shard" : "busiest region";
 }
 
 const isLate = (result: Result, name: string): boolean =>

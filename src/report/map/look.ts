@@ -72,6 +72,7 @@ export function sizeText({ kind, label, settings = {}, members = [] }: MapPart):
   if (Array.isArray(replicas) && replicas.length > 0) return counted(1 + replicas.length, "instance");
   if (isJsonRecord(scaling) && typeof scaling.max === "number")
     return `${scaling.min ?? 1} to ${wholeText(scaling.max)} servers`;
+  if (shards === "sets") return "in each set";
   return typeof shards === "number" && shards > 1
     ? counted(shards, "shard")
     : counted(servers, "server") || counted(maxConnections, "connection").replace(/.+/, "max $&");

@@ -51,6 +51,7 @@ function rowOf(view: View, rung: JsonRecord): ReportCell[] {
     unit: string,
   ): Sentence => (did < 0 ? [] : msg`, ${withText(sumAt(result, "ladder", did, figure), words)} ${unit}`);
   const taken = spans.length === 0 ? "never" : `${counted(spans.length, "time")}, ${counted(parts, "part")}`;
+  const saved = saves ? `${share(saves)} of the work` : `the work of ${textMember(rung, "gives")}`;
   const most = busiest(view, spans);
   const load = most === null ? "" : `; its busiest part was ${share(most)} busy meanwhile`;
   return [
@@ -61,8 +62,8 @@ function rowOf(view: View, rung: JsonRecord): ReportCell[] {
     saves === null && did < 0
       ? ""
       : spans.length === 0
-        ? `nothing (would save ${share(saves ?? null)})`
-        : msg`${share(saves ?? null)} of the work${figure("savedMs", durationText, "of server time")}${load}`,
+        ? `nothing (would save ${saves ? share(saves) : saved})`
+        : msg`${saved}${figure("savedMs", durationText, "of server time")}${load}`,
     spans.length === 0
       ? "nothing"
       : msg`${COSTS[textMember(rung, "gives")] ?? "degraded answers"}${figure("requests", countText, "requests")}`,
@@ -81,7 +82,7 @@ export function rungTable(view: View): Markup {
   const isDegraded = stepsOf(result).some((step) => result.totals[step].answered.degraded > 0);
   const table = tableMarkup({
     caption:
-      "From the least to the most important feature. A part is a set, or the access servers of a region. Durations are sums over all parts.",
+      "From the least to the most important feature. A part is a set, or the services or access servers of a region. Durations are sums over all parts.",
     columns: ["rung", "threshold", "taken", "for", "saved", "cost"],
     rows,
   });

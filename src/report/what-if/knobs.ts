@@ -211,7 +211,7 @@ function customKnobs(result: Result): Knob[] {
 function protection(result: Result): Knob | undefined {
   const own = (path: string, name: string) =>
     isDefault(result, path) ? undefined : parameter(result, path, name);
-  const taken = result.ladder?.find(({ taken, where }) => taken > 0 && where === "sets");
+  const taken = result.ladder?.find(({ taken, where }) => taken > 0 && where !== "access");
   if (taken !== undefined) return own(`ladder.rungs.${taken.rung}.on`, `${taken.rung}: given up from`);
   const isMasked = result.timeline.some(({ kind }) => kind === "mask");
   return isMasked ? own("sets.health.maskedMax", "Sets that may be masked") : undefined;

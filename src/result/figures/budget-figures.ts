@@ -99,6 +99,11 @@ export const BUDGET_FIGURES = {
     "The highest utilisation in any 10 s; of a service, the mean of the running servers that get requests",
     BY_MINUTE,
   ),
+  timeToMask: figure(
+    "ms",
+    "less",
+    "Time from a fault's start until all sets that it hits are masked, by their failures or by hand; the rest of the run if one never is, and 0 if the fault is off",
+  ),
   blastRadius: figure(
     "share",
     "less",

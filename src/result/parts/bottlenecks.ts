@@ -1,6 +1,6 @@
 import { withFacts } from "../event-facts.ts";
 import { maxAt, type SourcedNumber } from "../message.ts";
-import { scenarioValue } from "../resolved.ts";
+import { shardsIn } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "./headroom.ts";
 import type { PartKind } from "./kinds.ts";
@@ -50,8 +50,8 @@ export function fullShards(
   result: Result,
   { kind, name }: PartLoad,
 ): { full: number; of: number } | undefined {
-  const shards = scenarioValue(result, "services", name, "shards");
-  if (kind.family !== "services" || typeof shards !== "number") return undefined;
+  const shards = shardsIn(result, name);
+  if (kind.family !== "services") return undefined;
   const parts = headroomByPart(result).flatMap((room) =>
     hasNoHeadroom(room) && room.load.kind.family === kind.family && room.load.name === name
       ? [room.load.part]

@@ -29,6 +29,7 @@ import { observeDatabase } from "../databases/database-budgets.ts";
 import { ageOfLost, withLastAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
+import { observeTimeToMask } from "./time-to-mask.ts";
 
 /** The figure that a budget limits, as measured in a run: a single figure, or one for each part. */
 export function observeBudget(budget: Budget, world: WorldSnapshot, result: Result): Figure[] {
@@ -93,6 +94,8 @@ function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetMeasurem
     case "queueAge":
     case "lag":
       return observeLevels(budget, seen, span);
+    case "timeToMask":
+      return observeTimeToMask(budget, seen, span);
     case "blastRadius":
       return observeRadius(budget, seen, span);
     case "rto":

@@ -207,7 +207,6 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
     const most = isFixed ? undefined : scaling.max;
     const threads = service.threads === "none" ? Number.POSITIVE_INFINITY : service.threads;
     const serviceLoad = load?.loads ?? [];
-    const shares = shardShares(service);
     const places = { id, threads, cores: cores ?? threads, queue, waiting: queue + threads };
     // Consumers that keep all threads busy call no more often: then messages wait, not calls.
     const isFedByQueue = Array.from(queuesByName(scenario.queues).values()).some(
@@ -222,15 +221,17 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
       return labelled(serviceLoad, 1, `${busiest === 0 ? "the primary" : "a replica"} of ${id}`);
     // Calls go to the nearest region with servers, and to the shard with their user's data.
     return scenario.regions.flatMap(({ id: regionId }, region) =>
-      serversIn(scenario, region, service, most).flatMap((servers, shard) => {
-        if (servers === 0) return [];
-        const here = serviceLoad.flatMap((load) =>
-          sharedBy([load], (inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0)),
-        );
+      serversIn(scenario, region, service, most)
+        .filter((servers) => servers > 0)
+        .flatMap((servers, shard, { length }) => {
+          const shares = shardShares(length, service.largest);
+          const here = serviceLoad.flatMap((load) =>
+            sharedBy([load], (inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0)),
+          );
 
-        const label = `${shares.length > 1 ? "a shard of " : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
-        return labelled(here, servers, label);
-      }),
+          const label = `${shares.length > 1 ? "a shard of " : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
+          return labelled(here, servers, label);
+        }),
     );
   });
 }

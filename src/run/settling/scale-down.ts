@@ -3,19 +3,22 @@ import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { busyCores, busyPlaces, estimateLoad, type LoadEstimate } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { groupCount } from "../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../scenario/services/work.ts";
 import { isHelped } from "./helped.ts";
 
 /** The most servers that a rule which measures cores wants for this number of busy cores. Any other rule may want any number. */
 export function serversWanted(
-  { regions }: Scenario,
+  scenario: Scenario,
   { scaling, shards, cores }: ServiceSpec,
   busy: number,
 ): number {
   const each = scaling?.request ?? cores;
   if (scaling?.by !== "cores" || each === undefined) return Number.POSITIVE_INFINITY;
   // Each shard in each region rounds its number of servers up.
-  return Math.max(scaling.min, Math.ceil(busy / each / scaling.target)) + shards * regions.length - 1;
+  return (
+    Math.max(scaling.min, Math.ceil(busy / each / scaling.target)) + groupCount({ shards }, scenario) - 1
+  );
 }
 
 const JUST_BEFORE_MS = 60_000;

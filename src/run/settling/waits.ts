@@ -8,6 +8,7 @@ import type { Result } from "../../result/result.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
 import { callsOf } from "../../scenario/flow/operations.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { partsMet, serviceOf } from "../../scenario/services/work.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
@@ -72,9 +73,8 @@ export class Waits {
     const { depth = [] } = this.result.series.parts.queues?.[queue] ?? {};
     // Without a backlog, something has held messages back, such as a stock that is sold out.
     const atEnd = Number(depth[lastPartWindow(this.result)]) > 0 ? steadyTrafficSpan(this.world) : undefined;
-    return (
-      queueOverload(queue, params.scenario, params) ?? (atEnd && queueOverload(queue, params.scenario, atEnd))
-    );
+    const scenario = withoutPartsGivenUp(params.scenario, this.result);
+    return queueOverload(queue, scenario, params) ?? (atEnd && queueOverload(queue, scenario, atEnd));
   }
 
   /** When calls without an answer will have blocked all threads of a service that a budget's requests need. */

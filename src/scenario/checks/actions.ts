@@ -3,6 +3,8 @@ import { customNamesIn } from "../custom-names.ts";
 import { quoted } from "../located.ts";
 import { namedSetting, namedSettings, settingOfQueue } from "../parts/actions.ts";
 import type { Action, Scenario, Switch } from "../scenario.ts";
+import { hasNewOrders } from "../services/cells.ts";
+import { needsSets } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { contradiction, type Finding } from "./finding.ts";
 
@@ -49,8 +51,17 @@ function checkSetting(set: Action["set"], path: Finding["path"], scenario: Scena
     ...custom,
     ...(ladder.rungs.length + ladder.access.rungs.length > 0 ? ["ladder.byHand"] : []),
     ...(routes.length > 0 ? ["routes.lines"] : []),
+    ...(hasNewOrders(scenario) && needsSets(scenario) ? ["sets.masked"] : []),
   ];
   if (settings.includes(set)) return [];
+  if (set === "sets.masked")
+    return [
+      contradiction(
+        [...path, "set"],
+        "a request with home: new that uses a set, too: a mask moves no other requests",
+        [["requests"], ["services"]],
+      ),
+    ];
   const suggestion = namedSetting(set) === undefined ? "access.admit" : (nearest(set, custom) ?? custom[0]);
   const expected = `a setting that affects the scenario's requests: ${settings.join(", ")}`;
   const { complaint, ...finding } = contradiction([...path, "set"], expected, [["requests"], ["traffic"]]);

@@ -74,7 +74,12 @@ function repeated(names: readonly string[], i: number, path: KeyPath): Finding[]
 
 /** A time limit that starts at a fault or round must end before the run ends. Otherwise no run could break it. */
 function checkFault(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] {
-  if (budget.figure !== "recovery" && budget.figure !== "moneyRight" && budget.figure !== "allRight")
+  if (
+    budget.figure !== "recovery" &&
+    budget.figure !== "moneyRight" &&
+    budget.figure !== "allRight" &&
+    budget.figure !== "timeToMask"
+  )
     return [];
   const { run } = scenario;
   const whole = wholeRun(scenario);
@@ -91,7 +96,8 @@ function checkFault(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] 
   const key = budget.fault === undefined ? "phase" : "fault";
   const begins = key === "fault" ? "a fault that begins" : "a round that ends";
   if (found < whole.fromMs) return [contradiction([...at, key], `${begins} after run.begin`, uses)];
-  const leftMs = (budget.figure === "recovery" ? run.to : whole.toMs) - found;
+  const leftMs =
+    (budget.figure === "recovery" || budget.figure === "timeToMask" ? run.to : whole.toMs) - found;
   if (leftMs <= 0) return [contradiction([...at, key], `${begins} before the arrivals end`, uses)];
   if (budget.max === undefined || budget.max < leftMs) return [];
   const expected = `less than the remaining ${duration.print(leftMs)} of the run`;
@@ -108,6 +114,7 @@ const WITHOUT_TIME: readonly Budget["figure"][] = [
   "allRight",
   "wrongRecords",
   "soldOut",
+  "timeToMask",
   "lapsed",
   "ledgerError",
   "rto",

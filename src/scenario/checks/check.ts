@@ -3,6 +3,7 @@ import type { Scenario } from "../scenario.ts";
 import { share } from "../units/unit.ts";
 import { checkActions } from "./actions.ts";
 import { checkBudgets } from "./budgets.ts";
+import { checkCells } from "./cells.ts";
 import { checkDatabases } from "./databases.ts";
 import { checkFaults } from "./faults.ts";
 import { contradiction, type Finding, type KeyPath } from "./finding.ts";
@@ -10,6 +11,7 @@ import { checkLimits, checkOverload, checkPrices } from "./limits.ts";
 import { checkLines } from "./lines.ts";
 import { checkQueuePlaces } from "./queue-places.ts";
 import { checkDefaults, checkRequests } from "./requests.ts";
+import { checkOwnRungs } from "./rungs.ts";
 import { checkServers } from "./servers.ts";
 import { checkServices } from "./services.ts";
 import { checkStepCalls } from "./step-calls.ts";
@@ -35,6 +37,8 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkRequests(scenario),
     ...checkServices(scenario),
     ...checkDatabases(scenario),
+    ...checkCells(scenario),
+    ...checkOwnRungs(scenario),
     ...checkQueuePlaces(scenario),
     ...checkStepCalls(scenario),
     ...checkFaults(scenario),

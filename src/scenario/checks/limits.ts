@@ -1,6 +1,7 @@
 import { setCount } from "../names.ts";
 import type { Overload } from "../parts/overload.ts";
 import { drainMs } from "../patience.ts";
+import { orderOf, planOfRung } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Price } from "../units/price.ts";
 import { duration } from "../units/unit.ts";
@@ -130,22 +131,29 @@ function checkJoins({ sets, run }: Scenario): Finding[] {
 
 type Rungs = Scenario["ladder"]["rungs"] | Scenario["ladder"]["access"]["rungs"];
 
-/** Levels of rungs must rise, and each rung must be lifted at a lower load than it is applied. */
-function checkLadder({ ladder }: Scenario): Finding[] {
+/** Levels of rungs that watch the same load must rise, and each rung must be lifted at a lower load than it is applied. */
+function checkLadder(scenario: Scenario): Finding[] {
+  const { ladder } = scenario;
+  const orders = ladder.rungs.map((rung) => orderOf(planOfRung(rung, scenario)));
   return [
-    ...checkRungs(ladder.rungs, ["ladder", "rungs"]),
+    ...checkRungs(ladder.rungs, ["ladder", "rungs"], orders),
     ...checkRungs(ladder.access.rungs, ["ladder", "access", "rungs"]),
   ];
 }
 
-function checkRungs(rungs: Rungs, path: KeyPath): Finding[] {
+function checkRungs(rungs: Rungs, path: KeyPath, orders: readonly (string | undefined)[] = []): Finding[] {
   const findings = rungs.flatMap((rung, i): Finding[] => {
     const at = [...path, i];
-    const previous = rungs[i - 1];
+    const before = rungs.findLastIndex((_, other) => other < i && orders[other] === orders[i]);
+    const previous = rungs[before];
     const rising =
       previous === undefined || previous.on <= rung.on
         ? []
-        : [contradiction([...at, "on"], "at least the level of the previous rung", [[...path, i - 1, "on"]])];
+        : [
+            contradiction([...at, "on"], "at least the level of the previous rung", [
+              [...path, before, "on"],
+            ]),
+          ];
     return [
       ...rising,
       ...hysteresis(rung, at),

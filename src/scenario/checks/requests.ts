@@ -49,7 +49,6 @@ export function checkRequests(scenario: Scenario): Finding[] {
       ...checkUnits(name, scenario),
     ]),
     ...checkFollowers(requests),
-    ...checkRungs(scenario),
   ];
 }
 
@@ -116,16 +115,6 @@ function checkNames(scenario: Scenario): Finding[] {
   );
 }
 
-/** Rungs that disable a part of a request need no `saves`: it follows from the part's work. */
-function checkRungs({ requests = {}, ladder }: Scenario): Finding[] {
-  const parts = Object.values(requests).flatMap(({ does }) => does.map(({ part }) => part));
-  return ladder.rungs.flatMap(({ gives, saves }, i) =>
-    parts.includes(gives) && saves > 0
-      ? [contradiction(["ladder", "rungs", i, "saves"], `no saves: the part ${gives} saves its own work`)]
-      : [],
-  );
-}
-
 function checkWork(work: Work, path: KeyPath): Finding[] {
   const wrong = checkVerbs(work, path, VERBS, WITH);
   if (wrong.length > 0) return wrong;
@@ -134,11 +123,7 @@ function checkWork(work: Work, path: KeyPath): Finding[] {
   if (work.does === undefined)
     return [contradiction(path, "does: [...], the work of the part", [], "a part without does")];
   const steps = work.does as readonly Work[];
-  return steps.flatMap((step, i) =>
-    step.call === undefined
-      ? checkWork(step, [...path, "does", i])
-      : [contradiction([...path, "does", i, "call"], "work of a set: parts cannot have calls")],
-  );
+  return steps.flatMap((step, i) => checkWork(step, [...path, "does", i]));
 }
 
 /** A request can use only one item, because all its rows must be in the same set. */

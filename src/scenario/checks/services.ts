@@ -156,13 +156,15 @@ function checkCalls(name: string, service: ServiceSpec): Finding[] {
 
 /** `largest` needs several shards. */
 const checkShards = (name: string, { shards, largest }: ServiceSpec): Finding[] =>
-  shards === 1 && largest !== undefined
+  (shards === 1 || shards === "sets") && largest !== undefined
     ? [contradiction(["services", name, "largest"], "shards above 1")]
     : [];
 
 /** Every shard needs a server in every region that runs the service. */
 function checkServersOf(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
-  const { servers, shards } = service;
+  const { servers } = service;
+  // `checkCells` counts the servers of cells.
+  const shards = service.shards === "sets" ? 0 : service.shards;
   const { regions } = scenario;
   const path = ["services", name, "servers"];
   if (servers === undefined) return [];
@@ -199,7 +201,7 @@ function checkScaling(name: string, service: ServiceSpec, { regions }: Scenario)
   if (scaling === undefined) return [];
   const path = ["services", name, "scaling"];
   const uses = (key: string): KeyPath[] => [["services", name, key]];
-  if (shards > 1)
+  if (shards !== 1)
     return [contradiction(path, "a service without shards, whose data would have to move", uses("shards"))];
   for (const direction of ["up", "down"] as const) {
     const { policies = [] } = scaling[direction] ?? {};

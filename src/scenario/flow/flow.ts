@@ -11,7 +11,7 @@ import type { Scenario } from "../scenario.ts";
 import { callsOfKinds, kindsOfWork, serverCount, serviceOf } from "../services/work.ts";
 import { accessTimeOf } from "../steps.ts";
 import { traverseCalls } from "./call-graph.ts";
-import { callsOf, commitsOf, logicMs, messagesTo, readsOf, type WorkStep } from "./operations.ts";
+import { callsOf, commitsOf, hasCalls, logicMs, messagesTo, readsOf, type WorkStep } from "./operations.ts";
 import { begunIn } from "./rates.ts";
 import { regionShares } from "./region-shares.ts";
 import { meanMs, timesHeld } from "./times.ts";
@@ -299,7 +299,7 @@ function loadsOfCallers(
   ].map((load): WorkLoad => {
     const workMs = meanMs(accessTimeOf(load.kind, scenario));
     // Work of sets is left out, because it is short compared with calls.
-    const calls = load.work.filter((work) => work.call !== undefined);
+    const calls = load.work.filter(hasCalls);
     return { ...load, service: "", heldMs: workMs + times.ofWork(calls), workMs };
   });
   for (const { work, rateRps: rps, moreTries } of atAccess) call("", work, { rps, moreRps: rps * moreTries });

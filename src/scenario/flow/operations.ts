@@ -84,6 +84,9 @@ export function callsOf(work: readonly WorkStep[]): MeanCall[] {
   );
 }
 
+/** Whether a step is a call, or a part with a call. */
+export const hasCalls = (step: WorkStep): boolean => callsOf([step]).length > 0;
+
 /** Mean number of messages that some work publishes to a queue. */
 export function messagesTo(queue: string, work: readonly WorkStep[]): number {
   return operationsOf(work).reduce(

@@ -15,6 +15,7 @@ import {
 } from "../places/locations.ts";
 import { namedCampuses, serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
+import { isInCells } from "../services/shards.ts";
 import type { PartsInUse } from "../tested/parts-in-use.ts";
 import { crossingsInUse, partsInUse } from "../tested/parts-in-use.ts";
 import { NO_LIMIT, size } from "../units/unit.ts";
@@ -52,6 +53,7 @@ function onSingleServers(scenario: Scenario): string[] {
   return faultsOfCampuses(scenario).flatMap(({ place, region, campuses }) => {
     const single = Object.entries(withWrittenServices(scenario).services ?? {}).flatMap(([name, service]) =>
       service.scaling === undefined &&
+      !isInCells(service) &&
       namedCampuses(scenario, region, service).length === 0 &&
       serversIn(scenario, region, service).every((servers) => servers === 1)
         ? [name]
@@ -154,12 +156,14 @@ function onBytes(use: PartsInUse): string[] {
 
 function onIdleBytes(scenario: Scenario): string[] {
   const { services = {} } = scenario;
-  const isAfar = (service?: ServiceSpec) => service !== undefined && namedServers(scenario, service)?.includes(0);
+  const isAfar = (service?: ServiceSpec) => service !== undefined && isCalledFromAfar(scenario, service);
   return Object.entries(services).flatMap(([name, { calls }]) =>
     Object.entries(calls).flatMap(([to, terms]) =>
       terms?.bytes === undefined || isAfar(services[to]) || Object.hasOwn(scenario.databases ?? {}, to)
         ? []
-        : [`services.${name}.calls.${to}.bytes: has no effect, because these calls cross no line between regions`],
+        : [
+            `services.${name}.calls.${to}.bytes: has no effect, because these calls cross no line between regions`,
+          ],
     ),
   );
 }

@@ -9,6 +9,7 @@ import { isWritten, nodeAt } from "../located.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { hostOf } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
+import { shardCount, shardsCalledBy } from "../services/shards.ts";
 import {
   callsOfService,
   listsOf,
@@ -88,7 +89,7 @@ export function notesOnSingleConnections(scenario: Scenario, flow: LoadEstimate)
     return callsOfService(service).flatMap((to) => {
       const called = services[to];
       const part = flow.services.get(to);
-      if (called === undefined || part === undefined || to === name || called.shards > 1) return [];
+      if (called === undefined || part === undefined || to === name || called.shards !== 1) return [];
       const count = serverCount(called, scenario);
       const reached = BUSY * (callers / count);
       const fits = busyPlaces(part) <= reached * part.places && busyCores(part) <= reached * part.cores;
@@ -108,11 +109,11 @@ export function notesOnSingleConnections(scenario: Scenario, flow: LoadEstimate)
 export function notesOnFullServers(scenario: Scenario, flow: LoadEstimate): KindOfNote {
   const found = Object.entries(scenario.services ?? {}).flatMap(([name, service]): WeighedNote[] => {
     const part = flow.services.get(name);
-    const count = serverCount(service, scenario) / service.shards;
+    const count = serverCount(service, scenario) / shardCount(service, scenario);
     if (part === undefined || service.threads === "none" || service.choose === "leastBusy" || count < 2)
       return [];
     const busy = busyPlaces(part);
-    const usual = busy / (service.shards * count);
+    const usual = busy / serverCount(service, scenario);
     const most = usual + (service.choose === "twoChoices" ? 1 : 2) * Math.sqrt(usual);
     if (busy > part.places || most <= service.threads + service.queue) return [];
     const text = `services.${name}.choose: a full server rejects requests, although others have free threads. If your balancer or matchmaker knows the least busy of all servers, set services.${name}.choose=leastBusy`;
@@ -122,10 +123,11 @@ export function notesOnFullServers(scenario: Scenario, flow: LoadEstimate): Kind
 }
 
 /** Notes on circuit breakers for a divided service, unless the file says whether each shard has its own. */
-export function notesOnBreakers({ services = {} }: Scenario, source: ScenarioSource | undefined): string[] {
+export function notesOnBreakers(scenario: Scenario, source: ScenarioSource | undefined): string[] {
+  const { services = {} } = scenario;
   return Object.entries(services).flatMap(([name, { calls }]) =>
     Object.entries(calls).flatMap(([to, terms]) => {
-      const shards = services[to]?.shards ?? 1;
+      const shards = shardsCalledBy(services[name], services[to], scenario);
       const key = `services.${name}.calls.${to}.breaker.per`;
       if (terms?.breaker?.per !== "shard" || shards === 1 || isWritten(nodeAt(source?.tree, key.split("."))))
         return [];
@@ -147,11 +149,12 @@ export function notesOnSharedBreakers(scenario: Scenario, flow: LoadEstimate): s
           serviceOf(call.to) === to ? rateRps * made * call.times * (1 - (call.hit ?? cache?.hit ?? 0)) : 0,
         ),
       );
-      const targets = breaker.per === "shard" ? (services[to]?.shards ?? 1) : 1;
-      const calls = (callsRps * breaker.window) / 1000 / targets;
+      const called = breaker.per === "shard" ? services[to] : undefined;
+      const calls = (callsRps * breaker.window) / 1000;
       const hosts = new Set(regions.map((_, region) => hostOf(scenario, region, service))).size;
-      const ofServer = calls / serverCount(service, scenario);
-      if (calls / hosts < breaker.minCalls || ofServer >= breaker.minCalls) return [];
+      const ofServer = calls / serverCount(service, scenario) / shardsCalledBy(service, called, scenario);
+      if (calls / hosts / shardCount(called, scenario) < breaker.minCalls || ofServer >= breaker.minCalls)
+        return [];
       const key = `services.${name}.calls.${to}.breaker.location`;
       return [
         `${key}: all servers of ${name} share this circuit breaker. With one in each server, as in Hystrix and resilience4j, it would hardly open: ` +

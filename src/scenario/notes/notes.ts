@@ -32,6 +32,7 @@ import { notesOnDatabases } from "./notes-on-databases.ts";
 import { notesOnFailover } from "./notes-on-failover.ts";
 import { notesOnQuotas } from "./notes-on-partners.ts";
 import { notesOnPlaces } from "./notes-on-places.ts";
+import { notesOnRungs } from "./notes-on-rungs.ts";
 import {
   notesOnBreakers,
   notesOnBursts,
@@ -92,6 +93,7 @@ const RULES: readonly Rule[] = [
     alsoIn: ["summary", "check"],
   },
   { notes: oneKind(notesOnSharedBreakers), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnRungs), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnUploads), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnSecondConnections), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnSingleConnections) },

@@ -30,7 +30,9 @@ const SETTINGS = {
   ),
   "sets.masked": reference(
     "set",
-    whatIf("A set that gets no new orders, as if the access servers had found that its calls fail"),
+    whatIf(
+      "A set or cell that gets no new orders (`home: new`), as if the access servers had found that its calls fail",
+    ),
   ),
 };
 

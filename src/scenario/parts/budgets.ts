@@ -204,6 +204,7 @@ export const budgetsSchema = z
         ...ofParts,
         ...inTime,
       }),
+      budget("timeToMask", { fault: faultLeaf("The fault from whose start on time is counted") }),
       budget("blastRadius", {
         of: enumLeaf(HURTABLE, "Family of parts").prefault("sets"),
         hurt: quantity(

@@ -549,7 +549,9 @@ function someServers() {
   return {
     shards: positive(
       count,
-      whatIf("Number of the service's shards affected in each region; all by default"),
+      whatIf(
+        "Number of the service's shards or cells affected in each region, beginning with the first; all by default",
+      ),
     ).optional(),
     servers: positive(
       count,

@@ -16,12 +16,13 @@ import { momentLeaf } from "./moment.ts";
 import { someRegions } from "./regions.ts";
 
 /** Features that a set's rung can disable, least important first. */
-const GIVES = ["avatars", "details", "lists", "credit", "share", "open", "grab"] as const;
+export const GIVES = ["avatars", "details", "lists", "credit", "share", "open", "grab"] as const;
 /** Features that a rung of the access servers can disable. */
 const ACCESS_GIVES = ["pictures", "shakes"] as const;
 
 const order: LeafMeta = {
-  description: "The feature that the rung disables",
+  description:
+    "The feature that the rung disables: one of the gala, or a named part of a request or a service, as in web/tips",
   mark: "derived",
   source: "derived from the article and the 2014 and 2017 decks: least important first",
 };
@@ -32,7 +33,10 @@ const also = z
   .array(
     choice("trigger", "queueWait", [
       z.strictObject({
-        trigger: enumLeaf(["queueWait"], "Condition on the mean time that requests wait for a server"),
+        trigger: enumLeaf(
+          ["queueWait"],
+          "Condition on the mean time that requests wait for a server; of a queue, the age of its oldest message",
+        ),
         on: positive(duration, assumed("Wait from which on the rung is applied", LEVELS)),
         off: positive(duration, assumed("Wait below which the rung may be lifted", LEVELS)),
       }),
@@ -44,7 +48,7 @@ const also = z
       z.strictObject({
         trigger: enumLeaf(
           ["queueDepth"],
-          "Condition on the queue length: wallet messages of a set, or requests of an access server",
+          "Condition on the queue length: messages of a queue, or waiting requests of each server",
         ),
         on: positive(count, assumed("Queue length from which on the rung is applied", LEVELS)),
         off: positive(count, assumed("Queue length below which the rung may be lifted", LEVELS)),
@@ -53,17 +57,27 @@ const also = z
   )
   .prefault([]);
 
+/** The parts of requests, and those of services with and without the service's name. */
+function partNames({ parts, ofServices }: CustomNames = NO_NAMES): string[] {
+  const full = ofServices.map((name) => name.replace(".does.", "/"));
+  return [...new Set([...parts, ...full, ...full.map((name) => name.slice(name.indexOf("/") + 1))])];
+}
+
 /**
- * A built-in feature, or a named part of the scenario's requests; with `defaults: neutral`, only the latter. For editors, which do
+ * A built-in feature, or a named part of the scenario's work; with `defaults: neutral`, only the latter. For editors, which do
  * not know the names in a scenario, any text.
  */
 function givesLeaf<const Gives extends readonly [string, ...string[]]>(
   gives: Gives,
   custom: CustomNames | undefined,
 ) {
-  const features = enumLeaf([...gives, ...(custom?.parts ?? [])] as unknown as Gives, order);
+  const features = enumLeaf([...gives, ...partNames(custom)] as unknown as Gives, order);
   if (custom?.isNeutral)
-    return customName(custom.parts, "a part of a request", order) as unknown as typeof features;
+    return customName(
+      partNames(custom),
+      "a part of a request or a service",
+      order,
+    ) as unknown as typeof features;
   const open = leaf(z.string(), order, {
     unit: "word",
     example: gives[0],
@@ -76,27 +90,32 @@ function givesLeaf<const Gives extends readonly [string, ...string[]]>(
 /**
  * @param custom names the parts of the scenario's requests. A rung that disables such a part saves the part's work.
  */
-function rungs<const Gives extends readonly [string, ...string[]]>(
+function rung<const Gives extends readonly [string, ...string[]]>(
   gives: Gives,
   saved: string,
   custom: CustomNames | undefined,
 ) {
   const saves = quantity(share, assumed(`Share of ${saved} that the rung saves`, LEVELS));
-  return z.array(
-    z.strictObject({
-      name: text("Name of the rung in reports"),
-      gives: givesLeaf(gives, custom),
-      on: quantity(share, {
-        description:
-          "Load from which on the rung is applied: of the servers whose work it saves, or of the whole set",
-        assumed: LEVELS,
-      }),
-      off: quantity(share, assumed("Load below which the rung is lifted", LEVELS)),
-      saves: custom?.parts.length === 0 && !custom.isNeutral ? saves : saves.prefault("0%"),
-      also,
+  return z.strictObject({
+    name: text("Name of the rung in reports"),
+    gives: givesLeaf(gives, custom),
+    on: quantity(share, {
+      description:
+        "Load from which on the rung is applied: of the part that it watches, of the servers whose work it saves, or of the whole set",
+      assumed: LEVELS,
     }),
-  );
+    off: quantity(share, assumed("Load below which the rung is lifted", LEVELS)),
+    saves:
+      custom !== undefined && partNames(custom).length === 0 && !custom.isNeutral
+        ? saves
+        : saves.prefault("0%"),
+    also,
+  });
 }
+
+const watches = text(
+  "The service, database or queue whose load decides, or `sets`. By default the service that does the part; for a part of a request, the first service that it calls, or else its set",
+).optional();
 
 function dwell() {
   return quantity(
@@ -120,7 +139,7 @@ export function ladderSchema(custom?: CustomNames) {
         min: 10,
       }).prefault("1s"),
       window: positive(duration, {
-        description: "Time over which the load of a set is averaged",
+        description: "Time over which the load of a set or a watched part is averaged",
         assumed: "short enough to act within a round, long enough to smooth out chance",
       }).prefault("30s"),
       dwell: dwell(),
@@ -129,7 +148,7 @@ export function ladderSchema(custom?: CustomNames) {
         duration,
         assumed("Time in which the shares that a rung has delayed are shown after it is lifted", LEVELS),
       ).prefault("10s"),
-      rungs: rungs(GIVES, "the logic servers' work", custom).prefault([
+      rungs: z.array(rung(GIVES, "the logic servers' work", custom).extend({ watches })).prefault([
         { name: "avatars", gives: "avatars", on: "85%", off: "70%", saves: "8%" },
         { name: "detail pages", gives: "details", on: "90%", off: "75%", saves: "12%" },
         { name: "balance credit", gives: "credit", on: "95%", off: "80%", saves: "10%" },
@@ -142,7 +161,7 @@ export function ladderSchema(custom?: CustomNames) {
           }).prefault("5s"),
           dwell: dwell(),
           settle: settle(),
-          rungs: rungs(ACCESS_GIVES, "a shake's work", NO_NAMES).prefault([]),
+          rungs: z.array(rung(ACCESS_GIVES, "a shake's work", NO_NAMES)).prefault([]),
         })
         .prefault({}),
       byHand: byHand().prefault([]),

@@ -82,17 +82,18 @@ export function serviceMembers(custom: CustomNames | undefined) {
       ["anyZone", "sameZone"],
       "Which servers of a region get a call. anyZone: all; sameZone: those in the caller's campus, while any of them is healthy. With either, a call to another campus takes `network.campusDelay` each way. By default all servers, without that delay",
     ).optional(),
-    shards: positive(
-      count,
-      "Number of shards of the service's data, each with its own servers in every region; the user determines the shard",
-      { max: 1000 },
+    shards: countOr(
+      "sets",
+      "Number of shards of the service's data, each with its own servers in every region; the user determines the shard. With `sets`, each set is a cell with its own share of the servers: a request stays in its set, and its failures count for the set's mask",
+      1000,
     ).prefault(1),
     largest: positive(
       share,
       "Share of the users that the first shard has; by default, all shards have the same share",
       { max: 0.99 },
     ).optional(),
-    threads: countOrNone(
+    threads: countOr(
+      "none",
       role(
         "room",
         "Maximum number of concurrent requests per server, including requests that wait for other services; none: no limit",
@@ -524,19 +525,20 @@ function whenFailed(custom: CustomNames | undefined) {
   );
 }
 
-/** A count, or the word `none` for no limit. */
-function countOrNone(meta: Meta) {
-  const expected = `${count.expected}, or none`;
+/** A count, or a word such as `none` for no limit. */
+function countOr<const Word extends string>(word: Word, meta: Meta, max = Number.POSITIVE_INFINITY) {
+  const expected = `${count.expected}, or ${word}`;
   const about = {
-    unit: "count or none",
-    example: 100,
+    unit: `count or ${word}`,
+    example: word === "none" ? 100 : 4,
     expected,
-    anyOf: [quantityJsonSchema(count), { const: "none" }],
+    anyOf: [quantityJsonSchema(count), { const: word }],
   };
-  return parsed(meta, about, (input): Count | "none" | NotAQuantity | undefined => {
-    if (input === "none") return "none";
+  return parsed<Count | Word>(meta, about, (input): Count | Word | NotAQuantity | undefined => {
+    if (input === word) return word;
     if (typeof input !== "number" && typeof input !== "string") return undefined;
     const value = count.parse(String(input));
+    if (typeof value === "number" && value > max) return { why: `it may be ${count.print(max)} at most` };
     return value === 0 ? { why: "it may not be zero" } : value;
   });
 }

@@ -1,9 +1,11 @@
 import { range, sort, sum } from "d3-array";
 import type { Scenario } from "../scenario.ts";
+import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { firstServers } from "../services/work.ts";
+import { hostsOfCells, serversOfCells } from "./cell-places.ts";
 import { distributeByShares } from "./distribute.ts";
-import { mainDelayMs, regionOfPlace } from "./locations.ts";
+import { campusesOfSets, mainDelayMs, regionOfCampus, regionOfPlace } from "./locations.ts";
 
 type Regions = Pick<Scenario, "regions">;
 
@@ -28,6 +30,13 @@ export function serversIn(
 ): number[] {
   const { shards } = service;
   const all = total ?? firstServers(service);
+  if (shards === "sets")
+    return serversOfCells(
+      scenario,
+      region,
+      namedServers(scenario, service),
+      typeof all === "number" ? all : undefined,
+    );
   const named = namedServers(scenario, service)?.[region];
   const own =
     typeof all === "number" && named !== 0
@@ -45,10 +54,21 @@ function sharesOfServers(scenario: Scenario, service: ServiceSpec): number[] {
 /** The regions that take a region's calls to a service, the nearest first; empty if the region has servers of its own. */
 export function hostsAfar(scenario: Scenario, region: number, service: ServiceSpec): number[] {
   const named = namedServers(scenario, service);
+  if (isInCells(service)) {
+    const { id = "", orders = id } = scenario.regions[region] ?? {};
+    const set = campusesOfSets(scenario).findIndex(
+      (campus) => regionOfCampus(scenario, campus) === regionOfPlace(scenario, orders),
+    );
+    return [hostsOfCells(scenario, named)[set] ?? region].filter((host) => host !== region);
+  }
   if (named === undefined || named[region] !== 0) return [];
   const hosts = range(named.length).filter((other) => named[other] !== 0);
   return sort(hosts, (host) => mainDelayMs(scenario, region, host));
 }
+
+/** Whether calls to a service may cross a line. */
+export const isCalledFromAfar = (scenario: Regions, service: ServiceSpec): boolean =>
+  isInCells(service) ? scenario.regions.length > 1 : (namedServers(scenario, service)?.includes(0) ?? false);
 
 /** The region whose servers take a region's calls to a service, while all lines work. */
 export const hostOf = (scenario: Scenario, region: number, service: ServiceSpec): number =>
@@ -66,10 +86,28 @@ export function namedCampuses(
   );
 }
 
+/** By set: the region with its servers of a service, and their campus. They stand with the set, unless the service names other places. */
+export function placesOfCells(
+  scenario: Scenario,
+  service: ServiceSpec,
+): { region: number; campus: string | undefined }[] {
+  const homes = campusesOfSets(scenario);
+  return hostsOfCells(scenario, namedServers(scenario, service)).map((region, set) => {
+    const isAtHome =
+      regionOfCampus(scenario, homes[set] ?? "") === region &&
+      namedCampuses(scenario, region, service).length === 0;
+    return { region, campus: isAtHome ? homes[set] : undefined };
+  });
+}
+
 /** The campuses that may have servers of a service. */
 export const campusesOfService = (scenario: Scenario, service: ServiceSpec): string[] =>
   scenario.regions.flatMap(({ campuses }, region) => {
     if (namedServers(scenario, service)?.[region] === 0) return [];
     const named = namedCampuses(scenario, region, service);
-    return named.length === 0 ? campuses : named.map(([campus]) => campus);
+    const spread = named.length === 0 ? campuses : named.map(([campus]) => campus);
+    if (!isInCells(service)) return spread;
+    return placesOfCells(scenario, service).flatMap((cell) =>
+      cell.region === region ? (cell.campus ?? spread) : [],
+    );
   });

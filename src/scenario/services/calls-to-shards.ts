@@ -27,7 +27,7 @@ const countedIn = (steps: Steps, services: ServiceSpecs): Steps =>
       : {
           all: step.all.map((call) => {
             const shards = call.shards === "all" ? (services[serviceOf(call.call)]?.shards ?? 1) : 1;
-            return shards === 1 ? call : { ...call, times: (call.times ?? 1) * shards };
+            return shards === 1 || shards === "sets" ? call : { ...call, times: (call.times ?? 1) * shards };
           }),
         }),
   })) as Steps;
@@ -40,7 +40,7 @@ export function notesOnCallsToShards({ services = {} }: Scenario): string[] {
       .flatMap(({ all = [] }) => all)
       .filter(({ call, times, shards = "one" }) => {
         const there = services[serviceOf(call)]?.shards ?? 1;
-        return shards === "one" && there > 1 && times === there;
+        return shards === "one" && there !== 1 && times === there;
       })
       .map(
         ({ call, times }) =>

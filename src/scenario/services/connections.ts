@@ -9,6 +9,7 @@ import type { DatabaseSpec } from "../parts/databases.ts";
 import { ofServers } from "../parts/faults.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
+import { groupCount, shardsCalledBy } from "./shards.ts";
 import { callsOfService, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
 
 /** The connections that one service opens to another. */
@@ -58,10 +59,11 @@ export function connectionDemands(
       const usual = usualServers(from, caller, scenario);
       const most = Math.max(usual, ...serversInUpdates(from, caller, scenario));
       const servers = Math.ceil(moreServers * most);
+      const shards = shardsCalledBy(caller, called, scenario);
       const places =
         poolTo === "server" && database === undefined
-          ? serverCount(called, scenario) / scenario.regions.length
-          : called.shards;
+          ? (shards * serverCount(called, scenario)) / groupCount(called, scenario)
+          : shards;
       const poolEach = pool * places;
       const used = connectionsUsed(scenario, flow, from, to);
       const openEach = Math.min(poolEach, Math.max(poolMin * places, likelyMaximum(used / servers)));

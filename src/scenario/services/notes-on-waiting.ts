@@ -16,6 +16,7 @@ import type { Scenario } from "../scenario.ts";
 import { PERIOD_MS, timeWithLimit } from "./cpu-limit.ts";
 import { notesOnGivenUp } from "./given-up.ts";
 import { lentThreads } from "./lent-threads.ts";
+import { groupCount, shardsCalledBy } from "./shards.ts";
 import { listsOf, type ServiceSpec, type ServiceSpecs, serverCount, serviceOf } from "./work.ts";
 
 type Terms = NonNullable<ServiceSpec["calls"][string]>;
@@ -220,7 +221,7 @@ export function maxWaiting(
 function poolLimit(service: ServiceSpec, to: string, scenario: Scenario): number {
   const { pool, whenFull } = service.calls[to] ?? {};
   if (pool === undefined || whenFull !== "fail") return Number.POSITIVE_INFINITY;
-  return pool * serverCount(service, scenario) * (scenario.services?.[to]?.shards ?? 1);
+  return pool * serverCount(service, scenario) * shardsCalledBy(service, scenario.services?.[to], scenario);
 }
 
 /** When all threads of a caller are blocked, after a service stopped responding [ms]. */
@@ -297,7 +298,7 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   const triesRps = blocked.callsRps * (1 + retries);
   const free = TARGET_LOAD * count - blocked.others;
   const timeoutMs = rounded((1000 * free) / triesRps);
-  const connections = servers * (services[to]?.shards ?? 1);
+  const connections = servers * shardsCalledBy(service, services[to], scenario);
   const pool = Math.min(Math.floor(free / connections), lentThreads(threads), ownPool);
   const cures = [
     ...(timeoutMs >= ABOVE_MEAN * callMs ? [`timeout: ${durationText(timeoutMs).replace(" ", "")}`] : []),
@@ -464,9 +465,9 @@ function lowCpuLimit(name: string, service: ServiceSpec, loads: readonly WorkLoa
 function reservedForPeers(
   { threadsPerPeer = 0, shards }: ServiceSpec,
   servers: number,
-  { regions }: Scenario,
+  scenario: Scenario,
 ): number {
-  return threadsPerPeer * Math.max(0, servers / shards / regions.length - 1);
+  return threadsPerPeer * Math.max(0, servers / groupCount({ shards }, scenario) - 1);
 }
 
 /** Services in a call cycle can deadlock: all their threads wait for each other. The warning is given once, for the first of them. */

@@ -6,6 +6,7 @@ import { queuesByName } from "../parts/queues.ts";
 import type { ServiceWork } from "../parts/services.ts";
 import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
+import { groupCount, hasCells } from "./shards.ts";
 
 export type ServiceSpecs = NonNullable<Scenario["services"]>;
 export type ServiceSpec = ServiceSpecs[string];
@@ -78,7 +79,10 @@ export function needsSets(scenario: Scenario): boolean {
   return (
     !hasOnlyCustomRequests(scenario) ||
     // A set does all the work of a request except its calls.
-    Object.values(requests).some(({ does }) => does.some(({ call }) => call === undefined)) ||
+    Object.values(requests).some(({ does }) =>
+      operationsOf(does).some(({ operation }) => operation.call === undefined),
+    ) ||
+    hasCells(scenario) ||
     [...kindsOfWork(services).values()].some(({ work }) => asksSet(work)) ||
     faults.some((fault) => faultTarget(fault).to === "set") ||
     budgets.some(
@@ -115,7 +119,7 @@ export const ACCESS = "access";
 /** The services and partners that access servers call, for the scenario's requests or before a built-in step. */
 export function callsOfAccess({ requests = {}, chain }: Scenario): string[] {
   const calls = [
-    ...Object.values(requests).flatMap(({ does }) => does.map(({ call }) => call)),
+    ...Object.values(requests).flatMap(({ does }) => callsOf(does).map(({ to }) => to)),
     ...Object.values(chain.calls ?? {}),
   ];
   return [...new Set(calls.flatMap((call) => (call === undefined ? [] : [serviceOf(call)])))];
@@ -141,7 +145,7 @@ export const partsMet = (called: Iterable<string>, services: ServiceSpecs = {}):
 /** The kinds of work that requests, steps and queues call directly. */
 const firstCalls = ({ requests = {}, chain, queues }: Scenario): string[] =>
   [
-    ...Object.values(requests).flatMap(({ does }) => does.map(({ call }) => call)),
+    ...Object.values(requests).flatMap(({ does }) => callsOf(does).map(({ to }) => to)),
     ...Object.values(chain.calls ?? {}),
     ...[...queuesByName(queues).values()].map(({ calls }) => calls),
   ].filter((call) => call !== undefined);
@@ -209,11 +213,8 @@ export function callsChangeData(
     );
 }
 
-/** Share of the users in each shard of a service. */
-export function shardShares({
-  shards,
-  largest = 1 / shards,
-}: Pick<ServiceSpec, "shards" | "largest">): number[] {
+/** Share of a region's users in each of the shards that a service has there. */
+export function shardShares(shards: number, largest = 1 / shards): number[] {
   return Array.from({ length: shards }, (_, shard) => (shard === 0 ? largest : (1 - largest) / (shards - 1)));
 }
 
@@ -222,8 +223,8 @@ export const firstServers = ({ servers, scaling }: Pick<ServiceSpec, "servers" |
   servers ?? scaling?.min;
 
 /** Number of a service's servers in all regions. */
-export function serverCount(service: ServiceSpec, { regions }: Pick<Scenario, "regions">): number {
+export function serverCount(service: ServiceSpec, scenario: Pick<Scenario, "regions" | "sets">): number {
   const servers = firstServers(service);
-  if (servers === undefined) return service.shards * regions.length;
+  if (servers === undefined) return groupCount(service, scenario);
   return typeof servers === "number" ? servers : sum(Object.values(servers));
 }

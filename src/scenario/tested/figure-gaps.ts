@@ -1,6 +1,8 @@
 import { activeFaults } from "../names.ts";
 import { campusesOfReplicas, campusesTakenBy } from "../places/locations.ts";
 import type { Budget } from "../scenario.ts";
+import { hasNewOrders, setsHitBy } from "../services/cells.ts";
+import { isInCells } from "../services/shards.ts";
 import {
   inAnyDatabase,
   withoutOutageOf,
@@ -67,8 +69,11 @@ export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
         "no packet moves any money",
         "`traffic.send` or `traffic.shake`; for own records the figure is `wrongRecords`",
       );
-    case "utilisation":
+    case "timeToMask":
+      return withoutMask(budget.fault, use);
     case "blastRadius":
+      return budget.of === "sets" && callsCells(use) ? undefined : withoutFamily(budget.of, use);
+    case "utilisation":
       return withoutFamily(budget.of, use);
     case "latency":
     case "meanLatency":
@@ -122,6 +127,22 @@ const OF_COUNTS: Readonly<Record<string, (use: PartsInUse) => Gap | undefined>> 
     inAnyDatabase(use, withoutWritesTo, withoutWrites(use)) ?? withoutSurvivor(use),
   "staleness.aloneWrites": (use) => inAnyDatabase(use, withoutReplicasOf, withoutReplication(use)),
 };
+
+const callsCells = ({ scenario, called }: PartsInUse): boolean =>
+  [...called].some((name) => isInCells(scenario.services?.[name]));
+
+function withoutMask(name: string, { scenario }: PartsInUse): Gap | undefined {
+  const hitsSet = scenario.faults.some(
+    (fault) => (fault.name ?? fault.kind) === name && setsHitBy(fault, scenario).length > 0,
+  );
+  return (
+    gapUnless(
+      hitsSet,
+      "its fault hits no set",
+      "a fault of a set, of its campus, or of a service with `shards: sets`",
+    ) ?? gapUnless(hasNewOrders(scenario), "no request can avoid a masked set", "`home: new` in a request")
+  );
+}
 
 function withoutFamily(family: string, use: PartsInUse): Gap | undefined {
   if (family === "sets") return use.visitsSets ? undefined : withoutDatabase(use);

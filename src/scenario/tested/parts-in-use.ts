@@ -83,7 +83,7 @@ export function partsInUse(scenario: Scenario): PartsInUse {
     visitsSets:
       reads ||
       writes ||
-      ofRequests.some(({ call, publish }) => (call ?? publish) === undefined) ||
+      operationsOf(ofRequests).some(({ operation: { call, publish } }) => (call ?? publish) === undefined) ||
       published.some((queue) => specs.get(queue)?.in === undefined),
     reads,
     writes,

@@ -61,9 +61,13 @@ export function served(text: string, seed = "1", k = 1): Served {
   const sim = new Simulation();
   const graph = compileServices({
     services: specs,
-    serversOf: (_, { servers, shards, does }, total = typeof servers === "number" ? servers : shards) =>
+    serversOf: (
+      _,
+      { servers, shards, does },
+      total = typeof servers === "number" ? servers : Number(shards),
+    ) =>
       serversAtScale(
-        Array.from({ length: shards }, () => total / shards),
+        Array.from({ length: Number(shards) }, () => total / Number(shards)),
         k,
         // At a scale, the tests' services either work or wait.
         JSON.stringify(does).includes('"logic"') ? 1 : 0,

@@ -190,7 +190,9 @@ export function givenUp(result: Result): Moment[] {
 /** Masked sets without a fault. */
 export function masks(result: Result): Moment[] {
   const { timeline, series, incidents = [] } = result;
-  const struck = new Set(incidents.flatMap(({ part }) => [part, part.replace(/\/.*$/, "")]));
+  const struck = new Set(
+    incidents.flatMap(({ part, maskedSets = [] }) => [part, part.replace(/\/.*$/, ""), ...maskedSets]),
+  );
   const first = timeline.findIndex(
     ({ kind, part }) => kind === "mask" && !struck.has(part) && part in (series.parts.sets ?? {}),
   );

@@ -30,7 +30,7 @@ import {
   partLoads,
   wasSaturated,
 } from "../../../result/parts/part-loads.ts";
-import { scenarioValue } from "../../../result/resolved.ts";
+import { scenarioValue, shardsIn } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
@@ -378,7 +378,7 @@ function firstLoss(result: Result, part: string, window: number): SourcedNumber 
 
 /** The number of a service's shards that were overloaded, unless all of them were in a time. */
 function shardsFullIn(result: Result, load: PartLoad, span: readonly [number, number]) {
-  const of = scenarioValue(result, "services", load.name, "shards");
+  const of = shardsIn(result, load.name);
   const loads = partLoads(result).filter(
     ({ kind, name }) => kind.family === "services" && name === load.name,
   );

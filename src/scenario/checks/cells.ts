@@ -1,0 +1,71 @@
+import { operationsOf } from "../flow/operations.ts";
+import { setCount } from "../names.ts";
+import { queuesByName } from "../parts/queues.ts";
+import { hostsOfCells } from "../places/cell-places.ts";
+import { namedServers } from "../places/service-places.ts";
+import type { Scenario } from "../scenario.ts";
+import { reachOf } from "../services/cells.ts";
+import { hasCells, isInCells } from "../services/shards.ts";
+import { listsOf, type ServiceSpec, serviceOf } from "../services/work.ts";
+import { contradiction, type Finding, type KeyPath } from "./finding.ts";
+
+/** Each cell needs a server, and each call to a cell needs a single set that it belongs to. */
+export function checkCells(scenario: Scenario): Finding[] {
+  if (!hasCells(scenario)) return [];
+  const { services = {}, chain, queues } = scenario;
+  const withoutSet = (call: string | undefined, path: KeyPath, why: string) =>
+    reachOf([{ call }], scenario).usesCell
+      ? [contradiction(path, `calls that reach no service with shards: sets, ${why}`, [["services"]])]
+      : [];
+  return [
+    ...Object.entries(services).flatMap(([name, service]) => [
+      ...(isInCells(service) ? checkServers(name, service, scenario) : []),
+      ...checkCallsToAll(name, service, scenario),
+    ]),
+    ...Object.entries(chain.calls ?? {}).flatMap(([step, call]) =>
+      withoutSet(call, ["chain", "calls", step], "because the step chooses its set afterwards"),
+    ),
+    ...[...queuesByName(queues)].flatMap(([name, { isShared, calls }]) =>
+      isShared
+        ? withoutSet(
+            calls,
+            ["queues", name, "calls"],
+            "or a queue in each set: without `in` and `consumers.all`",
+          )
+        : [],
+    ),
+  ];
+}
+
+function checkServers(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
+  const path = ["services", name, "servers"];
+  const uses = [["sets"], ["regions"]];
+  const sets = setCount(scenario);
+  if (typeof service.servers === "number")
+    return service.servers >= sets ? [] : [contradiction(path, `at least ${sets}: one for each set`, uses)];
+  const named = namedServers(scenario, service);
+  const hosts = hostsOfCells(scenario, named);
+  return scenario.regions.flatMap(({ id }, region) => {
+    const [servers = 0, cells] = [named?.[region], hosts.filter((host) => host === region).length];
+    if (servers === 0 || (cells > 0 && servers >= cells)) return [];
+    const expected =
+      cells === 0
+        ? "none there, because they would belong to no set"
+        : `at least ${cells} there: one for each set`;
+    return [contradiction(path, expected, uses, `${servers} in ${id}`)];
+  });
+}
+
+const checkCallsToAll = (name: string, service: ServiceSpec, { services = {} }: Scenario): Finding[] =>
+  listsOf(service)
+    .flatMap(operationsOf)
+    .flatMap(({ operation: { all = [] } }) => all)
+    .filter(({ call, shards }) => shards === "all" && isInCells(services[serviceOf(call)]))
+    .map(({ call }) =>
+      contradiction(
+        ["services", name, "does"],
+        "shards: one, because a request stays in its set",
+        [["services"]],
+        `a call to all cells of ${call}`,
+      ),
+    );

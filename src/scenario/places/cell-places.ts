@@ -1,0 +1,36 @@
+import { least, range } from "d3-array";
+import type { Scenario } from "../scenario.ts";
+import { campusesOfSets, mainDelayMs, regionOfCampus } from "./locations.ts";
+
+/**
+ * By set: the region with its servers of a service. It is the set's own, or else the nearest that has any.
+ *
+ * @param named the service's servers by region, if it names places
+ */
+export function hostsOfCells(scenario: Scenario, named: readonly number[] | undefined): number[] {
+  const hosts = range(scenario.regions.length).filter((region) => named?.[region] !== 0);
+  return campusesOfSets(scenario).map((campus) => {
+    const home = regionOfCampus(scenario, campus);
+    return hosts.includes(home) ? home : (least(hosts, (host) => mainDelayMs(scenario, home, host)) ?? home);
+  });
+}
+
+/**
+ * By set: its servers of a service in a region; 0 if they are in another one. Cells get equal numbers, as far as these divide.
+ *
+ * @param total servers of all regions together, in place of `named`
+ */
+export function serversOfCells(
+  scenario: Scenario,
+  region: number,
+  named: readonly number[] | undefined,
+  total: number | undefined,
+): number[] {
+  const hosts = hostsOfCells(scenario, named);
+  const sharing = range(hosts.length).filter((set) => total !== undefined || hosts[set] === region);
+  const servers = Math.max(sharing.length, total ?? named?.[region] ?? 0);
+  const upTo = (cells: number) => Math.floor((cells * servers) / sharing.length);
+  return hosts.map((host, set) =>
+    host === region ? upTo(sharing.indexOf(set) + 1) - upTo(sharing.indexOf(set)) : 0,
+  );
+}

@@ -1,0 +1,54 @@
+import { traverseCalls } from "../flow/call-graph.ts";
+import { callsOf, commitsOf, type WorkStep } from "../flow/operations.ts";
+import { setNames } from "../names.ts";
+import { faultTarget } from "../parts/faults.ts";
+import { campusesOfSets, campusesTakenBy } from "../places/locations.ts";
+import { serversIn } from "../places/service-places.ts";
+import type { Fault, Scenario } from "../scenario.ts";
+import { hasOnlyCustomRequests } from "../steps.ts";
+import { isInCells } from "./shards.ts";
+import { asksSet, callsOfKinds, kindsOfWork } from "./work.ts";
+
+/** What some work and all its calls can reach: the servers of a cell, the data of a set, a commit there. */
+export function reachOf(work: readonly WorkStep[], { services = {} }: Scenario) {
+  const kinds = kindsOfWork(services);
+  const { met } = traverseCalls(
+    callsOf(work).map(({ to }) => to),
+    callsOfKinds(services),
+  );
+  const called = [...met].flatMap((kind) => kinds.get(kind) ?? []);
+  const steps = [...work, ...called.flatMap((kind) => kind.work)];
+  return {
+    usesCell: called.some(({ service }) => isInCells(services[service])),
+    usesSet: asksSet(steps),
+    commits: commitsOf(steps) > 0,
+  };
+}
+
+/** Whether any request may choose its set. Otherwise a mask would change nothing, and no set gets one. */
+export const hasNewOrders = (scenario: Scenario): boolean =>
+  !hasOnlyCustomRequests(scenario) ||
+  Object.values(scenario.requests ?? {}).some(({ home }) => home === "new");
+
+/** The names of the sets that a fault hits: their data, their campus, or their servers of a service. */
+export function setsHitBy(fault: Fault, scenario: Scenario): string[] {
+  const sets = setNames(scenario);
+  const { to, names } = faultTarget(fault);
+  if (to === "set") return sets.filter((set) => names === "all" || names.includes(set));
+  if (!("service" in fault)) {
+    const campuses = to === "campus" ? names : campusesTakenBy(fault, scenario);
+    return campusesOfSets(scenario).flatMap((campus, set) =>
+      campuses.includes(campus) ? (sets[set] ?? []) : [],
+    );
+  }
+  const service = scenario.services?.[fault.service];
+  if (service === undefined || !isInCells(service)) return [];
+  const { region, shards = sets.length, servers = shards } = fault as Extract<Fault, { kind: "loseServers" }>;
+  return scenario.regions.flatMap(({ id }, number) => {
+    const here = serversIn(scenario, number, service).flatMap((count, set) =>
+      count > 0 ? (sets[set] ?? []) : [],
+    );
+    // Single servers are taken from the cells in turn.
+    return (region ?? id) === id ? here.slice(0, Math.min(shards, servers)) : [];
+  });
+}
