@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { formOf } from "../../src/answer/form/form.ts";
 import { run } from "../../src/run/run.ts";
 import { simulate } from "../../src/run/simulate.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -163,4 +164,20 @@ test.each([
 ])("%s is tested only in a file that has what it needs", (_, faults, set, needed) => {
   expect(untestedIn(shop(faults, ...set))).toHaveLength(1);
   expect(untestedIn(shop(faults, ...set, needed))).toEqual([]);
+});
+
+test("the answer's timeline has the lag of a replica, and its promotion", async () => {
+  const result = await run(
+    shop(
+      [{ kind: "cutLine", line: "sea", at: "2s", for: "5s" }, LOSE_PRIMARY],
+      "db.replicas.0.in=eu-a",
+      "db.failover=5s",
+    ),
+  );
+  expect(
+    formOf(result).timeline.filter(({ event }) => event === "failover" || event === "replicaLag"),
+  ).toMatchObject([
+    { event: "replicaLag", part: "db" },
+    { event: "failover", part: "db", atMs: 15_000 },
+  ]);
 });

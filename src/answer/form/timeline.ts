@@ -15,6 +15,7 @@ import { momentsOf } from "../findings/findings.ts";
 import { lossesOf } from "../findings/outage.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { countIn, percent, present } from "./cells.ts";
+import { databaseEntries } from "./database-entries.ts";
 import { effectsOf } from "./fault-effects.ts";
 
 /** The closed list of words for what happens in a run. */
@@ -65,6 +66,7 @@ const MAIN: readonly TimelineEntry["event"][] = [
   "recovery",
   "caughtUp",
   "fault",
+  "failover",
   "rush",
   "over",
   "overload",
@@ -102,9 +104,11 @@ export function timelineOf(result: Result): TimelineEntry[] {
       detail.length > 0 && { event: "reach", atMs, part, text: detail, isDetail: true },
     ]);
   });
-  const all = [...entries, ...(outage ? outageEntries(result, outage, moments) : [])].sort(
-    (a, b) => a.atMs - b.atMs,
-  );
+  const all: TimelineEntry[] = [
+    ...entries,
+    ...databaseEntries(result),
+    ...(outage ? outageEntries(result, outage, moments) : []),
+  ].sort((a, b) => a.atMs - b.atMs);
   const rankOf = ({ event }: TimelineEntry) => (MAIN.includes(event) ? MAIN.indexOf(event) : MAIN.length);
   const shown = new Set(
     sort(

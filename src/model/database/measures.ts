@@ -9,6 +9,9 @@ const NEVER = Number.POSITIVE_INFINITY;
 /** A write that fails this shortly before the traffic ends may just have had no successor [ms]. */
 const LAST_MS = 1000;
 
+/** An instance that catches up this soon after its return has been down, not behind [ms]. */
+const REJOIN_MS = 1000;
+
 /** The highest age of anything that is pending, in each window of the parts' series [ms]. */
 class Ages {
   readonly values: number[];
@@ -42,7 +45,8 @@ export function lagOf(
   run: Span,
 ): number[] {
   const ages = new Ages(run);
-  const isUp = (atMs: number) => topology.down[instance].at(atMs) === 0;
+  const down = topology.down[instance];
+  const isUp = (atMs: number) => down.at(atMs) === 0 && atMs > down.sinceMs(atMs) + REJOIN_MS;
   for (const [write, atMs] of commitMs.entries())
     ages.add(atMs, Math.min(visibleMs[instance][write], lostMs[write]), isUp);
   return ages.values;
