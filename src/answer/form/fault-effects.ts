@@ -37,7 +37,9 @@ const incidentsOf = ({ incidents = [] }: Result, { places }: FaultGroup): Incide
 /** Whether a part is another one, or lies within it: a replica within its set, a set within its data centre. */
 function isPartOf(result: Result, part: string | undefined, whole: string): boolean {
   if (!part) return false;
-  return part === whole || isPartOf(result, result.topology.nodes.find(({ id }) => id === part)?.in, whole);
+  // A line may have the name of its route, and a campus that of its region.
+  const node = result.topology.nodes.find((one) => one.id === part && one.in !== part);
+  return part === whole || isPartOf(result, node?.in, whole);
 }
 
 const hits = (result: Result, fault: FaultGroup, part: string): boolean =>
