@@ -181,3 +181,21 @@ test("the answer's timeline has the lag of a replica, and its promotion", async 
     { event: "failover", part: "db", atMs: 15_000 },
   ]);
 });
+
+test("the series of a database reach its totals", async () => {
+  const { databases, series } = await run(
+    shop(
+      [{ kind: "cutLine", line: "sea", at: "5s", for: "6s" }, LOSE_PRIMARY],
+      "db.replicas.0.in=eu-a",
+      "db.failover=9s",
+    ),
+  );
+  const most = (metric: string) =>
+    expect.closeTo(Math.max(...(series.parts.databases?.db?.[metric] ?? []).map(Number)));
+  expect(databases?.db).toMatchObject({
+    rtoMs: most("outageMs"),
+    rpoMs: most("lostPeriodMs"),
+    lostWrites: most("lostWrites"),
+  });
+  expect(databases?.db?.rpoMs).toBeCloseTo(5000, -3);
+});

@@ -9,9 +9,10 @@ interface Loss {
   readonly failedMs: number;
   /** The term of its successor; undefined if it has none, and never returns. */
   readonly term: Term | undefined;
-  /** Acknowledged writes that are gone, and the period that they cover [ms]. */
+  /** Acknowledged writes that are gone, the period that they cover, and its start [ms]. */
   readonly writes: number;
   readonly periodMs: number;
+  readonly firstMs: number;
   /** The time that the successor would have needed to apply the rest of its log [ms]. */
   readonly unappliedMs: number;
 }
@@ -97,7 +98,14 @@ export class History {
       lastMs = Math.max(lastMs, this.ackMs[write]);
     }
     const unappliedMs = term === undefined ? 0 : Math.max(0, this.busyMs[term.primary] - term.fromMs);
-    this.losses.push({ failedMs, term, writes, periodMs: Math.max(0, lastMs - firstMs), unappliedMs });
+    this.losses.push({
+      failedMs,
+      term,
+      writes,
+      firstMs,
+      periodMs: Math.max(0, lastMs - firstMs),
+      unappliedMs,
+    });
   }
 
   /** A replica applies one write after another, and only while it runs. The primary shows all that it has. */

@@ -1,4 +1,4 @@
-import { bisectLeft, min } from "d3-array";
+import { bisectLeft } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { History } from "./history.ts";
@@ -52,16 +52,10 @@ export function lagOf(
   return ages.values;
 }
 
-/** By window: the highest age of an acknowledged write that only the primary had. Its loss would have cost that period [ms]. */
-export function unreplicatedOf({ logs, lostMs, topology }: History, run: Span): number[] {
+/** By window: the highest age of an acknowledged write that was going to be lost with its primary [ms]. */
+export function lostPeriodsOf({ losses }: History, run: Span): number[] {
   const ages = new Ages(run);
-  let write = 0;
-  for (const { ackMs, arrivalMs, term } of logs)
-    for (const [i, atMs] of ackMs.entries())
-      ages.add(
-        atMs,
-        Math.min(min(arrivalMs, (all) => all[i]) ?? NEVER, lostMs[write++], topology.terms[term].toMs),
-      );
+  for (const { firstMs, periodMs } of losses) ages.add(firstMs, firstMs + periodMs);
   return ages.values;
 }
 

@@ -41,9 +41,9 @@ export const writeOutages = chartOf(
   (all) => `Writes stopped for up to ${duration(highest(all.map(({ rtoMs }) => rtoMs ?? 0)))}.`,
 );
 
-export const writesAtRisk = chartOf(
-  { id: "writes-at-risk", title: "Writes that only the primary has" },
-  { metric: "unreplicatedMs", figure: "rpo", axis: "age of the oldest such write" },
+export const lostWrites = chartOf(
+  { id: "lost-writes", title: "Lost writes" },
+  { metric: "lostPeriodMs", figure: "rpo", axis: "period of writes that went with the primary" },
   (all) =>
-    `Acknowledged writes lost: ${countLabel(sum(all, ({ lostWrites }) => lostWrites))} of ${countLabel(sum(all, ({ writes }) => writes))}.`,
+    `Acknowledged writes lost: ${countLabel(sum(all, (one) => one.lostWrites))} of ${countLabel(sum(all, ({ writes }) => writes))}.`,
 );

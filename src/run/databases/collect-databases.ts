@@ -1,6 +1,6 @@
 import { max, range, sum } from "d3-array";
 import { History } from "../../model/database/history.ts";
-import { findStaleReads, lagOf, unreplicatedOf, writeOutagesOf } from "../../model/database/measures.ts";
+import { findStaleReads, lagOf, lostPeriodsOf, writeOutagesOf } from "../../model/database/measures.ts";
 import type { Topology } from "../../model/database/topology.ts";
 import { OLD_MS } from "../../model/storage/staleness.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
@@ -65,7 +65,7 @@ function collectDatabase({ params, edges, nowMs }: WorldSnapshot, topology: Topo
       reads,
       staleReads,
       outageMs,
-      ...(hasReplicas && { unreplicatedMs: unreplicatedOf(history, run) }),
+      lostPeriodMs: lostPeriodsOf(history, run),
     },
     lags: hasReplicas
       ? topology.instances.map(({ name }, i) => ({ instance: name, lagMaxMs: lags[i] ?? [] }))
