@@ -16,6 +16,7 @@ import {
 import { namedCampuses, serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
+import type { ServiceSpec } from "../services/work.ts";
 import type { PartsInUse } from "../tested/parts-in-use.ts";
 import { crossingsInUse, partsInUse } from "../tested/parts-in-use.ts";
 import { NO_LIMIT, size } from "../units/unit.ts";

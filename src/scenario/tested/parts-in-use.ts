@@ -134,7 +134,7 @@ export function regionsServing(name: string, use: PartsInUse): ReadonlySet<numbe
   const call = (called: string, from: number): void => {
     const service = scenario.services?.[called];
     if (service === undefined) return;
-    const [hosts, known] = [hostsAfar(scenario, from, service), served.get(called) ?? new Set()];
+    const [hosts, known] = [hostsAfar(scenario, from, service), served.get(called) ?? new Set<number>()];
     served.set(called, known);
     for (const region of hosts.length === 0 ? [from] : hosts) {
       if (known.has(region)) continue;
