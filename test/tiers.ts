@@ -73,6 +73,7 @@ const SLOW = [
   "lab/run/lab-advice",
   "laws/bottlenecks",
   "laws/breakers",
+  "laws/databases",
   "laws/deadlines-at-sets",
   "laws/ends-of-calls",
   "laws/cells",

@@ -2,7 +2,9 @@ import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { resizeOverrides } from "../../src/ask/lacking.ts";
 import { databaseChanges } from "../../src/ask/setting-changes/databases.ts";
+import { chartsOf } from "../../src/report/charts/all.ts";
 import { systemOfScenario } from "../../src/report/map/system.ts";
+import { withoutUnnamed } from "../../src/result/parts/unnamed.ts";
 import { run } from "../../src/run/run.ts";
 import { billOf } from "../../src/scenario/bill.ts";
 import { sizeParametersOf } from "../../src/scenario/levers.ts";
@@ -81,4 +83,11 @@ test.each([
   const { sets = [] } = databaseChanges(scenario, before).find((change) => isOfKey(change.sets[0])) ?? {};
   const after = await run(shop(faults, ...set.filter((one) => !isOfKey(one)), ...sets));
   expect([before, after].map(({ databases }) => Boolean(databases?.db?.[harm]))).toEqual([true, false]);
+});
+
+test("the report has a chart for each figure of a database", async () => {
+  const charts = chartsOf(withoutUnnamed(await run(shop([])))).map(({ id }) => id);
+  expect(charts).toEqual(
+    expect.arrayContaining(["write-outages", "lost-writes", "replica-lag", "stale-reads"]),
+  );
 });

@@ -18,9 +18,14 @@ export function withoutUnnamed(result: Result): Result {
   const full = new Set(
     headroomByPart(result).flatMap((room) => (hasNoHeadroom(room) ? [room.load.kind.family] : [])),
   );
-  const parts = Object.entries(series.parts).filter(
-    ([family, members]) => full.has(family) || isNamed(result, family, Object.keys(members)),
-  );
+  const parts = Object.entries(series.parts).flatMap(([family, members]) => {
+    if (full.has(family) || isNamed(result, family, Object.keys(members)))
+      return [[family, members] as const];
+    const ofDatabases = Object.entries(members).filter(
+      ([part]) => family === "replicas" && Object.hasOwn(result.databases ?? {}, part.split("/")[0] ?? ""),
+    );
+    return ofDatabases.length === 0 ? [] : [[family, Object.fromEntries(ofDatabases)] as const];
+  });
   return { ...result, series: { ...series, parts: Object.fromEntries(parts) } };
 }
 
