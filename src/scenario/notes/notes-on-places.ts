@@ -13,7 +13,7 @@ import {
   hasReplicasAbroad,
   regionOfCampus,
 } from "../places/locations.ts";
-import { namedCampuses, serversIn } from "../places/service-places.ts";
+import { isCalledFromAfar, namedCampuses, serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
