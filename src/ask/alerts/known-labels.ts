@@ -125,6 +125,7 @@ export class KnownLabels {
       throw role === "service" && isNamed(matcher) && !this.isOfQueues
         ? new CannotJudge("service", value)
         : new CannotJudge("label", conditionText(matcher));
+    if (this.selectsOtherPart(matcher)) throw new CannotJudge("label", conditionText(matcher));
     this.checkApart(label, reporters);
     const texts = others.map((all) =>
       all
@@ -136,6 +137,18 @@ export class KnownLabels {
     // A rule that compares two values of a label, or one route with all, expects several.
     if (new Set(texts.filter((text) => text !== "" || isRoute(label))).size > 1)
       throw new CannotJudge("label", label);
+  }
+
+  /** Whether a matcher excludes the services that have this metric, or names another part of the scenario. */
+  private selectsOtherPart(matcher: Matcher): boolean {
+    const { metric, view, result } = this.source;
+    const isOfBackend = view === "gateway" && isBackend(matcher.label);
+    const role = isOfBackend ? "service" : this.roleOf(matcher.label);
+    if ((role !== "service" && role !== "caller") || this.isOfQueues) return false;
+    const own = namesOf(isOfBackend ? reportersOf(metric, "backends", result) : this.reporters, role);
+    if (own.length === 0 || namesThatPass(own, [matcher]).length > 0) return false;
+    const parts = ["services", "partners"].flatMap((key) => Object.keys(scenarioValue(result, key) ?? {}));
+    return !isNamed(matcher) || namesThatPass(parts, [matcher]).length > 0;
   }
 
   private hasOneValue(label: string, reporters: readonly Reporter[]): boolean {

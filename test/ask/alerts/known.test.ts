@@ -38,11 +38,11 @@ beforeAll(async () => {
 
 function reasonOf(
   expr: string,
-  { rule, group, saved }: { rule?: object; group?: object; saved?: Labels[] } = {},
+  { rule, group, saved, of = result }: { rule?: object; group?: object; saved?: Labels[]; of?: Result } = {},
 ) {
   const groups = [{ rules: RECORDINGS }, { ...group, rules: [{ alert: "A", expr, ...rule }] }];
   const rules = readRules([{ file: "rules.yml", text: JSON.stringify({ groups }) }]);
-  return candidatesOf({ rules, metrics: new Metrics(), saved, everyS: [15] }, result)[0]?.reason;
+  return candidatesOf({ rules, metrics: new Metrics(), saved, everyS: [15] }, of)[0]?.reason;
 }
 
 test.for([
@@ -99,4 +99,13 @@ test("A rule that promtool cannot replay is not judged", () => {
   expect(reasonOf(ofRange, { group: { interval: "1m" } })?.kind).toBe("timing");
   expect(reasonOf(ofRange, { group: { query_offset: "1m" } })?.kind).toBe("timing");
   expect(reasonOf("sum(rate(http_requests_total[1m] offset 1w))")?.kind).toBe("past");
+});
+
+test("The gateway's only backend does not stand in for another service of the scenario", async () => {
+  const of = await run(scenarioOf(SYSTEM.replace("call: farm, ", "")), { attemptLimitsMs: [1000] });
+  const kinds = ['="stock"', '!="shop"', '="shop"', '="storefront"'].map(
+    (is) =>
+      reasonOf(`sum(rate(envoy_cluster_upstream_rq_timeout{envoy_cluster_name${is}}[1m]))`, { of })?.kind,
+  );
+  expect(kinds).toEqual(["label", "label", undefined, undefined]);
 });
