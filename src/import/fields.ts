@@ -25,6 +25,11 @@ export class Fields {
     return (this.values[key] ?? undefined) !== undefined;
   }
 
+  /** The value of a field, which still counts as left out. */
+  peek(key: string): unknown {
+    return this.values[key];
+  }
+
   /** The value of a field. It counts as read only if `parse` understands it. */
   read<Value>(key: string, parse: (value: unknown) => Value | undefined): Value | undefined {
     const value = this.has(key) ? parse(this.values[key]) : undefined;

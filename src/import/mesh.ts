@@ -5,7 +5,7 @@ import { type Manifest, partAt, partsIn, wordsIn } from "./manifests.ts";
 
 /** What Istio does with calls to a service. */
 export interface CallLimits {
-  /** Host as written: "reviews", or "reviews.default.svc.cluster.local". */
+  /** "reviews.default.svc.cluster.local"; just "reviews" if the namespace is unknown. */
   readonly host: string;
   readonly timeoutMs?: number;
   readonly retries?: number;
@@ -21,12 +21,23 @@ export interface CallLimits {
 /** The name of a service, from the host that Istio routes to. */
 export const serviceOfHost = (host: string): string => host.split(".")[0] ?? host;
 
+/** Istio looks for a short name in the namespace of the rule. */
+const fullHost = (host: string, namespace: string | undefined): string =>
+  namespace !== undefined && /^[\w-]+$/.test(host) ? `${host}.${namespace}.svc.cluster.local` : host;
+
+/** Whether a host leads to a service, rather than to one of the same name in another namespace or outside the cluster. */
+export function isHostOf(host: string, name: string, namespace: string | undefined): boolean {
+  const [service, space = namespace, domain = "svc"] = host.split(".");
+  return host === name || (service === name && domain === "svc" && space === (namespace ?? space));
+}
+
 /** Timeouts, retries and pools of the calls to each service, from VirtualService and DestinationRule. */
 export function callLimitsIn(manifests: readonly Manifest[]): { limits: CallLimits[]; leftOut: LeftOut[] } {
-  const read = manifests.flatMap(({ kind, name, spec, file }) => {
+  const read = manifests.flatMap(({ kind, name, namespace, spec, file }) => {
     if (kind !== "VirtualService" && kind !== "DestinationRule") return [];
     const fields = new Fields(spec);
-    const limits = kind === "VirtualService" ? routesOf(fields, file) : [poolOf(fields, file)];
+    const written = kind === "VirtualService" ? routesOf(fields, file) : [poolOf(fields, file)];
+    const limits = written.map((one) => ({ ...one, host: fullHost(one.host, namespace) }));
     return [{ limits, leftOut: fields.leftOut(`${kind} ${name}`) }];
   });
   return { limits: read.flatMap(({ limits }) => limits), leftOut: read.flatMap(({ leftOut }) => leftOut) };
@@ -105,10 +116,12 @@ function poolOf(spec: Fields, file: string): CallLimits {
     return limit !== undefined && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
   };
   const [connections, requests] = [limitIn("tcp", "maxConnections"), limitIn("http", "http2MaxRequests")];
-  const isWaitingLimited = pool.part("http").has("http1MaxPendingRequests");
+  // In the model, all further calls wait, or none. Neither is exact, so the field stays among those left out.
+  const waiting = Number(pool.part("http").peek("http1MaxPendingRequests"));
+  const isQueueShort = waiting > 0 && waiting <= connections;
   const most = Math.min(connections, requests);
-  // Calls wait for a connection, unless Istio limits the number that wait, or that of all calls.
-  const whenFull = connections <= requests && !isWaitingLimited ? "wait" : "fail";
+  // Calls wait for a connection, unless Istio lets only a few wait, or limits the number of all calls.
+  const whenFull = connections <= requests && !isQueueShort ? "wait" : "fail";
   return {
     ...{ host: spec.text("host") ?? "", file },
     ...(most === Number.POSITIVE_INFINITY ? {} : { pool: most, whenFull }),
@@ -123,18 +136,23 @@ function poolOf(spec: Fields, file: string): CallLimits {
  */
 export function isRouted(
   manifests: readonly Manifest[],
-  service: string,
+  service: Pick<Manifest, "name" | "namespace">,
   labels: Readonly<Record<string, string>>,
 ): boolean {
-  const isOf = (host: unknown) => serviceOfHost(String(host)) === service;
-  const all = manifests.filter(({ kind }) => kind === "VirtualService");
-  const goals = all
-    .flatMap(({ spec }) => partsIn(spec.http))
-    .flatMap(({ route }) => partsIn(route))
-    .flatMap((to) =>
-      isOf(partAt(to, "destination").host) && to.weight !== 0 ? [partAt(to, "destination")] : [],
+  const isOf = (host: unknown, namespace: string | undefined) =>
+    isHostOf(fullHost(String(host), namespace), service.name, service.namespace);
+  const goals = manifests
+    .filter(({ kind }) => kind === "VirtualService")
+    .flatMap(({ spec, namespace }) =>
+      partsIn(spec.http)
+        .flatMap(({ route }) => partsIn(route))
+        .filter(({ weight }) => weight !== 0)
+        .map((to) => partAt(to, "destination"))
+        .filter(({ host }) => isOf(host, namespace)),
     );
-  const rules = manifests.filter(({ kind, spec }) => kind === "DestinationRule" && isOf(spec.host));
+  const rules = manifests.filter(
+    ({ kind, spec, namespace }) => kind === "DestinationRule" && isOf(spec.host, namespace),
+  );
   const subsets = rules.flatMap(({ spec }) => partsIn(spec.subsets));
   return (
     goals.length === 0 ||

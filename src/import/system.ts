@@ -7,7 +7,7 @@ import { listed } from "./listed.ts";
 import { mainContainer } from "./main-container.ts";
 import { type Manifest, podSpecOf } from "./manifests.ts";
 import { type MeasuredService, measuredServices } from "./measured-services.ts";
-import { type CallLimits, callLimitsIn, serviceOfHost } from "./mesh.ts";
+import { type CallLimits, callLimitsIn, isHostOf, serviceOfHost } from "./mesh.ts";
 import { nearestPod, type PodUse, workloadNames, workloadOfPod } from "./processors.ts";
 import { type Workload, workloadsIn } from "./workloads.ts";
 
@@ -50,26 +50,24 @@ export function systemOf(
   const called = workloads.filter(({ isCalled }) => isCalled);
   const found = measured.length > 0 ? measured.map(({ name }) => name) : called.map(({ name }) => name);
   const isFound = new Set(measured.flatMap(({ name }) => workloadOf.get(name) ?? []));
+  const leadsTo = (host: string, { name, workload }: Pick<SystemService, "name" | "workload">) =>
+    [name, ...(workload?.aliases ?? [])].some((alias) =>
+      isHostOf(host, alias, traffic?.namespaces.get(name) ?? workload?.namespace),
+    );
   const services = found.map((name): SystemService => {
     const workload = workloadOf.get(name) ?? workloads.find((workload) => workload.name === name);
-    const names = [name, ...(workload?.aliases ?? [])];
     return {
       ...{ name, workload, usedCores: undefined },
       measured: measured.find((service) => service.name === name),
-      limits: joinedLimits(limits.filter(({ host }) => names.includes(serviceOfHost(host)))),
+      limits: joinedLimits(limits.filter(({ host }) => leadsTo(host, { name, workload }))),
     };
   });
   const { used, left } = usedCores(services, pods, traffic?.namespaces);
-  const isUsed = new Set(
-    services.flatMap(({ limits: own }) => (own === undefined ? [] : serviceOfHost(own.host))),
-  );
+  const isUsed = (host: string) => services.some((service) => leadsTo(host, service));
   const hasIstio = limits.length > 0 || traffic?.isOfIstio === true;
   const calledServices = new Set(measured.flatMap(({ calls }) => calls.map(({ to }) => to)));
   const hasCalledService = (host: string) =>
-    services.some(
-      ({ name, limits: own }) =>
-        own !== undefined && serviceOfHost(own.host) === serviceOfHost(host) && calledServices.has(name),
-    );
+    services.some((service) => leadsTo(host, service) && calledServices.has(service.name));
   return {
     services: services.map((service) => ({ ...service, usedCores: used.get(service.name) })),
     withoutPods:
@@ -100,19 +98,18 @@ export function systemOf(
       ...workloads.flatMap(({ idle }) => idle.map((name) => `${name}: Istio sends no requests to it`)),
       ...limits.flatMap(({ host, unused }) => unused.map((what) => `${serviceOfHost(host)}: ${what}`)),
       ...limits
-        .filter(({ host }) => !isUsed.has(serviceOfHost(host)))
-        .map(({ host }) => `${serviceOfHost(host)}: no service here has this name`),
+        .filter(({ host }) => !isUsed(host))
+        .map(({ host }) => `${host}: no service here has this name`),
       ...limits
         .filter(
           ({ host, timeoutMs, retries, pool }) =>
-            isUsed.has(serviceOfHost(host)) &&
-            !hasCalledService(host) &&
-            (timeoutMs ?? retries ?? pool) !== undefined,
+            isUsed(host) && !hasCalledService(host) && (timeoutMs ?? retries ?? pool) !== undefined,
         )
         .map(
           ({ host }) => `timeout, retries and pool of ${serviceOfHost(host)}: no metrics show its callers`,
         ),
       ...leftOutTexts([...services.flatMap(({ workload }) => workload?.leftOut ?? []), ...leftOut]),
+      ...otherKinds(manifests.filter(isInfluential)),
       ...idleAutoscalers(manifests, workloads).map(
         (name) => `autoscaler of ${name}: no servers here have this name`,
       ),
@@ -120,7 +117,10 @@ export function systemOf(
         ? [`processor use of ${listed(workloadNames(left))}: no service here has pods of this name`]
         : []),
     ],
-    minor: [...(hasIstio ? [DEFAULT_RETRIES] : []), ...otherKinds(manifests)],
+    minor: [
+      ...(hasIstio ? [DEFAULT_RETRIES] : []),
+      ...otherKinds(manifests.filter((one) => !isInfluential(one))),
+    ],
   };
 }
 
@@ -241,6 +241,10 @@ function idleAutoscalers(manifests: readonly Manifest[], workloads: readonly Wor
 const USED: readonly string[] = [
   ...["Pod", "ReplicaSet", "Service", "LimitRange", "Node", "VirtualService", "DestinationRule"],
 ];
+
+/** Routes, traffic policies and autoscalers matter to the model, even if import cannot read their kind. */
+const isInfluential = ({ kind }: Manifest): boolean =>
+  /(?:Route|TrafficPolicy|ServiceProfile|EnvoyFilter|Autoscaler)$/.test(kind);
 
 function otherKinds(manifests: readonly Manifest[]): string[] {
   const others = group(

@@ -134,7 +134,7 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
   } = (autoscaler && scalingOf(autoscaler, containers, limit)) ?? {};
   const probes = probesOf(pod, main, name);
   const ownName = names.includes(name) ? name : (names[0] ?? name);
-  const isIdle = !isRouted(manifests, ownName, labels);
+  const isIdle = !isRouted(manifests, { name: ownName, namespace }, labels);
   // After a new release, the pods of both releases were measured, each for a part of the time.
   const measured = Math.round(sum(pods, ({ share }) => share)) || undefined;
   const running = measured ?? own.listed;

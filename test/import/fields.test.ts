@@ -154,3 +154,28 @@ test.for([
     expect(parse(text).services.api.start).toEqual({ takes });
   },
 );
+
+test.for([
+  ["api", "shop", 3],
+  ["api.shop.svc.cluster.local", "staging", 3],
+  ["api", "staging", undefined],
+  ["api.staging.svc.cluster.local", "shop", undefined],
+  ["api.shop.com", "shop", undefined],
+] as const)(
+  "A rule for the host %s in the namespace %s gives api in shop the pool %s",
+  ([host, namespace, pool]) => {
+    const { items } = JSON.parse(
+      manifests("DestinationRule", { host, "trafficPolicy.connectionPool.tcp.maxConnections": 3 }),
+    );
+    for (const { kind, metadata } of items)
+      metadata.namespace = kind === "DestinationRule" ? namespace : "shop";
+    const { services, unused } = system(JSON.stringify({ items }));
+    expect(services[0]?.limits?.pool).toBe(pool);
+    if (pool === undefined) expect(unused).toEqual([expect.stringContaining(host)]);
+  },
+);
+
+test("A route of a kind that import cannot read is named", () => {
+  expect(system(manifests("HTTPRoute")).unused).toEqual([expect.stringContaining("HTTPRoute")]);
+  expect(system(manifests("ConfigMap")).unused).toEqual([]);
+});

@@ -377,6 +377,7 @@ describe("with less data", () => {
   test.for([
     ["tcp: {maxConnections: 20}", "pool: 20, whenFull: wait"],
     ["tcp: {maxConnections: 20}, http: {http1MaxPendingRequests: 1}", "pool: 20, whenFull: fail"],
+    ["tcp: {maxConnections: 20}, http: {http1MaxPendingRequests: 1024}", "pool: 20, whenFull: wait"],
     ["http: {http2MaxRequests: 9}", "pool: 9, whenFull: fail"],
   ])("Istio's %s becomes a %s", async ([pool, written]) => {
     const rule = `kind: DestinationRule
