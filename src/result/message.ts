@@ -136,25 +136,18 @@ function valuesAt(root: unknown, path: readonly Key[]): unknown[] {
   const [key, ...rest] = path;
   if (key === undefined) return [root];
   if (typeof root !== "object" || root === null) return [];
-  const members =
-    key === "*"
-      ? Object.values(root)
-      : typeof key === "object"
-        ? (root as readonly unknown[]).slice(...key)
-        : [Reflect.get(root, key)];
-  return members.flatMap((member) => valuesAt(member, rest));
+  if (key !== "*" && typeof key !== "object") return valuesAt(Reflect.get(root, key), rest);
+  const members = key === "*" ? Object.values(root) : (root as readonly unknown[]).slice(...key);
+  return rest.length === 0 ? members : members.flatMap((member) => valuesAt(member, rest));
 }
 
 function numbersAt(root: unknown, path: readonly Key[]): number[] {
-  return valuesAt(root, path).flatMap((value) =>
-    typeof value === "number"
-      ? [value]
-      : typeof value === "boolean"
-        ? [Number(value)]
-        : Array.isArray(value)
-          ? value.filter((item) => typeof item === "number")
-          : [],
-  );
+  // A range may have the windows of many hours, for which `flatMap` is slow.
+  const numbers: number[] = [];
+  for (const value of valuesAt(root, path))
+    if (typeof value === "number" || typeof value === "boolean") numbers.push(Number(value));
+    else if (Array.isArray(value)) for (const item of value) if (typeof item === "number") numbers.push(item);
+  return numbers;
 }
 
 /** A path as formulas show it, with names quoted if needed. */

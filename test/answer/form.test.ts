@@ -145,3 +145,9 @@ test("A command repeats the options of its run, except those of `run` alone.", (
     `npx --no-install hongbao check a.yaml ${options} --set 'run.seed="7"'`,
   );
 });
+
+test("A line may have the name of its route.", () => {
+  const night = stored("night");
+  for (const node of night.topology.nodes) if (node.kind === "line") node.in = node.id;
+  expect(formOf(night).timeline.map(({ event }) => event)).toContain("route");
+});

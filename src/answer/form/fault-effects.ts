@@ -35,11 +35,11 @@ const incidentsOf = ({ incidents = [] }: Result, { places }: FaultGroup): Incide
   places.flatMap((place) => incidents[place] ?? []);
 
 /** Whether a part is another one, or lies within it: a replica within its set, a set within its data centre. */
-function isPartOf(result: Result, part: string | undefined, whole: string): boolean {
-  if (!part) return false;
-  // A line may have the name of its route, and a campus that of its region.
-  const node = result.topology.nodes.find((one) => one.id === part && one.in !== part);
-  return part === whole || isPartOf(result, node?.in, whole);
+function isPartOf({ topology }: Result, part: string, whole: string): boolean {
+  // A set, because ids of different kinds may be equal: a line may have the name of its route.
+  const places = new Set([part]);
+  for (const place of places) places.add(topology.nodes.find(({ id }) => id === place)?.in || place);
+  return places.has(whole);
 }
 
 const hits = (result: Result, fault: FaultGroup, part: string): boolean =>
