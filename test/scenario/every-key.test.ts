@@ -49,6 +49,9 @@ sets: {count: 3, logic: {servers: 1}, storage: {flush: 5ms, reads: 50/s, commits
 access: {servers: 3, workers: 4, serviceTime: 20ms}
 `;
 
+/** A `hit` needs a cache. */
+const CACHED = GOOD.replace("sets: {", "sets: {cache: {hit: 90%}, ");
+
 /** The same kinds of parts, while some of them fail and others are asked for more than they can do. */
 const BAD = `version: 1
 name: trouble
@@ -213,6 +216,11 @@ requests: {look: {does: [{call: front}]}}
 /** Keys that matter neither on a good day nor in this trouble, by when they do; with a scenario, that is tried. */
 const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "client.busyPause": { when: "busy pages are tried again", text: FULL },
+  "services.front.overload.users": { when: "a flood", text: FLOOD },
+  "sets.logic.overload.window": { when: "a flood", text: FLOOD },
+  "services.front.queue": { when: "its queue is full", text: FULL },
+  "services.store.queue": { when: "its queue is full" },
+  "costs.databaseInstance": { when: "the file has databases" },
   "run.study": { when: "a check of several files" },
   "services.front.overload.requests": { when: "a flood", text: FLOOD },
   "services.front.overload.decrease": { when: "a flood", text: FLOOD },
@@ -329,7 +337,7 @@ const sameKey = ({ path, leaf }: Key) =>
 
 test("every accepted key changes the result, or has a note that it has no effect", async () => {
   const judged = new Map<string, string | undefined>();
-  for (const text of [BAD, GOOD]) {
+  for (const text of [BAD, GOOD, CACHED]) {
     const scenario = load(text);
     const plain = await outcome(scenario);
     const hasEffect = effectsIn(scenario);

@@ -22,7 +22,7 @@ const ACCESS_GIVES = ["pictures", "shakes"] as const;
 
 const order: LeafMeta = {
   description:
-    "The feature that the rung disables: one of the gala, or a named part of a request or a service, as in web/tips",
+    "The feature that the rung disables: a built-in one, or a named part of a request or a service, as in web/tips",
   mark: "derived",
   source: "derived from the article and the 2014 and 2017 decks: least important first",
 };
