@@ -18,7 +18,7 @@ test("the timeline lists what happened before the run's start only if it still l
   tell(34_000, "switch", "sz-sh", "from sz-sh-main to sz-sh-backup");
   tell(90_000, "rung", "set-03", "avatars given back");
   expect(
-    collectTimeline({ ...world.snapshot, nowMs: 120_000 }, []).map(({ kind, part, untilMs }) => [
+    collectTimeline({ ...world.snapshot, nowMs: 120_000 }, [], []).map(({ kind, part, untilMs }) => [
       kind,
       part,
       untilMs,

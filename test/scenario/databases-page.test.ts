@@ -36,12 +36,11 @@ test("Through the PgBouncer on the page, 40 servers share 20 connections, withou
   const [, , bouncer = ""] = PAGE.split("```yaml\n");
   const services = parse(bouncer.split("```")[0] ?? "") as Record<string, object>;
   const set = Object.entries(services).map(([name, spec]) => `services.${name}=${JSON.stringify(spec)}`);
-  const db = "services.db={threads: none, maxConnections: 97, does: [wait: 10ms]}";
-  expect(await withPools([...set, db])).toEqual({ isAnswered: true, notes: [] });
+  expect(await withPools(set)).toEqual({ isAnswered: true, notes: [] });
 });
 
 test("Every key in the table of settings can be set in the shop.", () => {
-  const keys = [...PAGE.matchAll(/`(services\.[\w.]+)`/g)].map(([, key = ""]) => key);
+  const keys = [...PAGE.matchAll(/`((?:services|databases)\.[\w.]+)`/g)].map(([, key = ""]) => key);
   expect(keys.length).toBeGreaterThan(8);
   for (const key of keys) {
     const value = /timeout|rest/.test(key) ? "2s" : "7";
