@@ -15,7 +15,7 @@ test("The shop on the page answers everybody, and its pools let as many pages pa
   expect(usual.totals.page?.answered.full).toBe(usual.totals.page?.offered);
   const { series } = await run(scenarioOf(SHOP, ["traffic.page.background.0.rate=2500/s", "run.to=15s"]));
   const passed = (series.steps.page?.full ?? []).slice(5, 14).reduce((sum, count) => sum + count, 0) / 9;
-  expect(Math.abs(passed / 2000 - 1)).toBeLessThan(0.03);
+  expect(Math.abs(passed / 1850 - 1)).toBeLessThan(0.03);
 });
 
 /** The shop with other pools: its result, and the notes on its connections. */

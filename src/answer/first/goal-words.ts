@@ -254,7 +254,13 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   amplification: (of) => ({
     text: msg`${atMost(of)} ${bound(of)} attempts for each of the ${requestsOf(of)}`,
   }),
-  staleReads: (of) => maximumShare(of, ["pages out of date"]),
+  staleReads: (of) =>
+    maximumShare(
+      of,
+      of.budget.of === undefined
+        ? ["pages out of date"]
+        : msg`reads of ${{ name: textMember(of.budget, "of") }} out of date`,
+    ),
   rto: (of) => ({
     text: msg`${{ name: textMember(of.budget, "of") }} without writes for ${atMost(of)} ${bound(of)}`,
   }),

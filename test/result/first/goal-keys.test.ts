@@ -20,6 +20,9 @@ const NEEDED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   count: { of: "money.lateCredits" },
   utilisation: { of: "sets" },
   recovery: { fault: "down" },
+  rto: { of: "db" },
+  rpo: { of: "db" },
+  lostWrites: { of: "db" },
 };
 
 /** Values other than the default, by key, or by figure and key. */
@@ -45,6 +48,7 @@ const OTHERS: Readonly<Record<string, readonly string[]>> = {
   fault: ["slow"],
   good: ["90%"],
   hurt: ["5%"],
+  of: ["archive"],
   "count.of": ["money.missingCredits"],
   "utilisation.of": ["lines"],
   "blastRadius.of": ["clusters"],
@@ -81,6 +85,7 @@ test("Each key that changes what a goal measures changes the words of the goal."
   const result = await run(
     smallNight(
       ...["run.scale=1/1000", "run.drain=10s", "queues.lists={}"],
+      "databases={db: {writes: {put: [wait: 1ms]}}, archive: {writes: {put: [wait: 1ms]}}}",
       "faults=[{kind: setDatabaseDown, set: set-03, at: '20:00:20', for: 10s, name: down}, {kind: setDatabaseDown, set: set-04, at: '20:00:40', for: 10s, name: slow}]",
       `budgets=[${budgets.map((budget, i) => `{id: b${i}, ${budget}}`)}]`,
     ),
