@@ -20,6 +20,7 @@ const NEEDED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   count: { of: "money.lateCredits" },
   utilisation: { of: "sets" },
   recovery: { fault: "down" },
+  timeToMask: { fault: "down" },
   rto: { of: "db" },
   rpo: { of: "db" },
   lostWrites: { of: "db" },
