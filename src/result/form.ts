@@ -12,7 +12,7 @@ const lineSchema = z.strictObject({
     ...(["goals", "noVerdict", "incomplete", "outage", "worstMinute", "beside"] as const),
     // Harm
     ...(["answered", "unanswered", "lost", "slow", "waited", "retries", "reduced"] as const),
-    ...(["late", "missing", "twice", "lostWrites"] as const),
+    ...(["late", "missing", "twice", "lostWrites", "unseen"] as const),
     // Runs with a change
     ...(["cause", "tooSmall", "harmless", "remedy", "rejected"] as const),
     // Facts about such a run

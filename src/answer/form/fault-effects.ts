@@ -1,4 +1,5 @@
 import { greatest } from "d3-array";
+import { withFacts } from "../../result/event-facts.ts";
 import {
   constant,
   type FormattedNumber,
@@ -60,12 +61,21 @@ function routes(result: Result, fault: FaultGroup): Effect[] {
     const to = switches[place]?.to;
     return to === undefined
       ? []
-      : { to, at: sumAt(result, "network", "routes", route, "switches", place, "atMs") };
+      : { to, route, at: sumAt(result, "network", "routes", route, "switches", place, "atMs") };
   });
   const last = greatest(switches, ({ at }) => at.value);
-  return last
-    ? [{ event: "route", text: msg`${{ name: last.to }} takes over after ${after(fault, last.at)}` }]
-    : [];
+  if (last === undefined) return [];
+  const isCutOff = result.timeline.some(
+    (event) =>
+      event.kind === "switch" &&
+      result.network?.routes[last.route]?.id.startsWith(`${event.part}:`) &&
+      event.atMs === last.at.value &&
+      withFacts(event).to === null,
+  );
+  const text = isCutOff
+    ? ["none: the route has no working line left"]
+    : msg`${{ name: last.to }} takes over after ${after(fault, last.at)}`;
+  return [{ event: "route", text }];
 }
 
 function maskedSets(result: Result, fault: FaultGroup): Effect[] {

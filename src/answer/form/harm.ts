@@ -57,6 +57,7 @@ export function harmsOf(result: Result): Harm[] {
   const all = [
     lost,
     ...inUsersWords(result),
+    unseenPackets(result),
     ...lostWrites(result),
     ...ofMessages(result),
     ...ofAnswers(result),
@@ -70,8 +71,9 @@ export function harmsOf(result: Result): Harm[] {
 export const harmLines = (result: Result): Line[] =>
   harmsOf(result).map(({ count, of, what, ...harm }) => {
     const line = { question: "what", label: "Harm", ...harm, count: count.value } as const;
-    // Older results lack the number of all messages.
-    if (!of?.value) return { ...line, text: msg`${harmCount(result, count)} ${what}` };
+    // Older results lack the number of all messages. A small total would be below the bound that stands for a few.
+    if (!of?.value || (count.value > 0 && isFew(result, of)))
+      return { ...line, text: msg`${harmCount(result, count)} ${what}` };
     const share = count.value === 0 || isFew(result, count) ? [] : msg` (${percent(dividedBy(count, of))})`;
     return {
       ...line,
@@ -98,6 +100,13 @@ const inUsersWords = (result: Result): Harm[] =>
       ? { kind: "lost", about: [step], ...counts, what: msg`${{ name }} lost` }
       : [];
   });
+
+/** Members who were never shown a packet made no request, so they are not among the unanswered ones. */
+const unseenPackets = (result: Result): Harm => ({
+  kind: "unseen",
+  count: sumAt(result, "totals", "*", "unseen"),
+  what: ["group members never shown their packet"],
+});
 
 function lostWrites(result: Result): Harm[] {
   const ofItems = Object.keys(result.items ?? {}).map(

@@ -111,11 +111,7 @@ function load({ headline: of, clock }: Result): string[] {
 function staleness({ staleness: of, caches }: Result): string[] {
   const { hedgedReads = 0, hedgesWon = 0 } = of;
   const hedged =
-    hedgedReads === 0
-      ? []
-      : [
-          `Hedged reads: ${countText(hedgedReads)} of ${countText(of.reads - hedgedReads)}, ${countText(hedgesWon)} won`,
-        ];
+    hedgedReads === 0 ? [] : [`Hedged reads: ${countText(hedgedReads)},  ${countText(hedgesWon)} won`];
   if (of.staleReads === 0) return hedged;
   const age = of.ageMs.p99 === null ? "" : `, p99 ${durationText(of.ageMs.p99)} old`;
   // Most pages come from caches. So the share of stale pages is far smaller than the share of stale reads from copies.
