@@ -60,6 +60,27 @@ test("a region that is cut off sees its own calls fail, but not the load beyond 
   );
 });
 
+const FAILURES = "failures, on: 50%, off: 5%";
+
+test.each([
+  ["failures: 100%", FAILURES, ["services.web.calls.api.breaker={inARow: 3}"]],
+  ["failures: 100%", FAILURES, ["traffic.load=0.02", "ladder.every=100ms"]],
+  ["frozen: true", "queueWait, on: 200ms, off: 10ms", []],
+  ["frozen: true", "queueDepth, on: 10, off: 1", []],
+])("a rung sees a service with %s by its %s %j", async (how, trigger, more) => {
+  const set = [
+    "services.api={threads: 9, does: [logic: 1ms]}",
+    withPart("call: api"),
+    "ladder.rungs.0.watches=api",
+    `ladder.rungs.0.also=[{trigger: ${trigger}}]`,
+    ...more,
+  ];
+  expect(await takers(WEB, ...set)).toEqual([]);
+  expect(await takers(WEB, ...set, `faults=[{kind: grayService, service: api, ${how}, at: 3s}]`)).toEqual([
+    "main services",
+  ]);
+});
+
 test("only the cell that is slow gives up its part", async () => {
   const result = await runOf(
     WEB,

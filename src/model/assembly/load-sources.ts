@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { campusesOfQueue, regionOfCampus } from "../../scenario/places/locations.ts";
 import type { Watched } from "../../scenario/rungs.ts";
@@ -102,6 +103,8 @@ function metersOfShard(services: Services, service: number, shard: number, looks
   const { servers, sim, graph, firstGroup } = services;
   const { threads, threadsSize, maxConnections = threads, cpuLimit } = graph.services[service];
   const group = firstGroup[service] + shard;
+  const waitedMs = counterIncrease(() => servers.waiting.sumMs(group, sim.now));
+  const stalled = () => sum(servers.members[group], (server) => services.frozen.waitingFor(server));
   const use = (level: Gauges, each: number) =>
     movingRatio(
       () => level.sumMs(group, sim.now),
@@ -113,16 +116,22 @@ function metersOfShard(services: Services, service: number, shard: number, looks
       [use(servers.held, threadsSize * Math.min(threads, maxConnections)), use(servers.working, cpuLimit)],
       looks,
     ),
-    movingRatio(
-      () => servers.waiting.sumMs(group, sim.now),
-      () => servers.came[group],
+    meanPerCall(
+      (everyMs) => waitedMs() + everyMs * stalled(),
+      counterIncrease(() => servers.came[group]),
       looks,
     ),
-    movingRatio(
-      () => servers.failed[group],
-      () => servers.closed[group],
+    meanPerCall(
+      counterIncrease(() => servers.failed[group]),
+      counterIncrease(() => servers.closed[group]),
       looks,
     ),
-    () => services.waitingIn(group) / Math.max(1, servers.serving.value[group]),
+    () => (services.waitingIn(group) + stalled()) / Math.max(1, servers.serving.value[group]),
   ];
+}
+
+/** A mean over all calls of the last `looks`, so that looks without a call do not lower it. */
+function meanPerCall(amount: Load, calls: Load, looks: number): Load {
+  const [meanAmount, meanCalls] = [movingMean(amount, looks), movingMean(calls, looks)];
+  return (everyMs) => meanAmount(everyMs) / Math.max(1 / looks, meanCalls(everyMs));
 }

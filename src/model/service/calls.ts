@@ -384,6 +384,8 @@ export class Calls {
 
   private send(task: number, link: ServiceLink): void {
     if (link.breakers !== undefined && !this.breakerOf(task, link.breakers).admits(this.sim.now)) {
+      // Otherwise an open breaker would hide a failing service from the rungs that watch it.
+      this.countTry(task, false);
       this.over(task, STOPPED);
       return;
     }
@@ -499,14 +501,18 @@ export class Calls {
     const checks = this.checks[link.plan.to];
     // A call that a caller's breaker stopped says nothing about the server.
     if (caller !== CHECK && ending !== STOPPED) {
-      const { closed, failed } = this.options.servers;
-      closed[tasks.group[task]]++;
-      if (ending !== OK) failed[tasks.group[task]]++;
+      this.countTry(task, ending === OK);
       if (checks?.looksAtCalls === true) checks.called(tasks.server[task], ending);
     }
     if (link.breakers !== undefined && ending !== STOPPED && ending !== NO_CONNECTION)
       this.breakerOf(task, link.breakers).report(ending === OK, tasks.calledMs[task], this.sim.now);
     if ((tasks.flags[task] & CONNECTED) !== 0) this.disconnect(task, link, caller);
+  }
+
+  private countTry(task: number, isOk: boolean): void {
+    const { closed, failed } = this.options.servers;
+    closed[this.tasks.group[task]]++;
+    if (!isOk) failed[this.tasks.group[task]]++;
   }
 
   /** The caller closes the connection of a running call. A limited service keeps it until the call's work is done. */

@@ -36,6 +36,11 @@ export class FrozenServers {
     return kept !== undefined;
   }
 
+  /** Number of tasks that wait for a server to continue. */
+  waitingFor(server: number): number {
+    return this.kept.get(server)?.length ?? 0;
+  }
+
   thaw(server: number): void {
     const { tasks, cores, admit, goOn } = this.options;
     const kept = this.kept.get(server) ?? [];

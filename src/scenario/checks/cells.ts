@@ -19,7 +19,9 @@ export function checkCells(scenario: Scenario): Finding[] {
       : [];
   return [
     ...Object.entries(services).flatMap(([name, service]) => [
-      ...(isInCells(service) ? checkServers(name, service, scenario) : []),
+      ...(isInCells(service)
+        ? [...checkServers(name, service, scenario), ...checkResizing(name, scenario)]
+        : []),
       ...checkCallsToAll(name, service, scenario),
     ]),
     ...Object.entries(chain.calls ?? {}).flatMap(([step, call]) =>
@@ -54,6 +56,17 @@ function checkServers(name: string, service: ServiceSpec, scenario: Scenario): F
         : `at least ${cells} there: one for each set`;
     return [contradiction(path, expected, uses, `${servers} in ${id}`)];
   });
+}
+
+function checkResizing(name: string, scenario: Scenario): Finding[] {
+  const sets = setCount(scenario);
+  return (["actions", "switches"] as const).flatMap((list) =>
+    (scenario[list] ?? []).flatMap(({ set, to }, i) =>
+      set === `services.${name}.servers` && Number(to) < sets
+        ? [contradiction([list, i, "to"], `at least ${sets}: one for each set`, [["sets"]])]
+        : [],
+    ),
+  );
 }
 
 const checkCallsToAll = (name: string, service: ServiceSpec, { services = {} }: Scenario): Finding[] =>
