@@ -172,6 +172,7 @@ function isSetSilent(result: Result, set: string, window: number, threshold: num
   const waitMs = Math.max(waitMeanMs[window] ?? 0, readWaitMeanMs[window] ?? 0);
   if (waitMs > Number(scenarioValue(result, "network", "callTimeout"))) return true;
   const startMs = fromMs + window * partWindowMs;
+  const placeOf = (id: string | undefined) => result.topology?.nodes.find((node) => node.id === id)?.in;
   return (result.incidents ?? []).some((incident) => {
     const { kind, part, atMs, untilMs } = incident;
     const lostMs =
@@ -179,7 +180,7 @@ function isSetSilent(result: Result, set: string, window: number, threshold: num
     return (
       (takesCampuses(kind) || (kind === "cutOffCampus" && !isUnnoticed(result, incident))) &&
       lostMs > threshold * partWindowMs &&
-      result.topology?.nodes.some((node) => node.id === set && node.in === part) === true
+      part === (kind === "loseRegion" ? placeOf(placeOf(set)) : placeOf(set))
     );
   });
 }
