@@ -230,7 +230,7 @@ test("if a budget has no data at an end of the range, there is no limit, and a n
   const seldom = madeUp("1..9", good, (x) => runOf({ good: ratio(x, x) }));
   expect(await search(seldom)).toEqual({
     status: "no data",
-    notes: [1, 9].map((x) => expect.stringContaining(`at ${x} too little was seen of good`)),
+    notes: [1, 9].map((x) => ({ at: String(x), text: expect.stringContaining("good") })),
   });
   // What one seed sees too little of, five may tell.
   const enough = madeUp("1..9", good, (x) => runOf({ good: ratio(x < 5 ? 30 : 0, 30) }));
