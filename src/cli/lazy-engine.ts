@@ -3,7 +3,6 @@ import type { Trigger } from "../result/recovery-probe.ts";
 import type { RunOptions } from "../run/run-options.ts";
 import { byKind } from "../scenario/by-kind.ts";
 import type { ScenarioInput, ScenarioSource } from "../scenario/load.ts";
-import { withoutPartsGivenUp } from "../scenario/rungs.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Checkable, Engine, Loaded, LoadedLab, LoadedScenario } from "./engine.ts";
 import { InputError } from "./input-error.ts";
@@ -97,6 +96,7 @@ async function loadedArchitecture(
   const { notesOfResult, notesOn } = await import("../scenario/notes/notes.ts");
   const { forgottenFaults } = await import("../run/settling/earlier-faults.ts");
   const { overloadMessage } = await import("../run/settling/overload.ts");
+  const { withoutPartsGivenUp } = await import("../scenario/rungs.ts");
   const { begin, to } = scenario.run;
   const overload = overloadMessage(withoutPartsGivenUp(scenario), { fromMs: begin, toMs: to });
   return {

@@ -18,6 +18,7 @@ export async function wrongCells(
     if (rows.length === 0 || k !== columns[0]?.k) continue;
     const rerun = await run(read(set), { seed, k });
     for (const { kind, about, cells } of rows) {
+      if (kind === "seeds") continue;
       const { text: _, ...cell } = cells[i] as Cell;
       const found = kind === "goal" ? verdictIn(rerun, about) : valueIn(rerun, kind, about);
       if (!fits(cell, found))
@@ -47,7 +48,7 @@ function verdictIn(result: Result, goal?: string): Verdict {
 }
 
 /** Works a row out from the members of `result.json`, without the code that fills the table. */
-function valueIn(result: Result, kind: Exclude<Row["kind"], "goal">, about?: string): number {
+function valueIn(result: Result, kind: Exclude<Row["kind"], "goal" | "seeds">, about?: string): number {
   const { totals, books = {}, items = {}, scenario } = result;
   const total = <Item>(all: Readonly<Record<string, Item>>, count: (item: Item, name: string) => number) =>
     sum(Object.entries(all), ([name, item]) => ((about ?? name) === name ? count(item, name) : 0));
