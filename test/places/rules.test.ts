@@ -182,3 +182,10 @@ test("lost writes get no verdict if no replica is left", () => {
   const scenario = scenarioOf(SHOP, [...CUT_AND_LOST, `budgets=[{id: rpo, ${LOST_WRITES}}]`]);
   expect(untestedIn(scenario).map(({ path }) => path)).toContain("budgets.0");
 });
+
+test("the blast radius gets no verdict if only consumers call the cells", () => {
+  const cells = [LOCAL, "services.api.shards=sets", "budgets=[{id: few, figure: blastRadius, max: 25%}]"];
+  const byConsumers = ["requests.page.does=[publish: jobs]", "queues.jobs.calls=web"];
+  expect(untestedIn(scenarioOf(SHOP, cells))).toEqual([]);
+  expect(untestedIn(scenarioOf(SHOP, [...cells, ...byConsumers]))).toMatchObject([{ path: "budgets.0" }]);
+});

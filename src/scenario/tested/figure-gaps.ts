@@ -3,6 +3,7 @@ import { campusesOfReplicas, campusesTakenBy } from "../places/locations.ts";
 import type { Budget } from "../scenario.ts";
 import { hasNewOrders, setsHitBy } from "../services/cells.ts";
 import { isInCells } from "../services/shards.ts";
+import { callsOfAccess, partsMet } from "../services/work.ts";
 import {
   inAnyDatabase,
   withoutOutageOf,
@@ -72,7 +73,9 @@ export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
     case "timeToMask":
       return withoutMask(budget.fault, use);
     case "blastRadius":
-      return budget.of === "sets" && callsCells(use) ? undefined : withoutFamily(budget.of, use);
+      return budget.of === "sets" && callsCells(use)
+        ? withoutRequestsToCells(use)
+        : withoutFamily(budget.of, use);
     case "utilisation":
       return withoutFamily(budget.of, use);
     case "latency":
@@ -141,6 +144,17 @@ function withoutMask(name: string, { scenario }: PartsInUse): Gap | undefined {
       "its fault hits no set",
       "a fault of a set, of its campus, or of a service with `shards: sets`",
     ) ?? gapUnless(hasNewOrders(scenario), "no request can avoid a masked set", "`home: new` in a request")
+  );
+}
+
+/** The calls of consumers do not count for the health of a set. */
+function withoutRequestsToCells({ scenario }: PartsInUse): Gap | undefined {
+  const { services = {} } = scenario;
+  const isCalled = [...partsMet(callsOfAccess(scenario), services)].some((name) => isInCells(services[name]));
+  return gapUnless(
+    isCalled,
+    "only the consumers of queues call the cells",
+    "a request that calls them; for consumers the figure is `queueAge`",
   );
 }
 
