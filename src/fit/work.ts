@@ -1,4 +1,5 @@
 import { mean, sum } from "d3-array";
+import { cachedShare } from "../scenario/databases/queries.ts";
 import { traverseCalls } from "../scenario/flow/call-graph.ts";
 import { callsOf, logicMs, type WorkStep } from "../scenario/flow/operations.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -17,7 +18,8 @@ const FULL = 0.9;
 /** Standard deviation of the CPU use of idle servers, before any is measured. */
 const IDLE = 0.01;
 
-export function callsOfRequests({ requests = {}, services = {} }: Scenario): CallsOfRequests {
+export function callsOfRequests(scenario: Scenario): CallsOfRequests {
+  const { requests = {}, services = {} } = scenario;
   const kinds = kindsOfWork(services);
   const callersFirst = traverseCalls(kinds.keys(), callsOfKinds(services)).calledFirst.toReversed();
   return new Map(
@@ -25,7 +27,7 @@ export function callsOfRequests({ requests = {}, services = {} }: Scenario): Cal
       const calls = new Map<string, number>();
       const add = (work: readonly WorkStep[], times: number, from = "") => {
         for (const call of callsOf(work)) {
-          const hit = services[from]?.calls[serviceOf(call.to)]?.cache?.hit ?? 0;
+          const hit = cachedShare(scenario, from, call.to);
           calls.set(call.to, (calls.get(call.to) ?? 0) + times * call.times * (1 - hit));
         }
       };

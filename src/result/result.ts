@@ -420,6 +420,10 @@ const databaseSchema = z.strictObject({
   rtoMs: measured("longest time without an acknowledged write (RTO)"),
   rpoMs: measured("longest period of lost writes (RPO)"),
   lagMaxMs: measured("longest lag of a replica"),
+  pendingLagMs: z
+    .number()
+    .nullable()
+    .describe("lag that a replica will reach after the traffic ends; null if unknown"),
   unappliedMs: z.number().describe("time that a promoted replica would have needed to apply its log"),
   /** Whether the last outage of writes has no end in the run, and whether all instances are lost for good. */
   isDown: z.boolean(),

@@ -20,7 +20,7 @@ export function whyOpen(
 ): string | undefined {
   if (!isKeptWell(budget, figure)) return undefined;
   const unknown =
-    whyOnlyAtLeast(budget, result) ??
+    whyOnlyAtLeast(budget, figure, result) ??
     whyNoQuantile(budget, scenario) ??
     unfinishedMessages(budget, figure, result);
   if (unknown !== undefined) return unknown;

@@ -21,6 +21,11 @@ test.each([
   ["databases.db.writes.put.0", '{"wait":"3ms"}', "{}"],
   ["databases.db.reads.get.0.wait", '"1ms"', '"soon"'],
   ["services.web.does.0.from", '"db/put"', '"db/put","from":"replica"'],
+  [
+    "services.web.does.0.hit",
+    /"db\/put"(.*)"pool"/,
+    '"db/put","hit":"9%"$1"cache":{"hit":"9%","entries":9},"pool"',
+  ],
   ["services.db", '"services":{', '"services":{"db":{"cores":2},'],
   [
     "faults.0.in",

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { formOf } from "../../src/answer/form/form.ts";
 import { run } from "../../src/run/run.ts";
 import { simulate } from "../../src/run/simulate.ts";
+import { estimateLoad } from "../../src/scenario/flow/flow.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { untestedIn } from "../../src/scenario/tested/untested.ts";
 import { LOSE_PRIMARY, shop } from "./small-shop.ts";
@@ -92,6 +93,32 @@ test("a consumer can miss the write that came with its message", async () => {
   expect(db?.staleReads).toBeGreaterThan(700);
 });
 
+test("a caller's cache answers reads, but no writes", async () => {
+  const cached = shop([], "services.web.calls.db.cache={hit: 90%, entries: 10}");
+  const [db, plain] = [await dbOf(cached), await dbOf(shop([]))];
+  expect(db?.writes).toBe(plain?.writes);
+  expect(db?.reads).toBeLessThan(120);
+  expect(estimateLoad(cached).databases.get("db")?.writesRps).toBeCloseTo(20);
+});
+
+test.each([
+  { kind: "grayService", service: "db" },
+  { kind: "degradeCalls", from: "web", to: "db" },
+])("answers that $kind delays beyond the timeout do not end an outage", async (fault) => {
+  const db = await dbOf(
+    shop([{ ...fault, delay: "300ms", at: "10s", for: "20s" }], "services.web.calls.db.timeout=200ms"),
+  );
+  expect(db?.rtoMs).toBeCloseTo(20_000, -3);
+});
+
+test("the lag of a replica counts until it is lost", async () => {
+  const faults = [
+    { kind: "cutLine", line: "sea", at: "10s" },
+    { kind: "loseIdc", idc: "eu-a", at: "19s" },
+  ];
+  expect((await dbOf(shop(faults, "db.replicas.0.in=eu-a")))?.lagMaxMs).toBeCloseTo(9000, -3);
+});
+
 test("a locked table stops writes without a failover", async () => {
   const db = await dbOf(
     shop([{ kind: "lockTable", service: "db", work: "put", at: "10s", for: "8s" }], "db.failover=5s"),
@@ -137,6 +164,13 @@ test.each([
   ],
   ["a replica that applies too few writes", [], [LAG], "db.replicas.0.applyRate=19/s"],
   ["a line that is too thin for the log", [], [LAG, "db.replicas.0.in=eu-a"], "lines.0.bandwidth=45kbps"],
+  [
+    "a line that stays cut",
+    [{ kind: "cutLine", line: "sea", at: "10s", for: "5s" }],
+    [LAG, "db.replicas.0.in=eu-a"],
+    "faults.0.for=null",
+  ],
+  ["a lag that is longer than the run", [], [LAG, "db.replicas.0.lag=50min"], "db.replicas.0.lag=2h"],
   ["an outage without an end", [{ ...LOSE_PRIMARY, for: "5s" }], [RTO], "faults.0.for=null"],
   ["the loss of every instance", [LOSE_PRIMARY], [RPO], "faults.0.servers=2"],
 ])("%s leaves a budget without a verdict", async (_, faults, set, harm) => {
@@ -154,6 +188,7 @@ test.each([
     [],
     "services.web.does.2.from=replica",
   ],
+  ["rpo", [{ ...LOSE_PRIMARY, service: "web" }], [RPO], "faults.0.service=db"],
   ["rto", [], [RTO], `faults=[${JSON.stringify(LOSE_PRIMARY)}]`],
   [
     "staleReads",

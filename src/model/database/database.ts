@@ -54,7 +54,16 @@ export class NamedDatabase {
   route(task: number): void {
     const { sim, tasks, firstGroup } = this.options;
     tasks.group[task] = firstGroup + this.endpoints.choose(tasks.source[task], tasks.origin[task]);
-    if (this.isWrite[tasks.kind[task]]) this.journal.triedMs.push(sim.now);
+    if (this.writes(task)) this.journal.triedMs.push(sim.now);
+  }
+
+  /** A caller in this region has a good answer in time. */
+  succeeded(task: number): void {
+    if (this.writes(task)) this.journal.succeededMs.push(this.options.sim.now);
+  }
+
+  writes(task: number): boolean {
+    return this.isWrite[this.options.tasks.kind[task]];
   }
 
   /** Whether a service's server in a location sends queries to an instance now. */

@@ -19,8 +19,9 @@ export interface TermLog {
 export interface Journal {
   /** The terms of the primaries in this region. */
   readonly logs: TermLog[];
-  /** When callers in this region tried to write [ms]. */
+  /** When callers in this region tried to write, and when they heard that a write had succeeded [ms]. */
   readonly triedMs: number[];
+  readonly succeededMs: number[];
   /** All reads, by window of the parts' series. */
   readonly reads: number[];
   /** The reads from replicas whose users may have written before. */
@@ -30,6 +31,7 @@ export interface Journal {
 export const emptyJournal = (): Journal => ({
   logs: [],
   triedMs: [],
+  succeededMs: [],
   reads: [],
   rereads: { atMs: [], user: [], instance: [] },
 });

@@ -1,4 +1,4 @@
-import { bisectLeft } from "d3-array";
+import { bisectLeft, max } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { History } from "./history.ts";
@@ -6,7 +6,7 @@ import type { Journal } from "./journal.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** A write that fails this shortly before the traffic ends may just have had no successor [ms]. */
+/** This shortly before the traffic ends, a write may just have had no successor, or no time to leave for a replica [ms]. */
 const LAST_MS = 1000;
 
 /** An instance that catches up this soon after its return has been down, not behind [ms]. */
@@ -24,16 +24,16 @@ class Ages {
     this.values = new Array<number>(Math.max(0, Math.ceil((run.toMs - run.fromMs) / PART_WINDOW_MS))).fill(0);
   }
 
-  /** Periods come in the order of their starts. @param counts whether the age at a time counts */
-  add(fromMs: number, toMs: number, counts?: (atMs: number) => boolean): void {
+  /** Periods come in the order of their starts. @param lastCountedMs the last time, up to a given one, at which the age counts */
+  add(fromMs: number, toMs: number, lastCountedMs = (atMs: number) => atMs): void {
     const { run, values } = this;
     const [startMs, endMs] = [Math.max(fromMs, this.coveredMs), Math.min(toMs, run.toMs)];
     if (startMs >= endMs) return;
     this.coveredMs = endMs;
     const last = Math.ceil((endMs - run.fromMs) / PART_WINDOW_MS) - 1;
     for (let i = Math.floor((startMs - run.fromMs) / PART_WINDOW_MS); i <= last; i++) {
-      const atMs = Math.min(endMs, run.fromMs + (i + 1) * PART_WINDOW_MS);
-      if (counts?.(atMs) !== false) values[i] = Math.max(values[i], atMs - fromMs);
+      const atMs = lastCountedMs(Math.min(endMs, run.fromMs + (i + 1) * PART_WINDOW_MS));
+      if (atMs > run.fromMs + i * PART_WINDOW_MS) values[i] = Math.max(values[i], atMs - fromMs);
     }
   }
 }
@@ -45,11 +45,28 @@ export function lagOf(
   run: Span,
 ): number[] {
   const ages = new Ages(run);
-  const down = topology.down[instance];
-  const isUp = (atMs: number) => down.at(atMs) === 0 && atMs > down.sinceMs(atMs) + REJOIN_MS;
+  const up = topology.down[instance].periodsOf(0);
+  const lastUpMs = (atMs: number) =>
+    Math.min(atMs, up.findLast(({ fromMs }) => fromMs + REJOIN_MS < atMs)?.toMs ?? -NEVER);
   for (const [write, atMs] of commitMs.entries())
-    ages.add(atMs, Math.min(visibleMs[instance][write], lostMs[write]), isUp);
+    ages.add(atMs, Math.min(visibleMs[instance][write], lostMs[write]), lastUpMs);
   return ages.values;
+}
+
+/** The lag that the writes will reach which a running instance lacks when the traffic ends; Infinity if the run does not show it [ms]. */
+export function pendingLagOf(
+  { commitMs, visibleMs, lostMs, topology }: History,
+  trafficEndMs: number,
+): number {
+  const running = visibleMs.filter((_, instance) => topology.down[instance].at(trafficEndMs) === 0);
+  return (
+    max(running, (visible) =>
+      max(commitMs, (atMs, write) => {
+        const untilMs = Math.min(visible[write], lostMs[write]);
+        return atMs + LAST_MS < trafficEndMs && trafficEndMs < untilMs ? untilMs - atMs : 0;
+      }),
+    ) ?? 0
+  );
 }
 
 /** By window: the highest age of an acknowledged write that was going to be lost with its primary [ms]. */
@@ -86,17 +103,17 @@ export function findStaleReads(
 }
 
 /**
- * By window: the longest time without an acknowledged write, counted from a caller's try or from the failure of a primary [ms].
+ * By window: the longest time in which no write succeeded for its caller, counted from a caller's try or from the failure of a primary [ms].
  *
  * @param trafficEndMs an outage that no write ends is counted until then, and `isDown`
  */
 export function writeOutagesOf(
-  { ackMs, topology }: History,
+  { topology }: History,
   journals: readonly Journal[],
   run: Span,
   trafficEndMs: number,
 ): { outageMs: number[]; isDown: boolean } {
-  const acks = Float64Array.from(ackMs).sort();
+  const acks = Float64Array.from(journals.flatMap(({ succeededMs }) => succeededMs)).sort();
   const nextAckMs = (atMs: number) => acks[bisectLeft(acks, atMs)] ?? NEVER;
   const failures = topology.terms
     .flatMap((term) => [

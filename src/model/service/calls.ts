@@ -237,7 +237,8 @@ export class Calls {
   private isKept(task: number, cache: CallCache): boolean {
     const { tasks } = this;
     const place = tasks.entry[task];
-    const entry = cache.entryOf(tasks.user[task], place, this.graph.hit[place]);
+    const isWrite = this.options.databases[this.graph.serviceOf[tasks.kind[task]]]?.writes(task);
+    const entry = cache.entryOf(tasks.user[task], place, isWrite ? 0 : this.graph.hit[place]);
     tasks.entry[task] = entry;
     return cache.answers(entry, this.callerIndex(tasks.caller[task]));
   }
@@ -489,6 +490,7 @@ export class Calls {
   close(task: number, link: ServiceLink, caller: number, ending: number): void {
     const { tasks } = this;
     link.endings[ending] = link.endings[ending] + 1;
+    if (ending === OK && !link.plan.isFromAfar) this.options.databases[link.plan.to]?.succeeded(task);
     if ((tasks.flags[task] & BALANCED) !== 0) {
       this.options.servers.openCalls[tasks.server[task]]--;
       tasks.flags[task] &= ~BALANCED;

@@ -1,6 +1,12 @@
 import { max, range, sum } from "d3-array";
 import { History } from "../../model/database/history.ts";
-import { findStaleReads, lagOf, lostPeriodsOf, writeOutagesOf } from "../../model/database/measures.ts";
+import {
+  findStaleReads,
+  lagOf,
+  lostPeriodsOf,
+  pendingLagOf,
+  writeOutagesOf,
+} from "../../model/database/measures.ts";
 import type { Topology } from "../../model/database/topology.ts";
 import { OLD_MS } from "../../model/storage/staleness.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
@@ -41,6 +47,7 @@ function collectDatabase({ params, edges, nowMs }: WorldSnapshot, topology: Topo
   const reads = outageMs.map((_, window) => k * sum(journals, (journal) => journal.reads[window]));
   const losses = history.losses.filter(({ failedMs, term }) => (term?.fromMs ?? failedMs) >= fromMs);
   const isWritten = journals.some(({ triedMs }) => triedMs.length > 0);
+  const pendingLagMs = pendingLagOf(history, toMs);
   const totals: NonNullable<Result["databases"]>[string] = {
     ...countWrites(history, fromMs, k),
     reads: sum(reads),
@@ -49,6 +56,7 @@ function collectDatabase({ params, edges, nowMs }: WorldSnapshot, topology: Topo
     rtoMs: isWritten ? (max(outageMs) ?? null) : null,
     rpoMs: max(losses, ({ periodMs }) => periodMs) ?? 0,
     lagMaxMs: max(lags.flat()) ?? 0,
+    pendingLagMs: Number.isFinite(pendingLagMs) ? pendingLagMs : null,
     unappliedMs: max(losses, ({ unappliedMs }) => unappliedMs) ?? 0,
     isDown: isWritten && isDown,
     isLost: history.keepers.length === 0,

@@ -29,7 +29,9 @@ export function observeDatabase(
 }
 
 /** Why a database's figure is only a lower bound, so that it can miss its budget, but not meet it. */
-export function whyOnlyAtLeast(budget: Budget, { databases }: Result): string | undefined {
+export function whyOnlyAtLeast(budget: Budget, span: Span, { databases, clock }: Result): string | undefined {
+  if (budget.figure === "lag" && (budget.when === undefined || span.toMs >= clock.toMs))
+    return whyLagMayGrow(budget, databases);
   if (!isOfDatabase(budget)) return undefined;
   const { of, figure, max = Number.POSITIVE_INFINITY } = budget;
   const { isLost, isDown, rtoMs, unappliedMs = 0 } = databases?.[of] ?? {};
@@ -39,4 +41,18 @@ export function whyOnlyAtLeast(budget: Budget, { databases }: Result): string | 
   return (rtoMs ?? 0) + unappliedMs > max
     ? `the promoted replica of ${of} would first need ${durationText(unappliedMs, 2)} to apply its log: add that to \`databases.${of}.failover\``
     : undefined;
+}
+
+function whyLagMayGrow(
+  { of, sets, max }: Extract<Budget, { figure: "lag" }>,
+  databases: Result["databases"] = {},
+): string | undefined {
+  if (sets !== undefined || max === undefined) return undefined;
+  const behind = Object.entries(databases).find(
+    ([name, { pendingLagMs }]) => (of ?? name) === name && (pendingLagMs === null || pendingLagMs > max),
+  );
+  return (
+    behind &&
+    `a replica of ${behind[0]} is still behind when the run ends, so a later \`run.to\` may show a longer lag`
+  );
 }

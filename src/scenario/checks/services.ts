@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { withWrittenServices } from "../../result/service-key.ts";
+import { queryKind } from "../databases/queries.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf } from "../flow/operations.ts";
 import { quoted } from "../located.ts";
@@ -48,7 +49,7 @@ export function checkServices(scenario: Scenario): Finding[] {
       work.flatMap((step, i) => [
         ...checkWork(step, ["services", name, "does", ...kind, i]),
         ...checkStock(step, ["services", name, "does", ...kind, i], scenario),
-        ...checkHit(service, step, ["services", name, "does", ...kind, i]),
+        ...checkHit(service, step, ["services", name, "does", ...kind, i], scenario),
       ]),
     ),
     ...checkCalls(name, service),
@@ -63,9 +64,18 @@ export function checkServices(scenario: Scenario): Finding[] {
   return [...findings, ...checkEnd(services)];
 }
 
-/** The hit rate of a call needs a cache. */
-function checkHit(service: ServiceSpec, { call, hit, does = [] }: ServiceWork, path: KeyPath): Finding[] {
-  const inside = does.flatMap((step, i) => checkHit(service, step as ServiceWork, [...path, "does", i]));
+/** The hit rate of a call needs a cache, and a call that a cache can answer. */
+function checkHit(
+  service: ServiceSpec,
+  { call, hit, does = [] }: ServiceWork,
+  path: KeyPath,
+  scenario: Scenario,
+): Finding[] {
+  if (hit && queryKind(scenario, call ?? "") === "writes")
+    return [contradiction([...path, "hit"], `0%, because ${call} is a write, which no cache answers`)];
+  const inside = does.flatMap((step, i) =>
+    checkHit(service, step as ServiceWork, [...path, "does", i], scenario),
+  );
   if (call === undefined || hit === undefined || service.calls[serviceOf(call)]?.cache !== undefined)
     return inside;
   return [contradiction([...path, "hit"], `calls.${serviceOf(call)}.cache, too`)];

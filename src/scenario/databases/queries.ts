@@ -14,6 +14,12 @@ export function queryKind(
   return Object.hasOwn(databases[name]?.writes ?? {}, query) ? "writes" : "reads";
 }
 
+/** The share of a service's calls that its cache answers. It answers no write to a database. @param hit that of the call, if it has its own */
+export function cachedShare(scenario: Scenario, caller: string, called: string, hit?: number): number {
+  const cache = scenario.services?.[caller]?.calls[serviceOf(called)]?.cache;
+  return cache === undefined || queryKind(scenario, called) === "writes" ? 0 : (hit ?? cache.hit);
+}
+
 /** Where a file has the work of a call: services.web.does.buy for "web/buy", databases.db.writes.order for "db/order". */
 export function pathOfWork(scenario: Scenario, called: string): string[] {
   const [name = "", ...kind] = called.split("/");

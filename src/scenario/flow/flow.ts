@@ -3,7 +3,7 @@ import { STEPS } from "../../result/result.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import type { Span } from "../../result/span.ts";
 import { accessServers, coresOf } from "../campus-weights.ts";
-import { queryKind } from "../databases/queries.ts";
+import { cachedShare, queryKind } from "../databases/queries.ts";
 import { activeActions } from "../names.ts";
 import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
 import { retriesOf, triesOfUser } from "../patience.ts";
@@ -264,9 +264,10 @@ function loadsOfCallers(
 ) {
   const { services = {}, requests = {}, chain } = scenario;
   const madeOf = sharesMade(scenario, during !== undefined);
-  const madeShare = (from: string, to: string, hit?: number): number => {
+  const madeShare = (from: string, called: string, hit?: number): number => {
+    const to = serviceOf(called);
     const terms = services[from]?.calls[to];
-    const hitShare = terms?.cache === undefined ? 0 : (hit ?? terms.cache.hit);
+    const hitShare = cachedShare(scenario, from, called, hit);
     return (1 - hitShare) * madeOf(`services.${from}.calls.${to}`, terms?.made);
   };
   const times = timesHeld(scenario, madeShare);
@@ -279,7 +280,7 @@ function loadsOfCallers(
   ) => {
     for (const { to, times, hit } of callsOf(work)) {
       const name = serviceOf(to);
-      const share = times * madeShare(from, name, hit) * madeOf(`services.${name}`, services[name]?.made);
+      const share = times * madeShare(from, to, hit) * madeOf(`services.${name}`, services[name]?.made);
       const before = callsTo(to);
       called.set(to, { rps: before.rps + rps * share, moreRps: before.moreRps + moreRps * share });
     }

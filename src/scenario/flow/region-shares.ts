@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { cachedShare } from "../databases/queries.ts";
 import type { QueueSpec } from "../parts/queues.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { ReadSource } from "../parts/services.ts";
@@ -49,14 +50,8 @@ export function regionShares(scenario: Scenario, flow: Callers): ReadonlyMap<str
   };
   const callAll = ({ work, rateRps, service }: WorkLoad, from: readonly number[]) => {
     for (const { to, times, hit, from: source } of callsOf(work)) {
-      const { cache, made = 1 } = services[service]?.calls[serviceOf(to)] ?? {};
-      call(
-        to,
-        rateRps * times * made * (cache === undefined ? 1 : 1 - (hit ?? cache.hit)),
-        from,
-        service,
-        source,
-      );
+      const { made = 1 } = services[service]?.calls[serviceOf(to)] ?? {};
+      call(to, rateRps * times * made * (1 - cachedShare(scenario, service, to, hit)), from, service, source);
     }
   };
   for (const load of flow.access.loads) callAll(load, users);

@@ -25,14 +25,14 @@ export function timesNeeded(scenario: Scenario, msOf: Law): WorkTimes {
 /**
  * Mean time that work holds its thread. Timeouts, caches and `made` shorten it.
  *
- * @param madeShare the share of its calls to another service that a service makes
+ * @param madeShare the share of its calls to a partner or a kind of work that a service makes
  */
 export function timesHeld(
   scenario: Scenario,
   madeShare: (from: string, to: string, hit?: number) => number,
 ): WorkTimes {
   return timesOf(scenario, meanMs, (from, to, ms, hit) => {
-    const terms = scenario.services?.[from]?.calls[to];
+    const terms = scenario.services?.[from]?.calls[serviceOf(to)];
     const { timeout = Number.POSITIVE_INFINITY, retries = 0, network = 0 } = terms ?? {};
     return madeShare(from, to, hit) * Math.min(timeout * (1 + retries), ms + network);
   });
@@ -70,7 +70,7 @@ function timesOf(
       const { logic, wait, take, write } = operation;
       const turn = items[take ?? String(write)]?.turn;
       const calls = callsOfOperation(operation).map(
-        ({ to, inTurn, hit }) => inTurn * callMs(service, serviceOf(to), ofCall(to), hit),
+        ({ to, inTurn, hit }) => inTurn * callMs(service, to, ofCall(to), hit),
       );
       return (
         share *

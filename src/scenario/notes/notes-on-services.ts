@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
+import { cachedShare } from "../databases/queries.ts";
 import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import type { ScenarioSource } from "../load.ts";
@@ -142,11 +143,13 @@ export function notesOnBreakers(scenario: Scenario, source: ScenarioSource | und
 export function notesOnSharedBreakers(scenario: Scenario, flow: LoadEstimate): string[] {
   const { services = {}, regions } = scenario;
   return Object.entries(services).flatMap(([name, service]) =>
-    Object.entries(service.calls).flatMap(([to, { breaker, cache, made = 1 } = {}]) => {
+    Object.entries(service.calls).flatMap(([to, { breaker, made = 1 } = {}]) => {
       if (breaker === undefined || (breaker.location ?? breaker.inARow) !== undefined) return [];
       const callsRps = sum(flow.services.get(name)?.loads ?? [], ({ rateRps, work }) =>
         sum(callsOf(work), (call) =>
-          serviceOf(call.to) === to ? rateRps * made * call.times * (1 - (call.hit ?? cache?.hit ?? 0)) : 0,
+          serviceOf(call.to) === to
+            ? rateRps * made * call.times * (1 - cachedShare(scenario, name, call.to, call.hit))
+            : 0,
         ),
       );
       const called = breaker.per === "shard" ? services[to] : undefined;

@@ -38,12 +38,28 @@ export const withoutRereadsOf: DatabaseGap = (name, use) => {
 };
 
 /** A fault that is off counts: then the run without it is what the reader wants to see. */
-export const withoutOutageOf: DatabaseGap = (name, use) =>
+export const withoutOutageOf = (
+  name: string,
+  use: PartsInUse,
+  faults = use.scenario.faults,
+): Gap | undefined =>
   withoutWritesTo(name, use) ??
   gapUnless(
-    use.scenario.faults.length > 0,
+    faults.length > 0,
     `no fault could take ${name} down`,
     `a fault, such as \`{kind: loseServers, service: ${name}, servers: 1, at: 1min}\``,
+  );
+
+/** Any fault may stop writes by an overload, but only one of the database, a place or a line can lose them. */
+export const withoutLossOf: DatabaseGap = (name, use) =>
+  withoutOutageOf(
+    name,
+    use,
+    use.scenario.faults.filter((fault) =>
+      "service" in fault
+        ? fault.service === name
+        : fault.kind === "loseRegion" || "idc" in fault || "line" in fault || "between" in fault,
+    ),
   );
 
 /** The gap of a figure that covers one database, or else the sets and all databases. Then it can move if it can in any of them. */

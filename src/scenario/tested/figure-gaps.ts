@@ -6,6 +6,7 @@ import { isInCells } from "../services/shards.ts";
 import { callsOfAccess, partsMet } from "../services/work.ts";
 import {
   inAnyDatabase,
+  withoutLossOf,
   withoutOutageOf,
   withoutReplicasOf,
   withoutRereadsOf,
@@ -27,9 +28,10 @@ import { crossingsInUse, homesInUse } from "./parts-in-use.ts";
 export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
   switch (budget.figure) {
     case "rto":
+      return withoutOutageOf(budget.of, use);
     case "rpo":
     case "lostWrites":
-      return withoutOutageOf(budget.of, use);
+      return withoutLossOf(budget.of, use);
     case "staleReads":
       return withoutStaleReads(use, budget.of);
     case "staleAge":
