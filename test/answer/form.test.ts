@@ -60,6 +60,7 @@ test.each<[Partial<GoalEvidence>, string, string[], string[]]>([
   [{ met: 19, missed: 1, missedWith: "1/7" }, "MISSED 1/20", ["undecided"], ["chance"]],
   [{ met: 1, undecided: 2, narrowlyMissed: 2 }, "undecided 2/3", ["undecided"], ["close"]],
   [{ state: "missed", missed: 3 }, "MISSED 3/3", ["misses"], []],
+  [{ state: "missed", missed: 1, undecided: 2, narrowlyMissed: 2 }, "MISSED 3/3", ["misses"], []],
 ])("A goal's cell has the worst verdict of any seed: %j", (seeds, text, facts, codes) => {
   const browsing: GoalEvidence = { value: 1, state: "met", met: 0, missed: 0, undecided: 0, ...seeds };
   const result = withFix({ evidence: { k: 1, seeds: 1, caveats: [], goals: { browsing } } });
@@ -128,6 +129,17 @@ test("The timeline has what the system did about each fault.", () => {
     ["all sets", "replicaLag"],
     ["wallet", "queueLag"],
   ]);
+});
+
+test("A calm end is a recovery only if it is longer than the pauses of the outage.", () => {
+  const endOf = (result: Result) => {
+    const { lines, timeline } = formOf(result);
+    return [lines.findLast(({ kind }) => kind === "outage")?.isOpenEnded, timeline.at(-1)?.event];
+  };
+  expect(endOf(stored("small-pool"))).toEqual([true, "unrecovered"]);
+  const steady = stored("small-pool");
+  for (const { failed, offered } of Object.values(steady.series.steps)) if (offered[0]) failed.fill(7, 9, 76);
+  expect(endOf(steady)).toEqual([false, "recovery"]);
 });
 
 test("The end of a trigger is in the timeline only if the outage outlasts it.", () => {

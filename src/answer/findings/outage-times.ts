@@ -1,4 +1,4 @@
-import { pairs, sum } from "d3-array";
+import { pairs, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { dividedBy, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
@@ -104,7 +104,8 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
   const isAtEnd =
     to === lostByWindow.length &&
     (start(to).value >= trafficEnd.value - LAST_MS || steps.some((step) => result.totals[step].inFlight > 0));
-  const isOpenEnded = isAtEnd || to > last || isLostAtLast || isStillBad() || isNeverBack;
+  const isPaused = () => endsInPause(result, steps, all.at(-1) as Spell);
+  const isOpenEnded = isAtEnd || to > last || isLostAtLast || isStillBad() || isNeverBack || isPaused();
   const [lastBegins] = all.at(-1) as Spell;
   /** Requests that waited through an outage were answered after it, and count, too. */
   const toldShare = (some: readonly Spell[], kinds: readonly Step[]) => {
@@ -154,6 +155,19 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
       return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: toldShare([spell], kinds) };
     }),
   };
+}
+
+/** Losses come in bursts. A short calm at the end of the traffic is no recovery if the outage had such a pause before, and no fault has ended. */
+function endsInPause(result: Result, steps: readonly Step[], [from, to]: Spell): boolean {
+  const end = windowAt(result, result.clock.toMs);
+  const hasFaultEnded = result.incidents?.some(
+    ({ untilMs }) => untilMs !== null && untilMs < result.clock.toMs && windowAt(result, untilMs) > from,
+  );
+  const isShort = (end - to) * result.series.stepWindowMs < GAP_MS;
+  if (hasFaultEnded || !isShort || lostShare(result, [[from, to]], steps).value < TENTH) return false;
+  const [lost] = endsByWindow(result, steps);
+  const losses = range(from, to).filter((w) => (lost[w] ?? 0) > 0);
+  return pairs(losses).some(([before, after]) => after - before > end - to);
 }
 
 /** An outage may take some seconds to reach its usual share of losses. Somebody on call looks for its first second in the logs. */

@@ -6,6 +6,7 @@ import { latencyLimits } from "../../result/people-of.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { hasPackets, stepsOf, usedSteps } from "../../result/steps.ts";
+import type { GoalEvidence } from "../../result/trials.ts";
 import { type Account, ownAccount, sumOf } from "../findings/accounts.ts";
 import { isMetByDefinition } from "../findings/causes/tried.ts";
 import { countIn, present } from "./cells.ts";
@@ -66,9 +67,11 @@ export const needsText = ({ max, min, unit }: Goal): string => limitText(max, mi
 
 const stateCell = (state: GoalState): Cell => ({ state, text: STATE_WORDS[state] });
 
-/** The worst verdict of any seed, and how many seeds gave it: "MISSED 7/20". */
-function seedsCell({ met, missed, undecided }: NonNullable<Cell["seeds"]>): Cell {
-  const seeds = { met, missed, undecided };
+/** The worst verdict of any seed, and how many seeds gave it: "MISSED 7/20". Once a goal is missed, its narrow misses count, too. */
+function seedsCell(found: GoalEvidence, isMissed: boolean): Cell {
+  const narrow = isMissed ? (found.narrowlyMissed ?? 0) : 0;
+  const seeds = { met: found.met, missed: found.missed + narrow, undecided: found.undecided - narrow };
+  const { met, missed, undecided } = seeds;
   const state = missed > 0 ? "missed" : undecided > 0 ? "undecided" : "met";
   return { state, seeds, text: `${STATE_WORDS[state]} ${seeds[state]}/${met + missed + undecided}` };
 }
@@ -76,10 +79,8 @@ function seedsCell({ met, missed, undecided }: NonNullable<Cell["seeds"]>): Cell
 function ownGoalCell(result: Result, goal: Goal): Cell {
   const seeds = result.search?.unchanged?.goals[goal.id];
   if (seeds === undefined || goal.value === null) return stateCell(stateOf(result, goal));
-  if (goal.isKept !== false || seeds.state === "missed") return seedsCell(seeds);
-  // Many narrow misses have decided a goal that each seed leaves undecided.
-  const { met, missed, undecided, narrowlyMissed = 0 } = seeds;
-  return seedsCell({ met, missed: missed + narrowlyMissed, undecided: undecided - narrowlyMissed });
+  // Many narrow misses may have decided a goal that each seed leaves undecided.
+  return seedsCell(seeds, goal.isKept === false);
 }
 
 /** Whether a goal is about a fault that the trial leaves out, so that its figure proves nothing. */
@@ -94,7 +95,7 @@ export function goalCell(result: Result, trial: Trial, goal: Goal): Cell {
   const seeds = trial.evidence.goals[goal.id];
   return seeds === undefined || (seeds.value === null && seeds.met + seeds.missed === 0)
     ? stateCell("unknown")
-    : seedsCell(seeds);
+    : seedsCell(seeds, seeds.state === "missed");
 }
 
 /** Older results have only lists of goals, and none for a goal that the run itself leaves undecided. */
