@@ -41,6 +41,7 @@ export async function parse(
     .help()
     .alias("help", "h")
     .wrap(Math.min(100, columns))
+    .epilogue("Manual: docs/README.md in the folder of hongbao, such as node_modules/hongbao")
     .epilogue("Exit codes: 0 ok, 1 budget failed, 2 wrong input, 3 undecided, 4 bug, 130 interrupted")
     .demandCommand(1, "")
     .strict()

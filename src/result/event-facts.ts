@@ -26,7 +26,8 @@ function laterFactsIn({ kind, text }: TimelineEvent): Partial<TimelineEvent> {
     const [, to, servers = 1] = /^no connection to (\S+)(?: on (\d+))?/.exec(text) ?? [];
     return to === undefined ? { servers: 0 } : { to, servers: Number(servers) };
   }
-  const [, openedBy] = (kind === "breaker" && /^calls stopped:? ?(.*)/.exec(text)) || [];
+  const [, openedBy] =
+    (kind === "breaker" && /^calls stopped:? ?(.*?)(?: \(seen from [^)]*\))?$/.exec(text)) || [];
   return openedBy === undefined ? {} : { openedBy };
 }
 

@@ -120,15 +120,13 @@ partners: {network: {serviceTime: 1ms}}
 faults: [{kind: grayService, service: ads, delay: 10s, at: 10s, for: 20s}]`;
   const own = await run(read(text("read: 1, call: ads]")));
   const conditions = (...service: Parameters<typeof text>) =>
-    settingChanges(read(text(...service)), own).flatMap(({ sets, condition = "none" }) =>
-      sets.includes("services.web.calls.ads.whenFailed=goOn") ? [condition] : [],
+    settingChanges(read(text(...service)), own).flatMap(({ sets, condition = [] }) =>
+      sets.includes("services.web.calls.ads.whenFailed=goOn") ? [condition[0]?.kind ?? "none"] : [],
     );
-  expect(conditions("read: 1, call: ads]")).toEqual(["web may answer without ads (or with older data)"]);
+  expect(conditions("read: 1, call: ads]")).toEqual(["mayLackCall"]);
   expect(conditions("read: 1, call: ads], calls: {ads: {optional: false}}")).toEqual([]);
   // Only a kept answer can replace the only call of a request, and nothing can if the request does nothing else.
-  expect(conditions("logic: 5ms, call: ads]")).toEqual([
-    "calls to ads only read, and web always has an earlier answer to reuse",
-  ]);
+  expect(conditions("logic: 5ms, call: ads]")).toEqual(["hasOlderAnswer"]);
   expect(conditions("logic: 5ms, call: ads], calls: {ads: {cache: {hit: 50%, entries: 100}}}")).toEqual([]);
   expect(conditions("logic: 1ms, call: ads]")).toEqual([]);
   expect(conditions("logic: 1ms, call: ads], calls: {ads: {optional: true}}")).toEqual(["none"]);

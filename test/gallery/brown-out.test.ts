@@ -14,7 +14,8 @@ function night(...set: string[]) {
 }
 
 describe("a line that loses one message in twelve", () => {
-  const probed = night("routes.sz-sh.holdDown=5s");
+  // With a laxer limit, some lucky probes may clear the line while it still loses messages.
+  const probed = night("routes.sz-sh.holdDown=5s", "routes.sz-sh.quality.clear=0%");
   const [found] = probed.incidents ?? [];
 
   test("is found by probes within seconds, and nothing is lost after the switch", () => {

@@ -121,3 +121,13 @@ function packageOf(name: string): string {
     .slice(0, name.startsWith("@") ? 2 : 1)
     .join("/");
 }
+
+test("in the model, only the builders of places and paths know the faults of lines, campuses and regions", () => {
+  const kinds =
+    /"(?:cutLine|flapLine|degradeLine|partitionRegions|cutOffCampus|cutCampuses|isolateCampus|loseIdc|loseRegion)"/;
+  const knowing = sources("src/model").filter(({ text }) => kinds.test(text));
+  expect(knowing.map(({ path }) => path).sort()).toEqual([
+    "src/model/places/line-troubles.ts",
+    "src/model/places/make-paths.ts",
+  ]);
+});

@@ -17,9 +17,9 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   crashReplica:
     "Stops one replica of a set's database. If it is the primary, writes need a failover. After the fault, the replica has to catch up",
   setDatabaseDown:
-    "Takes the whole database of one set down. Requests that need this database fail at once, or hang. For a database that is described as a service, use `loseServers` or `grayService`",
+    "Takes the whole database of one set down. Requests that need this database fail at once, or hang. For a database in `databases` or `services`, use `loseServers` or `grayService`",
   slowDatabase:
-    "Slows the commits, reads and replication of one set's database. For a database that is described as a service, use `grayService`",
+    "Slows the commits, reads and replication of one set's database. For a database in `databases` or `services`, use `grayService`",
   graySet:
     "Makes some calls to one set fail, or delays its answers, while the set stays up. It reaches the requests that this set serves",
   grayPartner:
@@ -33,7 +33,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   degradeCalls:
     "Loses or delays the calls from one caller to one service or partner. Other callers are not affected. Without a `timeout`, a caller waits forever for a lost call",
   lockTable:
-    "Locks a table of a database that is described as a service. Work that needs the table keeps its thread or connection, and waits until the fault ends",
+    "Locks a table of a database in `databases` or `services`. Work that needs the table keeps its thread or connection, and waits until the fault ends",
   loseCallCache:
     "Takes down the caches in which a service keeps the answers to its calls. The calls then reach the services behind the caches, which come back empty",
   slowReplicas:
