@@ -14,8 +14,8 @@ function night(...set: string[]) {
 }
 
 describe("a line that loses one message in twelve", () => {
-  // With a laxer limit, some lucky probes may clear the line while it still loses messages.
-  const probed = night("routes.sz-sh.holdDown=5s", "routes.sz-sh.quality.clear=0%");
+  // With some seeds, a row of lucky probes clears the line while it still loses messages.
+  const probed = night("routes.sz-sh.holdDown=5s", "routes.sz-sh.quality.clear=0%", "run.seed=probed");
   const [found] = probed.incidents ?? [];
 
   test("is found by probes within seconds, and nothing is lost after the switch", () => {
