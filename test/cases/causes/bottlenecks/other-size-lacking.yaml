@@ -1,6 +1,7 @@
 # A size that leaves much harm is no cause, if a fix shows that another size was lacking.
 x-expect:
   - ask: run
+    verdict: missed
     causes:
       first: {keys: queues.videos.consumers}
       none: {keys: services.*.servers}

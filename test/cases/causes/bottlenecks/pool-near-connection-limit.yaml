@@ -1,6 +1,7 @@
 # A pool is found to be too small, even if ten times its size exceeds the database's limit.
 x-expect:
   - ask: run
+    verdict: noGoals
     causes: {keys: [services.web.calls.db.pool, services.db.maxConnections], counts: {unanswered: 0}}
     fixes: {set: {services.web.calls.db.pool: 4..10}}
 

@@ -1,7 +1,8 @@
 # Faults behind a few lost and repeated messages are not acquitted.
 x-expect:
   - ask: run
-    fixes: {keys: "*.unrecognised"}
+    verdict: missed
+    fixes: {keys: queues.bill.unrecognised}
     cleared: []
 
 version: 1

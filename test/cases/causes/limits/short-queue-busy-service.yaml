@@ -2,6 +2,7 @@
 # Variant: busy service.
 x-expect:
   - ask: run
+    verdict: missed
     causes:
       none: {keys: services.resize.queue}
     fixes:

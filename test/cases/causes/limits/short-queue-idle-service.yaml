@@ -2,6 +2,7 @@
 # Variant: idle service.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: services.resize.queue}
     fixes:
       only: {set: {services.resize.queue: 100}}

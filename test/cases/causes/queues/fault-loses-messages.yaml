@@ -1,8 +1,9 @@
 # A fault that alone loses messages is no minor cause, and a replay of them is advised.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: faults.grayPartner.off, counts: {missing: 0}, facts: {none: {text: "*minor*"}}}
-    fixes: {keys: "*.replayAfter", counts: {missing: 0}}
+    fixes: {keys: queues.hooks.replayAfter, counts: {missing: 0}}
 
 version: 1
 name: small

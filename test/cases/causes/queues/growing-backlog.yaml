@@ -1,6 +1,7 @@
 # A backlog that keeps growing gets a cause and a fix, even without a goal.
 x-expect:
   - ask: run
+    verdict: noGoals
     causes: {keys: queues.scans.consumers}
     fixes: {keys: queues.scans.consumers}
 

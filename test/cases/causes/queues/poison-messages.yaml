@@ -1,6 +1,7 @@
 # Messages that always fail are the cause, not the idle consumers that wait for them.
 x-expect:
   - ask: run
+    verdict: missed
     causes:
       first: {keys: queues.events.poison, counts: {missing: 0}, meets: late}
     fixes:

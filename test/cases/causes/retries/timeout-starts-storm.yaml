@@ -1,8 +1,9 @@
 # A timeout that is shorter than the usual waits is the cause of a retry storm without any fault.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: services.gw.calls.svc.timeout}
-    fixes: {keys: services.gw.calls.svc.timeout, meets: "*"}
+    fixes: {keys: services.gw.calls.svc.timeout, meets: up}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A scaling rule that never sees the full threads is named, and scaling by threads is advised.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: services.app.scaling.by}
     fixes: {set: {services.app.scaling.by: threads}}
 

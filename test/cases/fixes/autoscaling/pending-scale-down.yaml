@@ -1,6 +1,7 @@
 # A higher minimum against a pending scale-down is run with that number of servers.
 x-expect:
   - ask: cure
+    verdict: undecided
     fixes:
       first: {set: {services.api.scaling.min: 4, services.api.servers: 4}}
   - ask: why

@@ -1,8 +1,9 @@
 # A breaker that stops the calls to all shards for one of them is split.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: services.chat.calls.store.breaker*, meets: "*"}
+      first: {keys: services.chat.calls.store.breaker.per, meets: up}
 
 version: 1
 name: small

@@ -1,8 +1,9 @@
 # A breaker that stops calls which retries would have saved opens later.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: "*.breaker.failures", meets: "*"}
+      first: {set: {services.app.calls.bank.breaker.failures: 90%}, seeds: {up: {met: 1.., missed: 0}}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A circuit breaker spares requests the timeout of an optional call.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: services.web.calls.ads.breaker}
 

@@ -1,6 +1,7 @@
 # Empty caches are named beside a deployment, and a size that was only lucky is not advised.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: services.web.calls.cms.cache.location}
     fixes:
       has: {keys: services.web.calls.cms.cache.location, meets: up}

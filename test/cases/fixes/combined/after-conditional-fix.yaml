@@ -1,7 +1,8 @@
 # The search goes on from a fix with a condition, if another fault needs another fix.
 x-expect:
   - ask: cure
-    fixes: {keys: services.*.calls.auth.timeout, hasCondition: true, meets: up}
+    verdict: missed
+    fixes: {keys: services.gw.calls.auth.timeout, hasCondition: true, meets: up}
 
 version: 1
 name: small

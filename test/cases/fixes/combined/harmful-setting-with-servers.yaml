@@ -1,9 +1,10 @@
 # A setting that does harm alone is tried with more servers, and a goal on answers alone says so.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: [services.app.health.passive, services.app.servers], meets: up}
-      has: {notes: counting}
+      has: {keys: services.app.servers, notes: counting}
 
 version: 1
 name: small

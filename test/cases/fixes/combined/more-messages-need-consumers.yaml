@@ -1,9 +1,10 @@
 # A fix that sends more messages to a full queue comes with more consumers.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      first: {keys: ["*.health.passive", queues.votes.consumers]}
-      has: {meets: voting, more: missing}
+      first: {keys: [services.api.health.passive, queues.votes.consumers]}
+      has: {keys: services.api.health.passive, meets: voting, more: missing}
 
 version: 1
 name: small

@@ -1,8 +1,13 @@
 # Two fixes that each meet one of two missed goals are advised together.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      first: {keys: ["*.depthMax", "*.servers"], meets: fresh, hasCondition: true, misses: []}
+      first:
+        keys: [queues.readings.depthMax, services.db.servers]
+        meets: fresh
+        hasCondition: true
+        misses: []
 
 version: 1
 name: small outage

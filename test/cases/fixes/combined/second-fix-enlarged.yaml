@@ -1,6 +1,7 @@
 # If two fixes fail together, because one adds to the load of the other, the second one is enlarged.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: [services.book.servers, queues.settle.consumers], meets: [up, settled]}
 

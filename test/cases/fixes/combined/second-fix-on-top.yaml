@@ -1,8 +1,9 @@
 # A second fix is searched on top of one that leaves a goal missed.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: ["*.threads", "*.retries"], meets: up}
+      first: {keys: [services.web.threads, services.web.calls.stock.retries], meets: up}
 
 version: 1
 name: small

@@ -2,7 +2,11 @@
 x-expect:
   - ask: cure
     fixes:
-      first: {keys: ["*.breaker", partners.spare.limit], hasCondition: true, meets: [up, fast]}
+      first:
+        keys: ["*.breaker", partners.spare.limit]
+        hasCondition: true
+        meets: up
+        seeds: {fast: {met: 1.., missed: 0}}
 
 version: 1
 name: small

@@ -1,8 +1,9 @@
 # Two free changes are tried together, although each misses another goal alone.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: [faults.*, services.jvm.choose], counts: {unanswered: 0}}
+      first: {keys: [faults.restartServers.maxUnavailable, services.jvm.choose], counts: {unanswered: 0}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # In a rush of unimportant requests, the advice is to admit only as many as leave room for the others.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {hasCondition: true, set: {actions: "*requests.crawl.admit*"}}
 

@@ -1,6 +1,7 @@
 # A job is not moved to the end of the run if the traffic is the same then.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       none: {keys: traffic.report.*.from}
 

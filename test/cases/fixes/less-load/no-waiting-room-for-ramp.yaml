@@ -1,6 +1,7 @@
 # A waiting room lets nobody in before they have come.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       none: {keys: traffic.*.frames}
 

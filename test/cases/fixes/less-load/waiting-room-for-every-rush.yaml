@@ -1,6 +1,7 @@
 # A waiting room spreads every rush.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes: {keys: [traffic.play.rounds.0.frames, traffic.play.rounds.1.frames], hasCondition: true}
 
 version: 1

@@ -1,6 +1,7 @@
 # No advice answers without a database, whose transactions may change data.
 x-expect:
   - ask: run
+    verdict: missed
     causes: {keys: faults.lockTable.off}
     fixes:
       none: {keys: "*.pg.whenFailed"}

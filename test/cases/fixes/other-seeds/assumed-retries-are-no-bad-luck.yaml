@@ -1,7 +1,11 @@
 # Runs that lack a verdict only because of assumed retries are not told as bad luck.
 x-expect:
   - ask: cure
-    fixes: {unsure: rides, seeds: {rides: {missed: 0, undecided: 1..}}}
+    verdict: missed
+    fixes:
+      keys: [services.api.calls.maps.retries, services.api.servers]
+      unsure: rides
+      seeds: {rides: {missed: 0, undecided: 1..}}
 
 version: 1
 name: small

@@ -1,7 +1,12 @@
 # Runs whose verdict depends on assumed retries do not count as misses of a fix.
 x-expect:
   - ask: cure
-    fixes: {seeds: {book-up: {missed: 1.., undecided: 1..}}}
+    verdict: missed
+    fixes:
+      first:
+        keys: [services.api.calls.sms.timeout, services.api.threads]
+        notes: close
+        seeds: {book-up: {missed: 0, undecided: 1..}}
 
 version: 1
 name: small

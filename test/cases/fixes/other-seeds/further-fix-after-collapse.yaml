@@ -1,6 +1,7 @@
 # After a collapse, a fix that only the report shows is tried with other seeds, too.
 x-expect:
   - ask: run
+    verdict: noGoals
     fixes:
       first: {keys: services.elastic.queue}
     result: {cures: {set: services.elastic.servers=6, unconfirmedGoals: answered}}

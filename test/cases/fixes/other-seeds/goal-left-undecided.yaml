@@ -1,7 +1,8 @@
 # A goal that a fix leaves undecided is told by the number of runs that miss it.
 x-expect:
   - ask: cure
-    fixes: {keys: faults.*.maxSurge, unsure: fast}
+    verdict: missed
+    fixes: {keys: faults.restartServers.maxSurge, unsure: fast}
 
 version: 1
 name: small

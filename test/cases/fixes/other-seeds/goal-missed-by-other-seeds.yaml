@@ -1,6 +1,7 @@
 # A goal that three seeds meet by far, and other seeds miss, gets a fix.
 x-expect:
   - ask: cure
+    verdict: missed
     notes: {code: chance}
     fixes:
       first: {set: {services.web.servers: 3}}

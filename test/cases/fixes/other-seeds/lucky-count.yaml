@@ -1,7 +1,8 @@
 # A count that only a lucky seed has comes with that of a typical run.
 x-expect:
   - ask: cure
-    fixes: {counts: {unanswered: 0}, notes: lucky}
+    verdict: missed
+    fixes: {keys: services.orders.servers, counts: {unanswered: 0}, notes: lucky}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A minimum of servers that some of twenty seeds refute is raised.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {services.api.scaling.min: 6}, meets: p95}
 

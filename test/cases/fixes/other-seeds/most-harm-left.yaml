@@ -1,8 +1,9 @@
 # A change that leaves most of the harm meets no goal.
 x-expect:
   - ask: run
+    verdict: noGoals
     fixes:
-      first: {meets: []}
+      first: {keys: queues.thumbs.consumers, meets: []}
 
 version: 1
 name: small

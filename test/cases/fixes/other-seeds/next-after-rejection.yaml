@@ -1,6 +1,7 @@
 # If other seeds reject a fix, the search goes on with the next one.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: queues.invoices.unrecognised}
 

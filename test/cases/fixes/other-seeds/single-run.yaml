@@ -1,6 +1,7 @@
 # A single run is not told as most of the runs.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.index.servers}
     notes:
       none: {text: "* of 1 seeds*"}

@@ -1,6 +1,7 @@
 # A saturated database gets more cores instead of larger pools that make its overload last.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       first: {keys: services.db.cores}
       none: {notes: saturated}

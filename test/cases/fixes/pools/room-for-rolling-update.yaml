@@ -1,6 +1,7 @@
 # A pool leaves room for a rolling update, and the autoscaler that uses up connections is a cause.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {services.web.calls.db.pool: 7}}
   - ask: why

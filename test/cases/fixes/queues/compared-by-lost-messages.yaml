@@ -1,7 +1,8 @@
 # Fixes that save lost messages are compared by these messages.
 x-expect:
   - ask: run
-    fixes: {fewer: missing}
+    verdict: missed
+    fixes: {keys: queues.mails.replayAfter, fewer: missing}
 
 version: 1
 name: small

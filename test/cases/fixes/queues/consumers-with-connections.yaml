@@ -1,6 +1,7 @@
 # More consumers come with more connections to their slow partner.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: [partners.crm.connections, queues.hooks.consumers], meets: prompt}
 

@@ -1,8 +1,9 @@
 # Consumers that stand still for longer than a goal allows have to start sooner, and more of them load their partner.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: faults.*.for}
+      first: {keys: faults.stopConsumers.for}
       has: {keys: queues.mails.consumers, notes: side-effect}
 
 version: 1

@@ -1,7 +1,8 @@
 # A change that saves all missing messages says so, although some of them come late.
 x-expect:
   - ask: run
-    fixes: {keys: "*.replayAfter", counts: {missing: 0}}
+    verdict: missed
+    fixes: {keys: queues.hooks.replayAfter, counts: {missing: 0}}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # A fix for requests tells the lost messages that it saves, too.
 x-expect:
   - ask: cure
-    fixes: {keys: "*.replayAfter", counts: {missing: 0}, fewer: unanswered}
+    verdict: missed
+    fixes: {keys: queues.hooks.replayAfter, counts: {missing: 0}, fewer: unanswered}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # Consumers share a hot partition, if its messages need no order.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {queues.events.readBy: any}, hasCondition: true, meets: lag}
 
 version: 1

@@ -1,6 +1,7 @@
 # Consumers are advised to stay within the rate limit of their partner.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {queues.codes.consumers: "*4*"}, meets: soon}
 

@@ -1,6 +1,7 @@
 # If a larger pool loses most requests of one kind, more cores of the database come first.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: services.db.cores}
 

@@ -1,6 +1,7 @@
 # A setting that meets a goal on latency by losing more requests is not said to meet that goal.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       has: {keys: "*"}
       none: {keys: "*.retries", meets: fast, changes: 1}

@@ -1,8 +1,9 @@
 # A change that newly misses a goal on messages is no fix, if the requests that it saves publish none.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {meets: inbox, misses: []}
+      first: {keys: services.db.cores, meets: inbox, misses: []}
 
 version: 1
 name: small

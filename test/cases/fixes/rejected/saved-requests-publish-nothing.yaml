@@ -1,6 +1,7 @@
 # Saved requests that publish nothing excuse no lost messages.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       has: {keys: services.catalog.servers}
       none: {keys: "*.consumers"}

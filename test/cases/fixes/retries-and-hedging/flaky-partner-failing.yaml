@@ -2,7 +2,11 @@
 # Variant: failing.
 x-expect:
   - ask: cure
-    fixes: {keys: "*.calls.bank.retries", hasCondition: true, meets: "*"}
+    verdict: missed
+    fixes:
+      keys: services.app.calls.bank.retries
+      hasCondition: true
+      seeds: {up: {met: 1.., missed: 0}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # Calls are hedged if one answer in 25 is slow.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.web.calls.stock.hedge}
 
 version: 1

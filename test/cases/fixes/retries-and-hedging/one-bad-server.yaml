@@ -1,8 +1,9 @@
 # The errors of one bad server are retried at another server.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: services.*.calls.users.retries, meets: answered}
+      first: {keys: services.gateway.calls.users.retries, meets: answered}
 
 version: 1
 name: small

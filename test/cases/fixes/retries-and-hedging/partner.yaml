@@ -1,7 +1,8 @@
 # A retry of calls to a partner is advised only if the partner recognises it.
 x-expect:
   - ask: run
-    fixes: {set: {"*.bank.retries": 1}, hasCondition: true}
+    verdict: missed
+    fixes: {set: {services.till.calls.bank.retries: 1}, hasCondition: true}
 
 version: 1
 name: small

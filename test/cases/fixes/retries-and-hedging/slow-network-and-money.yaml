@@ -1,8 +1,12 @@
 # A timeout for retries stays well above the delay of the bad network, and names the risk for money.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {set: {"*.ledger.timeout": 200..990}, keys: "*.ledger.retries", hasCondition: true}
+      first:
+        set: {services.api.calls.ledger.timeout: 200..990}
+        keys: services.api.calls.ledger.retries
+        hasCondition: true
 
 version: 1
 name: small

@@ -2,7 +2,7 @@
 x-expect:
   - ask: run
     verdict: missed
-    fixes: {fewer: unanswered}
+    fixes: {keys: services.api.choose, fewer: unanswered}
 
 version: 1
 name: small

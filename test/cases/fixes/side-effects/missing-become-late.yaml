@@ -1,7 +1,8 @@
 # A fix that turns missing messages into late ones counts both apart.
 x-expect:
   - ask: run
-    fixes: {counts: {missing: 0}, more: late}
+    verdict: missed
+    fixes: {keys: queues.jobs.consumers, counts: {missing: 0}, more: late}
 
 version: 1
 name: small

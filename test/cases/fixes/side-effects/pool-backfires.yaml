@@ -1,8 +1,9 @@
 # A larger pool that does harm in a worse fault is not said to help less.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: "*.pool", notes: {has: backfires, none: fitted}}
+      first: {keys: services.web.calls.fraud.pool, notes: {has: backfires, none: fitted}}
 
 version: 1
 name: small

@@ -1,8 +1,12 @@
 # A change with which most requests of a rare kind fail shows that harm, and comes after a harmless fix.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
-      first: [{more: []}, {keys: "*.cores"}, {more: unanswered export}]
+      first:
+        - {keys: traffic.export.background.0.rate, more: []}
+        - {keys: services.db.cores}
+        - {keys: services.app.calls.db.pool, more: unanswered export}
 
 version: 1
 name: small

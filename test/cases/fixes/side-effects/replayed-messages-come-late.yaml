@@ -1,7 +1,8 @@
 # Messages that a replay saves count as late.
 x-expect:
   - ask: run
-    fixes: {counts: {missing: 0}, more: late}
+    verdict: missed
+    fixes: {keys: queues.mails.replayAfter, counts: {missing: 0, late: 1..}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # More servers are advised, although the requests that they answer make a few messages late.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.web.servers: 3}, misses: soon}
 
 version: 1

@@ -1,7 +1,12 @@
 # A fix that saves the requests, but misses a goal on latency, counts its slow answers.
 x-expect:
   - ask: cure
-    fixes: {misses: fast, fewer: unanswered, counts: {slow fast: 1..}}
+    verdict: missed
+    fixes:
+      keys: services.bot.scaling.by
+      misses: fast
+      fewer: unanswered
+      counts: {slow fast: 1..}
 
 version: 1
 name: small

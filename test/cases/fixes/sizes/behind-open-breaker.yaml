@@ -1,6 +1,7 @@
 # More servers are tried beside a failing one, although an open breaker keeps them idle.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: services.tally.servers, meets: votes}
 

@@ -1,6 +1,7 @@
 # More cores are advised for a database that only a loop of restarts lets rest.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: services.db.cores}
 
 version: 1

@@ -1,6 +1,7 @@
 # A lost single server gets a second one, even if the file gives no number of servers.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {services.db.servers: 2}, hasCondition: true}
 

@@ -1,6 +1,7 @@
 # More threads are no fix for a service whose cores cannot do its work.
 x-expect:
   - ask: run
+    verdict: missed
     fixes:
       has: {set: {services.payments.servers: 3}}
       none: {keys: "*.threads"}

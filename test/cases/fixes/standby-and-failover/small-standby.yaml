@@ -1,6 +1,7 @@
 # A standby that is too small is enlarged, and no second one is suggested.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {keys: partners.spare.limit, hasCondition: true}
     lines:
       none: {kind: standby}

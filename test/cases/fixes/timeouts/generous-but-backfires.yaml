@@ -1,9 +1,8 @@
 # A timeout is as generous as the goals allow, and says that it backfires in a mild slowdown.
 x-expect:
   - ask: cure
-    fixes:
-      first: {keys: services.*.choose}
-      has: {keys: services.*.timeout, notes: backfires}
+    verdict: missed
+    fixes: {set: {services.front.calls.index.timeout: 300..500}, meets: [up, fast], notes: backfires}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A timeout that a slow partner just exceeds is raised, provided that the partner gets no slower.
 x-expect:
   - ask: run
+    verdict: missed
     fixes: {set: {services.shop.calls.tax.timeout: 3.9s}, hasCondition: true}
 
 version: 1

@@ -1,7 +1,8 @@
 # A statement timeout is advised against a lock that fills the database.
 x-expect:
   - ask: cure
-    fixes: {keys: services.db.*}
+    verdict: missed
+    fixes: {keys: [services.web.calls.db.timeout, services.web.calls.db.cancel]}
 
 version: 1
 name: small

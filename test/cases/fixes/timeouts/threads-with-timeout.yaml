@@ -1,7 +1,8 @@
 # More threads against calls without a timeout come with a timeout.
 x-expect:
   - ask: cure
-    fixes: {keys: [services.web.calls.store.timeout, "*.threads"]}
+    verdict: missed
+    fixes: {keys: [services.web.calls.store.timeout, services.web.threads]}
 
 version: 1
 name: small

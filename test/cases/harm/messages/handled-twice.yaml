@@ -1,9 +1,10 @@
 # Repeated messages are harm, and get a cause and a fix.
 x-expect:
   - ask: run
+    verdict: missed
     harm: {kind: twice}
     causes: {keys: faults.grayPartner.off, counts: {twice: 0}}
-    fixes: {set: {"*.visibilityTimeout": 8s}}
+    fixes: {set: {queues.hooks.visibilityTimeout: 8s}}
 
 version: 1
 name: small

@@ -6,6 +6,7 @@ x-expect:
     causes:
       first: {keys: faults.stopConsumers.off}
   - ask: cure
+    verdict: met
     harm: {kind: missing, about: jobs}
     fixes:
       first: {keys: queues.jobs.depthMax}

@@ -1,7 +1,7 @@
 # An answer says so if a goal that only warns sets its limit.
 x-expect:
   - ask: duration
-    findings: {text: "*budgets.fast.severity=off"}
+    findings: {kind: limitingWarning, text: "*budgets.fast.severity=off"}
 
 version: 1
 name: small

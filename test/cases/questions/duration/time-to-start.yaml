@@ -1,7 +1,7 @@
 # If the shortest loss of servers misses a goal, the answer names their time to start.
 x-expect:
   - ask: duration
-    findings: {text: "*15 s to start*"}
+    findings: {kind: startTime, text: "*15 s to start*"}
 
 version: 1
 name: small

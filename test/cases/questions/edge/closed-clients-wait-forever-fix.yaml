@@ -2,6 +2,7 @@
 # Variant: fix.
 x-expect:
   - ask: cure
+    verdict: undecided
     fixes:
       first: {keys: requests.edit.timeout}
 

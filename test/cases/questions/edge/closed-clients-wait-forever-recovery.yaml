@@ -6,7 +6,7 @@ x-expect:
       none:
         - {kind: recovery, text: The system recovers even*}
         - {kind: recovery, text: "*current load, the system recovers even*"}
-      has: {text: "*wait forever*"}
+      has: {kind: endless, text: "*wait forever*"}
 
 version: 1
 name: small

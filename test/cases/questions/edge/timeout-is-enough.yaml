@@ -1,7 +1,8 @@
 # If a timeout lets a system recover, no other limit is advised with it.
 x-expect:
   - ask: edge
-    answer: {edge: {remedies: {only: {set: {only: services.web.calls.pay.timeout=800ms}}}}}
+    answer:
+      edge: {remedies: {only: [{set: {only: services.web.calls.pay.timeout=800ms}}, {isFree: false}]}}
 
 version: 1
 name: small

@@ -2,7 +2,7 @@
 x-expect:
   - ask: guesses
     findings:
-      - {text: "*(call: db)*"}
+      - {kind: limit, text: "*(call: db)*"}
       - {kind: missedNow}
     answer: {guesses: {turning: {key: services.web.does.0.times}}}
 

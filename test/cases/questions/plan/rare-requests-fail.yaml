@@ -1,7 +1,7 @@
 # A fault that fails most requests of a rare kind is not called harmless.
 x-expect:
   - ask: plan
-    findings: {text: "*pay requests alone*"}
+    findings: {kind: caveat, text: "*pay requests alone*"}
     answer: {plan: {harmless: {only: "*cms*"}}}
 
 version: 1

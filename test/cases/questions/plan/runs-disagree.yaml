@@ -2,7 +2,7 @@
 x-expect:
   - ask: plan
     findings:
-      has: {text: "*disagree*shed*"}
+      has: {kind: unsureSwitch, text: "*disagree*shed*"}
       none: [{kind: remedy, text: "*shed*"}, {kind: harmful, text: "*shed*"}]
 
 version: 1

@@ -2,7 +2,7 @@
 x-expect:
   - ask: plan
     fixes:
-      first: {set: {switches.*.at: "10:00:40"}}
+      first: {set: {switches.0.at: "10:00:40"}}
     switches: {back: "10:01:15"}
     findings: {kind: inTime}
 

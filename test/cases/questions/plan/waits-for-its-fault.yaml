@@ -2,7 +2,7 @@
 x-expect:
   - ask: plan
     fixes:
-      first: {set: {switches.*.at: "12:00:30"}}
+      first: {set: {switches.0.at: "12:00:30"}}
     switches: {text: no ads, back: "12:00:50"}
 
 version: 1

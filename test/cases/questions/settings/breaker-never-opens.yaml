@@ -4,7 +4,7 @@ x-expect:
     findings:
       has: {kind: remedy, text: "*failure rate*never opens*"}
       none: {kind: remedy, text: "*stays open*never opens*"}
-    fixes: {keys: "*.breaker.open"}
+    fixes: {keys: services.api.calls.db.breaker.open}
 
 version: 1
 name: small

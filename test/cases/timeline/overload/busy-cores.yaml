@@ -1,8 +1,9 @@
 # Busy cores are not blamed on a later wait, and smaller pools are named before the effect of more servers.
 x-expect:
   - ask: run
+    verdict: missed
     timeline: {event: overload, at: 69..71, text: "*cores busy*"}
-    fixes: {keys: [services.app.servers, "*.pool"], notes: includes}
+    fixes: {keys: [services.app.servers, services.app.calls.pg.pool], notes: includes}
 
 version: 1
 name: small

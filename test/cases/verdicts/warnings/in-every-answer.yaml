@@ -8,10 +8,10 @@ x-expect:
     notes: {code: saturated}
     tone: warn
   - ask: duration
-    findings: {text: "*db was saturated*"}
+    findings: {kind: caveat, text: "*db was saturated*"}
     tone: warn
   - ask: plan
-    findings: {text: "*db was saturated*"}
+    findings: {kind: caveat, text: "*db was saturated*"}
     tone: warn
 
 version: 1

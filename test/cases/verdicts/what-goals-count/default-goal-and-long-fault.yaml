@@ -1,9 +1,10 @@
 # An answer explains the default goal, and a goal that a fault outlasts.
 x-expect:
   - ask: cure
+    verdict: missed
     notes:
       - {code: counting, goals: back}
-      - {text: "*“answered” was added*"}
+      - {code: assumed, text: "*“answered” was added*"}
 
 version: 1
 name: small
