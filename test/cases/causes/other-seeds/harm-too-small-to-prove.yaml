@@ -1,6 +1,7 @@
 # A fault whose harm is too small to prove is neither blamed nor cleared, and its outage is shown.
 x-expect:
   - ask: why
+    verdict: missed
     causes:
       only: {keys: faults.1.off, unsure: [booking, searching]}
     outages: {from: 30..40, to: 70..80}

@@ -1,6 +1,7 @@
 # Three lucky seeds do not hide a goal that most runs miss, and a busy service is its cause.
 x-expect:
   - ask: why
+    verdict: missed
     notes: {code: chance}
     causes:
       first: {keys: services.web.servers}

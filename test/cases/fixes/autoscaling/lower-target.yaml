@@ -5,6 +5,7 @@ x-expect:
     causes:
       none: [{keys: sets.*}, {text: "*database*"}]
   - ask: cure
+    verdict: missed
     fixes: {set: {services.web.scaling.target: 60%}, notes: cost}
 
 version: 1

@@ -1,6 +1,7 @@
 # An autoscaler that starts too late and stops too early gets a higher minimum and maximum.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes: {keys: [services.renderer.scaling.min, services.renderer.scaling.max]}
 
 version: 1

@@ -1,6 +1,7 @@
 # More servers of an autoscaled service are told as its minimum.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       has: {keys: services.api.scaling.min}
       none: {keys: services.api.servers, changes: 1}

@@ -1,9 +1,10 @@
 # A cache is no advice before a database whose transactions may write.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       none: {keys: "*.cache"}
-      has: {keys: services.db.*}
+      has: {keys: services.db.cores}
 
 version: 1
 name: small

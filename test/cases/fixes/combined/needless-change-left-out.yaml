@@ -1,8 +1,9 @@
 # A fix of several changes leaves out a change that the last one makes needless.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: [actions.*.off, services.api.servers], meets: up, changes: 2}
+      first: {keys: [actions.0.off, services.api.servers], meets: up, changes: 2}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A fix has no half that does nothing.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: services.shop.calls.recs.timeout, changes: 1}
 

@@ -1,7 +1,8 @@
 # Two fixes that each meet one goal are told together, even if one has a condition.
 x-expect:
   - ask: cure
-    fixes: {keys: ["*.choose", "*.stripe.retries"]}
+    verdict: missed
+    fixes: {keys: [services.search.choose, services.shop.calls.stripe.retries]}
 
 version: 1
 name: small

@@ -1,8 +1,9 @@
 # Retries that are advised are not advised against, and are tried together with the fix of another trouble.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {keys: [actions.*.off, "*.geo.retries"], meets: [up, fast]}
+      first: {keys: [actions.0.off, services.api.calls.geo.retries], meets: [up, fast]}
 
 version: 1
 name: small

@@ -1,9 +1,10 @@
 # A setting and a size that meet a goal only together are found as a pair.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first:
-        keys: ["*.breaker", partners.spare.limit]
+        keys: [services.auth.calls.sms.breaker, partners.spare.limit]
         hasCondition: true
         meets: up
         seeds: {fast: {met: 1.., missed: 0}}

@@ -1,6 +1,7 @@
 # A size that was found on top of a harmful setting is advised alone, if that is enough.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       has: {keys: services.db.cores, counts: {unanswered: 0}, changes: 1}
       none: {keys: services.db.cores, changes: 2..}

@@ -1,6 +1,7 @@
 # A fix is tried with the smaller one of two sizes that do not meet the goal alone.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {services.web.servers: 4}, keys: services.web.health.passive}
 

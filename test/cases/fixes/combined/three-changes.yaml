@@ -1,7 +1,11 @@
 # A pair of changes for one goal is joined with the fix of another goal.
 x-expect:
   - ask: cure
-    fixes: {keys: "*.airline.retries", meets: [searching, booking], changes: 3..}
+    verdict: missed
+    fixes:
+      keys: [services.gw.calls.airline.retries, services.index.servers, services.index.health.passive]
+      meets: searching
+      misses: []
 
 version: 1
 name: small

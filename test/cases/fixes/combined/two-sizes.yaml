@@ -1,6 +1,7 @@
 # Two sizes of which neither helps alone are found as a pair.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: [queues.mails.consumers, partners.smtp.limit], hasCondition: true}
 

@@ -1,7 +1,8 @@
 # A surge and a balancer that spares warming servers are tried together.
 x-expect:
   - ask: cure
-    fixes: {keys: [faults.*.maxSurge, services.app.choose], meets: [up, fast]}
+    verdict: missed
+    fixes: {keys: [faults.restartServers.maxSurge, services.app.choose], meets: [up, fast]}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # An update without a surge gets the advice to start new servers first.
 x-expect:
   - ask: cure
-    fixes: {keys: faults.*.maxSurge}
+    verdict: missed
+    fixes: {keys: faults.restartServers.maxSurge}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # Health checks are allowed to take out all servers that a fault has taken.
 x-expect:
   - ask: cure
-    fixes: {set: {"*.health.outMax": 50%}}
+    verdict: missed
+    fixes: {set: {services.web.health.outMax: 50%}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A short queue is advised without a shorter timeout that would lose more requests.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes: {keys: [services.rows.threads, services.rows.queue], changes: 2}
 
 version: 1

@@ -1,8 +1,9 @@
 # Beside a waiting room, a higher rate limit of the partner is advised.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      - {keys: traffic.*.frames}
+      - {keys: traffic.submit.rounds.0.frames}
       - {keys: partners.eid.limit, hasCondition: true}
 
 version: 1

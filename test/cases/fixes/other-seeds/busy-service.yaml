@@ -1,7 +1,8 @@
 # A fix of a busy service is not said to meet a goal that several seeds miss narrowly.
 x-expect:
   - ask: cure
-    fixes: {keys: faults.*.maxSurge, unsure: snappy}
+    verdict: missed
+    fixes: {keys: faults.restartServers.maxSurge, unsure: snappy}
 
 version: 1
 name: small

@@ -1,8 +1,9 @@
 # A fix that many runs miss narrowly does not probably meet its goal, and a longer search finds a better one.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {set: {"*.breaker.open": 1s}, meets: carts}
+      first: {set: {services.shop.calls.tax.breaker.open: 1s}, seeds: {carts: {met: 15.., missed: 0}}}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # A size that some of 20 runs refute is enlarged, not left out.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {services.db.cores: 6}, meets: [paying, viewing]}
 

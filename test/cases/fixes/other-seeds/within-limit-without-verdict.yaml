@@ -1,7 +1,10 @@
 # Runs of a fix that are within the limit, but have no verdict, are not said to miss the goal.
 x-expect:
   - ask: cure
-    fixes: {seeds: {orders: {met: 1.., missed: 0, undecided: 1..}}}
+    verdict: undecided
+    fixes:
+      keys: services.api.calls.psp.retries
+      seeds: {orders: {met: 1.., missed: 0, undecided: 1..}}
 
 version: 1
 name: small

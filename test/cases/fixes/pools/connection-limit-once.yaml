@@ -1,7 +1,8 @@
 # An answer tells a limit once, and names the smaller pools with which more servers were tried.
 x-expect:
   - ask: cure
-    fixes: {keys: "*.maxConnections", changes: 1}
+    verdict: missed
+    fixes: {keys: services.pg.maxConnections, changes: 1}
     lines: {text: "*smaller pools*"}
 
 version: 1

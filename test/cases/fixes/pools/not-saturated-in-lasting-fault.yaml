@@ -1,6 +1,7 @@
 # A pool that a lasting fault would keep saturated is not advised.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {services.web.calls.pg.pool: 5}}
 

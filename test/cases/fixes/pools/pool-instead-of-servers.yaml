@@ -1,6 +1,7 @@
 # A larger pool is advised instead of servers that help only with their pools.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       has: {keys: services.app.calls.db.pool}
       none: {keys: services.app.servers}

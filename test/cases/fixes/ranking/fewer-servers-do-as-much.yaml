@@ -1,6 +1,7 @@
 # More servers are not advised beside fewer ones that do as much.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       has: {set: {services.web.scaling.min: 4}}
       none: {set: {services.web.scaling.min: 5..}}

@@ -1,8 +1,9 @@
 # A fix is judged by the requests that it is for, and the list of other changes names their goals.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      only: {keys: "*.queue", misses: cart}
+      only: {keys: services.origin.queue, misses: cart}
     answer: {search: {tried: {set: services.origin.servers=6, meets: img}}}
 
 version: 1

@@ -1,6 +1,7 @@
 # A fix is not told again with a further change that gains nothing.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       has:
         - {keys: services.web.calls.insurer.timeout, changes: 1}

@@ -1,6 +1,7 @@
 # A fix that other seeds refute is named among the changes that were tried.
 x-expect:
   - ask: cure
+    verdict: missed
     answer: {search: {tried: {set: services.rules.servers=6, drawback: {kind: failsWithOtherSeeds}}}}
 
 version: 1

@@ -1,6 +1,7 @@
 # A change with which an item no longer sells out sells less, too.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       none: {text: admitting*}
     answer: {search: {tried: {drawback: {kind: sellsLess}}}}

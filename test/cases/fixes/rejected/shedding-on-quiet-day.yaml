@@ -1,6 +1,7 @@
 # Load shedding is not advised if it makes users retry on a day without the fault.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       has: {keys: "*"}
       none: {keys: ["*.threads", "*.queue"]}

@@ -1,8 +1,9 @@
 # Callers of a service that loses a server are advised to retry.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {set: {"*.api.retries": 1}, counts: {unanswered: 0}, changes: 1}
+      first: {set: {services.web.calls.api.retries: 1}, counts: {unanswered: 0}, changes: 1}
 
 version: 1
 name: small

@@ -1,8 +1,9 @@
 # A retry has a condition if a partner behind the called service may get a call twice.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {set: {"*.orders.retries": 1}, hasCondition: true}
+      first: {set: {services.gate.calls.orders.retries: 1}, hasCondition: true}
 
 version: 1
 name: small

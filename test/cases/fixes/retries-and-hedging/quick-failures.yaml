@@ -1,6 +1,7 @@
 # Calls that fail at once now and then are retried.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {set: {services.shop.calls.tax.retries: 2}, hasCondition: true}
 

@@ -1,7 +1,8 @@
-# Advice that leaves only a few messages says so if these are lost, and more than before.
+# A fix that leaves only a few messages shows that these are lost, not late.
 x-expect:
   - ask: run
-    fixes: {keys: queues.*.retries, more: missing}
+    verdict: missed
+    fixes: {keys: queues.out.retries, counts: {late: 0, missing: 1..}}
 
 version: 1
 name: small

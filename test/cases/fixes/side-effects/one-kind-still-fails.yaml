@@ -1,8 +1,12 @@
 # A fix that saves all kinds of requests but one names that kind.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {fewer: unanswered, counts: {unanswered pay: 1..}}
+      first:
+        keys: [services.shop.calls.psp.pool, services.shop.calls.psp.whenFull]
+        fewer: unanswered
+        counts: {unanswered pay: 1..}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # A change that saves requests, but leaves the system down, says so.
 x-expect:
   - ask: cure
-    fixes: {notes: unrecovered}
+    verdict: missed
+    fixes: {keys: services.web.calls.pg.whenFull, notes: unrecovered}
 
 version: 1
 name: small

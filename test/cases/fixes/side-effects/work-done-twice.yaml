@@ -1,9 +1,10 @@
 # Two fixes are combined although one has a condition, and a shorter timeout warns of work done twice.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first:
-        keys: [partners.standby.*, "*.timeout"]
+        keys: [partners.standby.limit, services.api.calls.cards.timeout]
         hasCondition: true
         meets: [paid, fast]
         notes: side-effect

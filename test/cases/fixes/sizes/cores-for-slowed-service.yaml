@@ -1,6 +1,7 @@
 # A slowed service gets more cores if more servers are not enough.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: services.stock.cores, meets: up}
 

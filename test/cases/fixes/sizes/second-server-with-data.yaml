@@ -1,6 +1,7 @@
 # A second server of a service that may hold data has a condition.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes: {set: {services.sessions.servers: 2}, hasCondition: true}
 
 version: 1

@@ -1,8 +1,9 @@
 # A goal without a fix gets the advice of a standby, although another goal has a fix.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      has: {meets: soon}
+      has: {keys: queues.sync.consumers, meets: soon}
       none: {meets: up}
     lines: {kind: standby}
 

@@ -1,6 +1,7 @@
 # A slow failover to another data centre is made faster.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
       first: {keys: sets.elsewhere}
 

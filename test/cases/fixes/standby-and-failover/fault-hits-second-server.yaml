@@ -1,6 +1,7 @@
 # No second server is advised against a fault that would hit it, too.
 x-expect:
   - ask: cure
+    verdict: missed
     lines: {kind: standby, about: web}
     fixes:
       none: {keys: "*.servers"}

@@ -1,6 +1,7 @@
 # The limit of a standby is raised, although blocked callers never reach it.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes: {keys: partners.spare.limit, meets: up}
 
 version: 1

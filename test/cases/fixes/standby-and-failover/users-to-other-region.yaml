@@ -1,6 +1,7 @@
 # A slow failover of users to another region is made faster.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes: {keys: access.elsewhere}
 
 version: 1

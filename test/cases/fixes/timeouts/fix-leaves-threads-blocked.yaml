@@ -1,7 +1,8 @@
 # A fix that would leave threads blocked comes with a timeout.
 x-expect:
   - ask: cure
-    fixes: {keys: "*.geo.timeout", text: "*recs*"}
+    verdict: missed
+    fixes: {keys: services.web.calls.geo.timeout, text: "*recs*"}
 
 version: 1
 name: small

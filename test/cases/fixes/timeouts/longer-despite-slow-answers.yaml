@@ -1,8 +1,9 @@
 # A longer timeout that meets the goal is advised, although a few of the saved requests take over 10 s.
 x-expect:
   - ask: cure
+    verdict: missed
     fixes:
-      first: {set: {"*.timeout": 4..60}, meets: up}
+      first: {set: {services.bot.calls.llm.timeout: 4..60}, meets: up}
 
 version: 1
 name: small

@@ -1,7 +1,8 @@
 # No timeout is advised that is as short as the usual response time, although a standby hides its failures.
 x-expect:
   - ask: cure
-    fixes: {set: {services.api.calls.primary.timeout: 750..999}}
+    verdict: missed
+    fixes: {set: {services.api.calls.primary.timeout: 1s}}
 
 version: 1
 name: small

@@ -4,7 +4,8 @@ x-expect:
     findings:
       only: {kind: overload, text: "*queue thumbs*"}
   - ask: why
-    notes: {text: "*“soon” is at risk*"}
+    verdict: missed
+    notes: {code: search, text: "*“soon” is at risk*"}
     causes:
       only: {keys: queues.thumbs.consumers}
 

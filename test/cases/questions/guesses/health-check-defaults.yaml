@@ -1,7 +1,7 @@
 # The published defaults of a service's health checks count as guesses.
 x-expect:
   - ask: guesses
-    findings: {text: "*services.web.health.failures*"}
+    findings: {kind: limit, text: "*services.web.health.failures*"}
 
 version: 1
 name: small

@@ -1,6 +1,7 @@
 # An answer does not call a scenario fine that collapses with many other seeds.
 x-expect:
   - ask: why
+    verdict: missed
     notes: {code: chance}
     causes: {keys: "*"}
 

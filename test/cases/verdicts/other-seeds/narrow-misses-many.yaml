@@ -2,6 +2,7 @@
 # Variant: many.
 x-expect:
   - ask: why
+    verdict: missed
     notes: {code: chance}
 
 version: 1

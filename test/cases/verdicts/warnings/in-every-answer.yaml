@@ -5,6 +5,7 @@ x-expect:
     notes: {code: saturated}
     tone: warn
   - ask: cure
+    verdict: met
     notes: {code: saturated}
     tone: warn
   - ask: duration

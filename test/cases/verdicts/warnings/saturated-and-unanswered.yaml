@@ -1,6 +1,7 @@
 # A saturated service does not hide unanswered requests that no goal covers.
 x-expect:
   - ask: cure
+    verdict: met
     notes:
       - {code: unanswered}
       - {code: saturated}

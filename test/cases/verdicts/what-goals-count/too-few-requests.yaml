@@ -1,13 +1,13 @@
-# A goal with too few requests is undecided, and no search is said to have failed.
+# An answer says if a goal has too few requests to be met with any change.
 x-expect:
   - ask: why
-    verdict: undecided
-    lines:
-      none: {kind: notFound}
+    verdict: missed
+    notes: {code: few}
+    causes:
+      first: {keys: faults.grayPartner.off}
   - ask: cure
-    verdict: undecided
-    lines:
-      none: {kind: notFound}
+    verdict: missed
+    notes: {code: few}
 
 version: 1
 name: small
