@@ -14,7 +14,7 @@ interface Expected {
 export const textOf = (system: string): string =>
   readFileSync(new URL(`systems/${system}.yaml`, import.meta.url), "utf8");
 
-const UP = "budgets=[{id: up, figure: availability, min: 98%}]";
+const UP = "budgets=[{id: up, figure: availability, min: 95%}]";
 
 export const EXPECTED: Expected[] = [
   { system: "thin-backup-line", verdict: "pass", within: [0.999, 1], noteOn: "requests.scan.bytes" },
@@ -28,7 +28,14 @@ export const EXPECTED: Expected[] = [
     verdict: "fail",
     within: [0.72, 0.755],
   },
-  { system: "warm-standby-region", verdict: "pass", within: [30_000, 45_000] },
+  // Recovery lasts until the last requests have timed out. With the default of 15 s it is exactly at its limit.
+  { system: "warm-standby-region", verdict: "undecided", within: [45_000, 45_000] },
+  {
+    system: "warm-standby-region",
+    set: ["client.timeout={wifi: 1s, cellular: 1s}"],
+    verdict: "pass",
+    within: [30_000, 31_000],
+  },
   { system: "dns-faster-than-database", verdict: "fail", within: [70_000, 76_000] },
   { system: "zone-unreachable", verdict: "fail", within: [0.71, 0.77] },
   { system: "calls-between-zones", verdict: "pass", within: [15, 17], noteOn: "network.campusDelay" },

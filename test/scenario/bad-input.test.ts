@@ -107,7 +107,7 @@ const CASES: [string, string, string][] = [
   [
     "an unknown kind of fault",
     "faults: [{kind: cutLin, at: 20:10}]",
-    'f.yaml:6:17: faults.0.kind: found "cutLin", expected one of cutLine, flapLine, degradeLine, partitionRegions, cutOffCampus, cutCampuses, crashReplica, setDatabaseDown, slowDatabase, graySet, grayPartner, loseServers, restartServers, grayService, degradeCalls, lockTable, loseCallCache, slowReplicas, partitionReplicas, loseCache, congestCarrier, loseEntry, stopConsumers, loseMessages, duplicateMessages, loseBroker, loseIdc (did you mean "cutLine"?)',
+    'f.yaml:6:17: faults.0.kind: found "cutLin", expected one of cutLine, flapLine, degradeLine, partitionRegions, cutOffCampus, cutCampuses, crashReplica, setDatabaseDown, slowDatabase, graySet, grayPartner, loseServers, restartServers, grayService, degradeCalls, lockTable, loseCallCache, slowReplicas, partitionReplicas, loseCache, congestCarrier, loseEntry, stopConsumers, loseMessages, duplicateMessages, loseBroker, loseIdc, isolateCampus, loseRegion (did you mean "cutLine"?)',
   ],
   [
     "a fault of a line that is not there",
@@ -182,7 +182,7 @@ const CASES: [string, string, string][] = [
   [
     "__proto__ as a key",
     "__proto__: {servers: 1}",
-    'f.yaml:6:1: unknown key "__proto__", expected one of version, kind, name, description, published, defaults, run, regions, population, traffic, plan, requests, items, partners, services, packets, bank, client, carriers, bytes, lines, routes, access, network, chain, priorities, sets, queues, ladder, faults, actions, switches, budgets, costs, words, metrics',
+    'f.yaml:6:1: unknown key "__proto__", expected one of version, kind, name, description, published, defaults, run, regions, population, traffic, plan, requests, items, partners, services, databases, packets, bank, client, carriers, bytes, lines, routes, access, network, chain, priorities, sets, queues, ladder, faults, actions, switches, budgets, costs, words, metrics',
   ],
   [
     "constructor as a key deep inside",
