@@ -47,6 +47,7 @@ test("the published schema describes every member of a result and allows no othe
         "undecided",
         "notes",
         "untested",
+        "databases",
         "findings",
         "runsWithoutCure",
         "changesTried",
