@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import { expect, test } from "vitest";
 import { wrongAbout } from "./random-systems.ts";
 
@@ -6,11 +7,8 @@ const SYSTEMS = 100;
 /** The search for fixes takes most of the time, so only one system in this many has one. */
 const CURED = 34;
 
-test("No run refutes the answers about a hundred random systems.", async () => {
-  const wrong: string[] = [];
-  for (let i = 0; i < SYSTEMS; i++)
-    wrong.push(...(await wrongAbout(`claims/${i}`, i % CURED === 0 ? "fixes" : "causes")));
-  expect(wrong).toEqual([]);
+test.each(range(SYSTEMS))("No run refutes the answer about the random system claims/%i.", async (i) => {
+  expect(await wrongAbout(`claims/${i}`, i % CURED === 0 ? "fixes" : "causes")).toEqual([]);
 });
 
 test.each(["w/88", "w/292", "w/412", "w/416", "w/469", "z/12", "ab/107", "ab/312", "ab/343"])(

@@ -1,9 +1,11 @@
-# The first cause of another one is not told as a mere part of a larger cause.
+# A cause that another cause builds on has its own column, although both are parts of a larger cause.
 x-expect:
   - ask: run
     search: causes
     verdict: missed
-    causes: {keys: "*"}
+    causes:
+      - {keys: faults.loseIdc.off, changes: 1}
+      - {keys: [faults.loseIdc.off, faults.grayPartner.off], changes: 2}
 
 version: 1
 name: random system

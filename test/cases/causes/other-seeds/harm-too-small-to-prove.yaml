@@ -1,11 +1,10 @@
-# A fault whose harm is too small to prove is neither blamed nor cleared, and its outage is shown.
+# A fault whose harm is too small to prove is named with the harm at its time.
 x-expect:
   - ask: why
     verdict: missed
     causes:
       only: {keys: faults.1.off, unsure: [booking, searching]}
-    outages: {from: 30..40, to: 70..80}
-    cleared: []
+    notes: {code: unexplained, text: "*hrs*"}
 
 version: 1
 name: whole

@@ -5,7 +5,7 @@ x-expect:
       only: {kind: overload, text: "*queue thumbs*"}
   - ask: why
     verdict: missed
-    notes: {code: search, text: "*“soon” is at risk*"}
+    notes: {code: unsettled}
     causes:
       only: {keys: queues.thumbs.consumers}
 

@@ -4,7 +4,7 @@ x-expect:
     verdict: missed
     notes:
       - {code: counting, goals: back}
-      - {code: assumed, text: "*“answered” was added*"}
+      - {code: assumed, text: "*“answered”*"}
 
 version: 1
 name: small
