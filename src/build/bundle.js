@@ -6,7 +6,7 @@ import { build } from "rolldown";
 import { bundleCommandLine } from "./command-line.js";
 import { bundleForBrowsers } from "./for-browsers.js";
 import { licencesOf } from "./licences.js";
-import { engineElement, openPage } from "./open-page.js";
+import { engineElement, openPage, STYLES } from "./open-page.js";
 import { packed } from "./packed.js";
 
 const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -66,7 +66,7 @@ async function bundleForNode() {
 const SOURCES = [
   ...["", ".kernel", ".scenario", ".model", ".page"].map((part) => `../../dist/tsbuildinfo${part}.json`),
   ...["../../package-lock.json", "../what-if/vega.js"],
-  ...["../open/page/page.html", "../open/page/style.css"],
+  ...["../open/page/page.html", ...STYLES],
   ...readdirSync(pathOf("./")),
 ].map(pathOf);
 const changedMs = (file) => statSync(file).mtimeMs;

@@ -6,11 +6,13 @@ const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const hashOf = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
 /** The colours, the map and the form are those of reports. */
-const STYLES = [
+export const STYLES = [
   "../report/style/tokens.css",
   "../report/style/system-map.css",
   "../report/style/form.css",
-  "../open/page/style.css",
+  ...["base", "layout", "panel", "map", "answer", "run", "dialogs"].map(
+    (name) => `../open/page/style/${name}.css`,
+  ),
   "../open/page/rehearsal/style.css",
 ];
 

@@ -66,10 +66,8 @@ export class AnswerView {
     for (const id of ["change", "goals", "findings", "moments"]) byId(id).replaceChildren();
   }
 
-  showSystem(name: string, about: string): void {
-    byId("name").textContent = name;
+  showAbout(about: string): void {
     byId("about").textContent = about;
-    document.title = `${name} · hongbao`;
   }
 
   /** The old picture stays, paler, until the new one comes. */

@@ -51,6 +51,8 @@ export class FileEditor {
     // In a shadow root the editor's styles are objects, which the page's policy allows. Elsewhere they would be style elements.
     const root = parent.attachShadow({ mode: "open" });
     this.view = new EditorView({ root, parent: root, extensions: this.extensions(false) });
+    // Like a text area, the element has its whole text as a value.
+    Object.defineProperty(parent, "value", { get: () => this.text });
   }
 
   get text(): string {

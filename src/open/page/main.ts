@@ -1,11 +1,9 @@
-import { ICONS } from "../../report/map/icons.ts";
-import { html, raw } from "../../report/markup.ts";
+import "../../what-if/without-eval.ts";
 import { EditedText } from "../../scenario/edit/edited-text.ts";
 import { bytesOf } from "../file-content.ts";
 import { fetchAlerts } from "../server/protocol.ts";
-import type { NewPart } from "./changes/blueprints.ts";
 import { inheritedValue } from "./changes/inherited.ts";
-import { byId, fill } from "./dom.ts";
+import { byId } from "./dom.ts";
 import { download, fileName, ownText, pageWith, pngOf } from "./downloads.ts";
 import { Engine } from "./engine.ts";
 import { Rehearsal, type SharedEvening } from "./rehearsal/rehearsal.ts";
@@ -58,31 +56,6 @@ function rehearseSent({ text, files = {}, othersLost }: SharedEvening): void {
   session.open(file.text, files);
   void rehearsal.begin(page.name, { text, files, othersLost, hasSecret: true });
 }
-
-const CACHE_ICON = "M8.5 1 3 8h3.500l-1 5L11 6H7.500Z";
-const NEW_PARTS: readonly [NewPart | "cache", label: string, hint: string][] = [
-  ["users", "Users", "One kind of request, and how many a second"],
-  ["service", "Service", "Servers behind a load balancer"],
-  ["database", "Database", "Eight cores, and as many connections as PostgreSQL has"],
-  ["cache", "Cache", "Answers a part of the calls to a database"],
-  ["queue", "Queue", "Work that is done after the answer, such as mails"],
-  ["partner", "Partner", "Somebody else's system, such as a payment provider"],
-];
-fill(
-  byId("add"),
-  html`Add ${NEW_PARTS.map(
-    ([kind, label, hint]) =>
-      html`<button data-kind="${kind}" title="${hint}"><svg viewBox="0 0 14 14" aria-hidden="true"><path d="${raw(kind === "cache" ? CACHE_ICON : (ICONS[kind] ?? ""))}"/></svg>${label}</button>`,
-  )}`,
-);
-byId("add").addEventListener("click", ({ target }) => {
-  const kind = (target as Element).closest<HTMLElement>("[data-kind]")?.dataset.kind as
-    | NewPart
-    | "cache"
-    | undefined;
-  if (kind === "cache") page.addCache();
-  else if (kind !== undefined) page.addPart(kind);
-});
 
 byId("to-map").addEventListener("click", () => page.map.focus());
 byId("new").addEventListener("click", () => start.show(session.id));

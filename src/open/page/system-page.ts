@@ -1,79 +1,62 @@
-import { optionalCalls } from "../../answer/first/gone-without.ts";
-import { MapFigures } from "../../report/map/figures.ts";
 import type { SystemParts } from "../../report/map/parts.ts";
 import { withPlaces } from "../../report/map/system.ts";
 import { roundedUp } from "../../result/parts/needs.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
 import { EditedText } from "../../scenario/edit/edited-text.ts";
-import type { AnswerPart, GivenFiles, TextProblem, TimelineBar } from "../messages.ts";
-import { type Answer, AnswerView } from "./answer-view.ts";
+import type { AnswerPart, GivenFiles, TextProblem } from "../messages.ts";
+import { drawAddBar } from "./add-bar.ts";
 import { addCache, addPart, freeName, homeOf } from "./changes/add-part.ts";
 import { NEW_NAMES, type NewPart, SECTION_OF } from "./changes/blueprints.ts";
 import type { Break } from "./changes/breaks.ts";
 import { cachedFor, connect, disconnect, needsOf, partPath } from "./changes/calls.ts";
-import { applySets, collectLater, goWithout } from "./changes/fixes.ts";
+import { goWithout } from "./changes/fixes.ts";
 import { inheritedValue } from "./changes/inherited.ts";
 import { removePart } from "./changes/remove-part.ts";
 import { renamePart } from "./changes/rename-part.ts";
 import { byId, isPhone } from "./dom.ts";
+import { Draft } from "./draft.ts";
 import { FileEditor } from "./editor.ts";
 import type { Engine } from "./engine.ts";
 import { milliseconds, typedValue } from "./fields/typed-values.ts";
 import { MapView } from "./map-view.ts";
 import type { Need, OwnFault, PanelState } from "./panel/panel.ts";
 import { PanelView } from "./panel/panel-view.ts";
-import { RunClock } from "./run-clock.ts";
-import { RunView } from "./run-view.ts";
+import type { RunClock } from "./run-clock.ts";
 import { shownSystem } from "./shown-system.ts";
+import { type EditingPage, Simulation } from "./simulation.ts";
+import { startTabs } from "./tabs.ts";
 
-const TYPING_MS = 250;
 const NOTE_MS = 8000;
 const MINUTE_MS = 60_000;
 
-/** The newest run, and what is known about it. */
-interface Run extends Answer {
-  readonly figures: MapFigures;
-}
-
 /** The system that people draw, simulate and break. Its file is the only truth: each click edits the text, and all else follows from it. */
-export class SystemPage {
+export class SystemPage implements EditingPage {
   readonly editor: FileEditor;
   readonly map: MapView;
-  private readonly engine: Engine;
+  readonly simulation: Simulation;
+  draft = new Draft("");
   private readonly panel: PanelView;
-  private readonly timeline: RunView;
-  private readonly answer: AnswerView;
   private readonly tellEdit: () => void;
   files: GivenFiles = {};
   private file = new EditedText("");
   private system: SystemParts = { parts: new Map(), links: new Map() };
   private problems: readonly TextProblem[] = [];
-  private clock: RunClock | undefined;
-  private bars: readonly TimelineBar[] = [];
-  private run: Run | undefined;
   private chosen: string | undefined;
-  /** The window of the run that the map shows. */
-  private window = 0;
   /** When the next fault begins, and how long it lasts. People set both; until then, it begins at the time on the map. */
   private next: { atMs?: number; length: string } = { length: "1min" };
   private timers: { typing?: number; note?: number } = {};
 
   /** @param tellEdit called after each change of the text */
   constructor(engine: Engine, tellEdit: () => void) {
-    this.engine = engine;
+    this.simulation = new Simulation(engine, this);
+    startTabs();
+    drawAddBar((kind) => (kind === "cache" ? this.addCache() : this.addPart(kind)));
     this.tellEdit = tellEdit;
     this.editor = new FileEditor(byId("editor"), (text) => this.textChanged(text));
     this.map = new MapView(byId<SVGSVGElement>("map"), {
       choose: (id, isByKey) => this.choose(id, isByKey),
       connect: (from, to) => this.connect(from, to),
       remove: (id) => this.remove(id),
-    });
-    this.timeline = new RunView({
-      seek: (window) => this.seek(window),
-      chooseBar: (place) => this.chooseBar(place),
-      moveBar: (place, at, length, to) => this.moveBar(place, at, length, to),
-      removeBar: (place) => this.removeBar(place),
     });
     this.panel = new PanelView({
       change: (act) => this.change(act),
@@ -84,16 +67,6 @@ export class SystemPage {
       breakIt: (way) => this.breakIt(way),
       removeFault: (place) => this.removeBar(place),
       setNextFault: (name, text) => this.setNextFault(name, text),
-    });
-    this.answer = new AnswerView({
-      tryFix: ({ set }) => this.change((file) => applySets(file, set)),
-      doLater: (service, partner) => this.change((file) => collectLater(file, service, partner)),
-      goWithout: (part) => this.goWithout(part),
-      addGoal: () =>
-        this.change((file) =>
-          file.add(["budgets"], { id: "answered", figure: "availability", min: "99.9%" }),
-        ),
-      seek: (ms) => this.run !== undefined && this.seek(this.run.figures.windowAt(ms)),
     });
   }
 
@@ -107,15 +80,10 @@ export class SystemPage {
 
   /** Forgets the run of the system before. The editor shows the new text afterwards. */
   begin(files: GivenFiles = {}): void {
-    this.engine.forget();
+    this.simulation.begin();
     this.files = files;
-    this.run = undefined;
-    this.clock = undefined;
-    this.bars = [];
     this.chosen = undefined;
     this.next = { length: "1min" };
-    this.timeline.clear();
-    this.answer.clear();
   }
 
   /** Uses the newest content of the files that the system extends or measures. */
@@ -125,19 +93,20 @@ export class SystemPage {
   }
 
   /** A click changes the text, and says why if it cannot. */
-  change(act: (file: EditedText) => void): void {
+  change(act: (file: EditedText) => void): boolean {
     const { brokenLine } = this.file;
     if (this.editor.isReadOnly) {
       this.say("This file can only be read.");
-      return;
+      return false;
     }
     if (brokenLine !== undefined) {
       this.say(`First mend line ${brokenLine} of the file.`);
-      return;
+      return false;
     }
     const file = this.edited(this.editor.text);
     act(file);
     this.editor.change(file.text);
+    return true;
   }
 
   /** Shows a note on the map, where people look when a click does nothing. */
@@ -173,53 +142,22 @@ export class SystemPage {
   }
 
   play(): void {
-    this.timeline.play();
+    this.simulation.play();
   }
 
   /** Shows a part of the engine's answer. */
   show(part: AnswerPart): void {
-    switch (part.kind) {
-      case "problems":
-        this.showProblems(part.problems);
-        break;
-      case "read":
-        this.showProblems([]);
-        this.clock = new RunClock(part.clock);
-        this.bars = part.bars;
-        this.drawTimeline();
-        this.drawPanel();
-        break;
-      case "result":
-        this.showResult(part.result, part.findings);
-        break;
-      case "causes":
-      case "fixes":
-        if (this.run !== undefined)
-          this.run = { ...this.run, findings: part.findings, isExplained: part.kind === "fixes" };
-        if (this.run !== undefined) this.answer.draw(this.run);
-        break;
-      default:
-        this.answer.tell(part);
-    }
+    this.simulation.show(part);
   }
 
-  private showResult(result: Result, findings: Answer["findings"]): void {
-    const figures = new MapFigures(result);
-    const skipped = optionalCalls(result).filter(({ to }) => this.file.value(["partners", to]) !== undefined);
-    const before = this.run?.findings.unanswered;
-    this.run = { result, findings, before, skipped, figures };
-    this.answer.draw(this.run);
-    this.drawTimeline();
-    // The picture agrees with the headline: it shows the moment at which most requests go unanswered.
-    this.showWindow(figures.worstWindow() ?? figures.busiestWindow());
-    this.map.showTrouble();
+  chooseGoal(): void {
+    this.change((file) => file.add(["budgets"], { id: "answered", figure: "availability", min: "99.9%" }));
   }
 
-  private showProblems(problems: readonly TextProblem[]): void {
+  showProblems(problems: readonly TextProblem[]): void {
     this.problems = problems;
     this.editor.showProblems(problems);
     this.panel.showProblems(problems);
-    if (problems.length > 0) this.answer.showProblems(problems);
   }
 
   private edited(text: string): EditedText {
@@ -227,42 +165,35 @@ export class SystemPage {
   }
 
   private textChanged(text: string): void {
-    this.file = this.edited(text);
+    this.draft = new Draft(text, this.files);
+    this.file = this.draft.file;
     if (this.file.brokenLine === undefined) this.system = shownSystem(this.file.value());
     const { parts, links } = this.shownSystem;
     if (this.chosen !== undefined && !parts.has(this.chosen) && !links.has(this.chosen))
       this.chosen = undefined;
-    this.answer.showSystem(this.name, String(this.file.value(["description"]) ?? ""));
+    byId("name").textContent = this.name;
+    document.title = `${this.name} · hongbao`;
+    this.simulation.draftChanged();
     this.drawMap();
     this.drawPanel();
-    clearTimeout(this.timers.typing);
-    this.timers.typing = setTimeout(() => {
-      this.answer.wait();
-      this.engine.simulate(text, this.files);
-    }, TYPING_MS);
     this.tellEdit();
   }
 
   /** The parts that the file describes, and the places that the engine has built for them. */
   private get shownSystem(): SystemParts {
-    return this.run === undefined ? this.system : withPlaces(this.system, this.run.result);
+    return this.simulation.run === undefined
+      ? this.system
+      : withPlaces(this.system, this.simulation.run.result);
   }
 
   private drawMap(): void {
     const isLarge = this.system.parts.size === 0 && this.shownSystem.regions !== undefined;
     byId("add").hidden = isLarge || this.file.value(["kind"]) === "lab";
     this.map.draw(this.shownSystem, {
-      ...(this.run === undefined ? {} : { figures: this.run.figures }),
+      ...(this.simulation.run === undefined ? {} : { figures: this.simulation.run.figures }),
       ...(this.chosen === undefined ? {} : { chosen: this.chosen }),
-      window: this.window,
+      window: this.simulation.window,
     });
-  }
-
-  private drawTimeline(): void {
-    if (this.run === undefined || this.clock === undefined) return;
-    const { figures } = this.run;
-    this.timeline.draw({ figures, clock: this.clock, bars: this.bars });
-    this.timeline.show(this.window);
   }
 
   private drawPanel(): void {
@@ -273,24 +204,24 @@ export class SystemPage {
     const { file } = this;
     const [, name] = partPath(chosen);
     const faults = this.faultsOf(chosen);
-    const otherFaults = this.bars
+    const otherFaults = this.simulation.bars
       .map((bar, place) => ({ bar, place }))
       .filter(({ place }) => !faults.some((fault) => fault.place === place));
     return {
       ...{ system: this.shownSystem, chosen, length: this.next.length },
-      at: this.clock?.text(this.nextAtMs(this.clock)) ?? "",
+      at: this.simulation.clock?.text(this.nextAtMs(this.simulation.clock)) ?? "",
       ...{ faults, otherFaults },
       needs: this.needsOf(chosen),
       cached: this.cachedFor(chosen),
       rate: file.value(["traffic", name, "background", 0, "rate"]),
-      uses: new Map(this.run?.result.needs?.map(({ key, most }) => [key, roundedUp(most)])),
+      uses: new Map(this.simulation.run?.result.needs?.map(({ key, most }) => [key, roundedUp(most)])),
     };
   }
 
   /** The faults that name a part, and the bursts of users' requests. */
   private faultsOf(id: string): OwnFault[] {
     const names = id.split(" > ").map((end) => partPath(end)[1] || end);
-    return this.bars.flatMap((bar, place): OwnFault[] => {
+    return this.simulation.bars.flatMap((bar, place): OwnFault[] => {
       const values = this.file.value(bar.path);
       if (!isJsonRecord(values)) return [];
       const { from, to, service, partner, queue, line, idc, set } = values;
@@ -343,29 +274,25 @@ export class SystemPage {
   }
 
   /** People move the slider to where the next fault should begin. */
-  private seek(window: number): void {
-    if (this.run === undefined) return;
-    this.next = { ...this.next, atMs: this.run.figures.startMs(window) };
-    this.showWindow(window);
-  }
-
-  private showWindow(window: number): void {
-    this.window = window;
-    this.timeline.show(window);
+  showMoment(cause: "run" | "seek"): void {
+    const { run, window } = this.simulation;
+    if (cause === "seek" && run !== undefined)
+      this.next = { ...this.next, atMs: run.figures.startMs(window) };
     this.drawMap();
-    if (this.chosen !== undefined) this.drawPanel();
+    this.drawPanel();
+    if (cause === "run") this.map.showTrouble();
   }
 
   private nextAtMs(clock: RunClock): number {
     // Before the first result, a fault leaves some time without it, for comparison.
     const early = clock.fromMs + Math.round(clock.lengthMs / 5000) * 1000;
-    const shown = this.run?.figures.startMs(this.window) ?? early;
+    const shown = this.simulation.run?.figures.startMs(this.simulation.window) ?? early;
     const lengthMs = milliseconds(this.next.length) ?? MINUTE_MS;
     return clock.within(this.next.atMs ?? shown, Math.min(lengthMs, clock.lengthMs));
   }
 
   private setNextFault(name: "at" | "length", text: string): string | undefined {
-    const { clock } = this;
+    const { clock } = this.simulation;
     const typed = typedValue(name === "at" ? "clock" : "length", text);
     if ("problem" in typed) return typed.problem;
     if (typed.value === undefined || clock === undefined) return undefined;
@@ -379,7 +306,7 @@ export class SystemPage {
     return undefined;
   }
 
-  private goWithout(part: string): void {
+  goWithout(part: string): void {
     const callers = [...this.system.links.values()].flatMap(({ from, to }) =>
       from.startsWith("services/") && partPath(to)[1] === part ? [partPath(from)[1]] : [],
     );
@@ -388,7 +315,7 @@ export class SystemPage {
   }
 
   private breakIt(way: Break): void {
-    const { clock } = this;
+    const { clock } = this.simulation;
     if (clock === undefined) {
       this.say("One moment: the first simulation is not ready.");
       return;
@@ -464,7 +391,7 @@ export class SystemPage {
     this.change((file) => renamePart(file, [section, name], next));
   }
 
-  private chooseBar(place: number): void {
+  chooseBar(place: number): void {
     const part = [...this.shownSystem.parts.keys(), ...this.shownSystem.links.keys()].find((id) =>
       this.faultsOf(id).some((fault) => fault.place === place),
     );
@@ -476,8 +403,8 @@ export class SystemPage {
     this.panel.showFault(place);
   }
 
-  private moveBar(place: number, at: string, length: string, to: string): void {
-    const path = this.bars[place]?.path ?? [];
+  moveBar(place: number, at: string, length: string, to: string): void {
+    const path = this.simulation.bars[place]?.path ?? [];
     const isFault = path[0] === "faults";
     this.change((file) => {
       file.set([...path, isFault ? "at" : "from"], at);
@@ -485,8 +412,8 @@ export class SystemPage {
     });
   }
 
-  private removeBar(place: number): void {
-    const path = this.bars[place]?.path;
+  removeBar(place: number): void {
+    const path = this.simulation.bars[place]?.path;
     if (path !== undefined) this.change((file) => file.remove(path));
   }
 }
