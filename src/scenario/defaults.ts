@@ -230,7 +230,7 @@ export const DEFAULTS = ["gala", "neutral"] as const;
  * The values of omitted keys under `defaults: neutral`, in the file language: a present-day system in one region, without the gala. Parts
  * that a file does not describe neither limit nor protect it. All other keys have the gala's default.
  */
-const NEUTRAL = {
+export const NEUTRAL = {
   run: { from: "2026-01-01 09:00", to: "1h", scale: "1/1", seed: "1" },
   regions: [{ id: "main", name: "Main", users: "100%", campuses: ["main-1", "main-2", "main-3"] }],
   traffic: { shake: {}, send: {} },

@@ -131,6 +131,7 @@ class Setter {
       this.problems.push(bad(this.at, this.path, `"${key}"`, expected, nearest(key, valid)));
       return node;
     }
+    if (rest.length === 0 && this.text === "null") return { ...node, items: node.items.toSpliced(index, 1) };
     const element = schema && elementOf(schema, index);
     const items = node.items.map((item, i) => (i === index ? this.set(item, rest, element) : item));
     return { ...node, items };

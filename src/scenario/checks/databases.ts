@@ -79,6 +79,11 @@ function checkFault(fault: Fault, at: KeyPath, scenario: Scenario): Finding[] {
   const database = scenario.databases?.[fault.service];
   const campus = "in" in fault ? fault.in : undefined;
   const uses = [[...at, "service"], ["databases"], ["regions"]];
+  const replicas = database?.replicas.length ?? 0;
+  if ("replica" in fault && (fault.replica ?? 0) > replicas)
+    return [
+      contradiction([...at, "replica"], `a replica of a database; ${fault.service} has ${replicas}`, uses),
+    ];
   if (database === undefined)
     return campus === undefined
       ? []

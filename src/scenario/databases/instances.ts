@@ -32,13 +32,17 @@ export function instancesOf(scenario: Scenario, database: DatabaseSpec): Instanc
 /** The numbers of the instances that a fault of a database's servers hits. */
 export function instancesHit(
   scenario: Scenario,
-  fault: Pick<Extract<Fault, { kind: "loseServers" }>, "service" | "in" | "region" | "servers" | "shards">,
+  fault: Pick<
+    Extract<Fault, { kind: "loseServers" }>,
+    "service" | "in" | "replica" | "region" | "servers" | "shards"
+  >,
 ): number[] {
   const database = scenario.databases?.[fault.service];
   return (database === undefined ? [] : instancesOf(scenario, database))
     .flatMap(({ campus, region }, i) => {
       const id = scenario.regions[region]?.id;
-      return (fault.in ?? campus) === campus && (fault.region ?? id) === id ? i : [];
+      const isThere = (fault.in ?? campus) === campus && (fault.region ?? id) === id;
+      return isThere && (fault.replica ?? i) === i ? i : [];
     })
     .slice(0, fault.shards)
     .slice(0, fault.servers);

@@ -150,8 +150,8 @@ const KINDS = {
   ),
   loseServers: kind(
     [],
-    ({ servers = 0, in: campus }) =>
-      `${campus === undefined ? serversText(servers) : `instance in ${campus}`} lost`,
+    ({ replica, servers = replica && 1, in: campus }) =>
+      `${campus === undefined ? serversText(servers ?? 0) : `instance in ${campus}`} lost`,
     OLDER.loseServers,
     {
       service: service(),
@@ -562,6 +562,10 @@ function someServers() {
     in: reference(
       "campus",
       whatIf("For a database, the campus of the affected instances; all campuses by default"),
+    ).optional(),
+    replica: positive(
+      count,
+      whatIf("For a database, the affected replica, counted from 1; all instances by default"),
     ).optional(),
     region: reference("region", whatIf("The region of the servers; all regions by default")).optional(),
   };

@@ -366,7 +366,7 @@ function queue(work: LeafMeta, mean: string) {
   });
 }
 
-function brokers() {
+export function brokers() {
   return z
     .strictObject({
       count: positive(

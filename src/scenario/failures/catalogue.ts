@@ -1,0 +1,78 @@
+import { groups } from "d3-array";
+import type { Scenario } from "../scenario.ts";
+import { partsInUse } from "../tested/parts-in-use.ts";
+import { dataParts } from "./data-parts.ts";
+import { SURVEYED_MODES, type WrittenFault } from "./modes.ts";
+import type { PartFacts } from "./part.ts";
+import { placeParts } from "./place-parts.ts";
+import { serviceParts } from "./service-parts.ts";
+
+/** One part that fails in one way. */
+export interface Failure extends PartFacts {
+  /** "group/part/mode": "server/fraud-check/hangs". */
+  readonly id: string;
+  readonly mode: string;
+  /** The mode in words: "10 × slower". */
+  readonly modeLabel: string;
+  /** "One of 3 servers of fraud-check: hangs" */
+  readonly label: string;
+  /** The parts of its group that are like this part, which is among them. */
+  readonly like: readonly string[];
+  readonly hasSpare: boolean;
+  /** Its faults as a file states them, without `at` and `for`. */
+  readonly faults: readonly WrittenFault[];
+}
+
+/** Every failure of every part of a scenario. */
+export function allFailures(scenario: Scenario): Failure[] {
+  const parts = [...serviceParts(scenario), ...dataParts(partsInUse(scenario)), ...placeParts(scenario)];
+  return groups(parts, ({ group, part, likeness = `=${part}` }) => `${group} ${likeness}`).flatMap(
+    ([, alike]) => {
+      const like = [...new Set(alike.map(({ part }) => part))];
+      return alike.flatMap(({ modes, targets, likeness: _, ...facts }) =>
+        Object.entries(modes).map(([mode, { label, fault }]) => ({
+          ...facts,
+          id: `${facts.group}/${facts.part}/${mode}`,
+          mode,
+          modeLabel: label,
+          label: `${facts.title}: ${label}`,
+          like,
+          hasSpare: facts.share === 0,
+          faults: targets.map((target) => ({ kind: "", ...target, ...fault })),
+        })),
+      );
+    },
+  );
+}
+
+/** The failures that a survey tries: the usual modes of the parts that the file describes, and of like parts only the first. */
+export const surveyedFailures = (all: readonly Failure[]): Failure[] =>
+  firstOfLike(all.filter(({ mode, isAssumed }) => !isAssumed && SURVEYED_MODES.includes(mode)));
+
+/**
+ * The failures that "group", "group/part" or "group/part/mode" stands for, and of like parts only the first. The part may be `*`, and
+ * "web" includes "web.eu".
+ *
+ * @param modes the modes of a pattern that names none
+ */
+export function failuresNamed(all: readonly Failure[], pattern: string, modes = SURVEYED_MODES): Failure[] {
+  const [group, part = "*", ...mode] = pattern.split("/");
+  const wanted = mode.length > 0 ? [mode.join("/")] : modes;
+  return firstOfLike(
+    all.filter(
+      (failure) =>
+        failure.group === group &&
+        (part === "*" || `${failure.part}.`.startsWith(`${part}.`)) &&
+        wanted.includes(failure.mode),
+    ),
+  );
+}
+
+const firstOfLike = (failures: readonly Failure[]): Failure[] =>
+  groups(failures, ({ group, like, mode }) => `${group}/${like[0]}/${mode}`).flatMap(([, alike]) =>
+    alike.slice(0, 1),
+  );
+
+/** The entries of `faults` for a failure at "20:02" that lasts "1min", or to the end. */
+export const faultsAt = ({ faults }: Pick<Failure, "faults">, at: string, length?: string): WrittenFault[] =>
+  faults.map((fault) => ({ ...fault, at, ...(length !== undefined && { for: length }) }));

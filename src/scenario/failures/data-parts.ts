@@ -1,0 +1,173 @@
+import { sum } from "d3-array";
+import { instancesOf } from "../databases/instances.ts";
+import { setNames } from "../names.ts";
+import { brokers, isBuiltIn, queuesByName } from "../parts/queues.ts";
+import { storageSchema } from "../parts/storage.ts";
+import { campusesOfSets, regionOfCampus } from "../places/locations.ts";
+import type { Scenario } from "../scenario.ts";
+import type { PartsInUse } from "../tested/parts-in-use.ts";
+import { MODES } from "./modes.ts";
+import type { Part } from "./part.ts";
+import { electionMs, failoverMs, likenessOfRegion, promotionMs } from "./place-parts.ts";
+import { queueName, SETS } from "./reach.ts";
+
+/** Named databases, the databases of sets with their replicas and caches, and queues. */
+export const dataParts = (use: PartsInUse): Part[] => [
+  ...databaseParts(use.scenario),
+  ...(use.reads || use.writes ? setParts(use) : []),
+  ...queueParts(use),
+];
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+function databaseParts(scenario: Scenario): Part[] {
+  return Object.entries(scenario.databases ?? {}).flatMap(([service, database]): Part[] => {
+    const { replicas, failover, ackTimeout, health } = database;
+    const instances = instancesOf(scenario, database);
+    const takeoverMs = Math.max(health.every * health.failures, failoverMs(ackTimeout));
+    const whole = {
+      group: "database",
+      part: service,
+      title: `Database ${service}`,
+      owner: `databases/${service}`,
+      reachedAs: [service],
+      share: 1,
+      targets: [{ service }],
+    } as const;
+    if (replicas.length === 0) return [{ ...whole, modes: MODES.service }];
+    const { down, slow, silent } = MODES.service;
+    return [
+      {
+        ...whole,
+        title: `Primary of ${service}`,
+        share: failover === undefined ? 1 : 0,
+        takeoverMs: Math.max(takeoverMs, promotionMs(database)),
+        modes: MODES.servers,
+        targets: [{ service, servers: 1 }],
+      },
+      {
+        ...whole,
+        title: `All instances of ${service}`,
+        modes: { "all-down": down, "all-slow": slow, silent },
+      },
+      ...instances.slice(1).map(({ name, campus }, i): Part => {
+        const isAlone = instances.filter((other) => other.campus === campus).length === 1;
+        return {
+          group: "replica",
+          part: `${service}.${name}`,
+          title: `Replica of ${service} in ${name}`,
+          owner: `databases/${service}/replicas/${i}`,
+          reachedAs: [service],
+          share: 0,
+          takeoverMs,
+          modes: MODES.servers,
+          targets: [{ service, in: campus, ...(!isAlone && { replica: i + 1 }) }],
+          likeness: JSON.stringify([service, replicas[i]]),
+        };
+      }),
+    ];
+  });
+}
+
+/** The sets with which a run begins. A set has a share of its region's users, and of the rows of items, which all sets divide. */
+export function firstSets(scenario: Scenario): { set: string; region: number; share: number }[] {
+  const { regions, sets } = scenario;
+  const names = setNames(scenario);
+  const homes = campusesOfSets(scenario)
+    .slice(0, sets.count)
+    .map((campus) => regionOfCampus(scenario, campus));
+  const shares = regions.map(
+    (home, region) =>
+      sum(regions, ({ id, orders = id, users }) => (orders === home.id ? users : 0)) /
+      homes.filter((other) => other === region).length,
+  );
+  return homes.map((region, i) => ({
+    set: names[i] ?? "",
+    region,
+    share: Math.max(shares[region] ?? 0, 1 / sets.count),
+  }));
+}
+
+const REPLICATION_KEYS = [
+  "replicas",
+  "write",
+  "read",
+  "placement",
+  "regions",
+  "mode",
+  "asyncLag",
+  "ackTimeout",
+  "failover",
+] as const;
+
+function setParts({ scenario, reads }: PartsInUse): Part[] {
+  const { storage, cache, count } = scenario.sets;
+  const usual = storageSchema.parse({}, { jitless: true });
+  const isAssumed =
+    scenario.defaults === "neutral" && REPLICATION_KEYS.every((key) => isSame(storage[key], usual[key]));
+  const likenesses = scenario.regions.map((_, region) => likenessOfRegion(scenario, region));
+  const replica = storage.replicas - 1;
+  return firstSets(scenario).flatMap(({ set, region, share }) => {
+    const name = count === 1 ? "the database" : set;
+    const ofSet = {
+      part: set,
+      owner: `sets/${set}`,
+      reachedAs: [SETS],
+      share: 0,
+      likeness: likenesses[region],
+    };
+    const title = count === 1 ? "The database" : `Database of ${set}`;
+    const parts: Part[] = [{ ...ofSet, group: "set", title, share, modes: MODES.set, targets: [{ set }] }];
+    if (replica > 0 && storage.mode === "leader")
+      parts.push({
+        ...ofSet,
+        group: "leader",
+        title: `Leader of ${name}`,
+        isAssumed,
+        takeoverMs: electionMs(scenario.sets),
+        modes: MODES.leader,
+        targets: [{ set }],
+      });
+    const ofReplica = { ...ofSet, group: "replica", title: `A replica of ${name}`, isAssumed } as const;
+    if (replica > 0)
+      parts.push(
+        { ...ofReplica, modes: MODES.lostReplica, targets: [{ set, replica }] },
+        { ...ofReplica, modes: MODES.laggingReplica, targets: [{ sets: [set], replica }] },
+      );
+    // The fault would give a cache to a neutral scenario that has none.
+    if (reads && cache.hit > 0)
+      parts.push({
+        ...ofSet,
+        group: "cache",
+        title: `Cache of ${name}`,
+        modes: MODES.setCache,
+        targets: [{ sets: [set] }],
+      });
+    return parts;
+  });
+}
+
+function queueParts({ scenario, queues }: PartsInUse): Part[] {
+  const usual = brokers().parse({}, { jitless: true });
+  return [...queuesByName(scenario.queues)].flatMap(([queue, spec]): Part[] => {
+    if (isBuiltIn(queue, spec) && !queues.has(queue)) return [];
+    const ofQueue = {
+      part: queue,
+      owner: `queues/${queue}`,
+      reachedAs: [queueName(queue)],
+      targets: [{ queue }],
+    };
+    return [
+      { ...ofQueue, group: "queue", title: `Queue ${queue}`, share: 1, modes: MODES.queue },
+      {
+        ...ofQueue,
+        group: "broker",
+        title: `A broker of ${queue}`,
+        share: 0,
+        takeoverMs: failoverMs(spec.brokers.failover),
+        isAssumed: scenario.defaults === "neutral" && isSame(spec.brokers, usual),
+        modes: MODES.broker,
+      },
+    ];
+  });
+}

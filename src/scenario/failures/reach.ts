@@ -1,0 +1,71 @@
+import { traverseCalls } from "../flow/call-graph.ts";
+import { callsOfOperation, operationsOf, type WorkStep } from "../flow/operations.ts";
+import { BANK } from "../parts/bank.ts";
+import { QUEUES } from "../parts/queues.ts";
+import type { Scenario } from "../scenario.ts";
+import { fallbackOf, kindsOfWork, type ServiceSpec, serviceOf } from "../services/work.ts";
+import { reportedSteps } from "../steps.ts";
+
+/** Services, databases and partners are reached under their own names, which have no dots. */
+export const SETS = ".sets";
+export const queueName = (queue: string): string => `.queues.${queue}`;
+
+/** The parts that a kind of request uses, and the parts without which it has no answer. */
+export interface Reach {
+  readonly uses: ReadonlySet<string>;
+  readonly needs: ReadonlySet<string>;
+}
+
+interface Dependency {
+  readonly to: string;
+  readonly isNeeded: boolean;
+}
+
+/** The reach of each kind of request. It ends at a queue, because no request waits for consumers. */
+export function reachOfSteps(scenario: Scenario): Map<string, Reach> {
+  const { services = {}, requests = {} } = scenario;
+  const ofKinds = [...kindsOfWork(services)].map(
+    ([kind, { service, work }]) => [kind, dependenciesOf(work, services[service])] as const,
+  );
+  const follower = (isFollowed: (dependency: Dependency) => boolean) => {
+    const names = (all: readonly Dependency[]) => all.filter(isFollowed).map(({ to }) => to);
+    const graph = new Map(ofKinds.map(([kind, all]) => [kind, names(all)]));
+    return (first: readonly Dependency[]) =>
+      new Set([...traverseCalls(names(first), graph).met].map(serviceOf));
+  };
+  const [usedBy, neededBy] = [follower(() => true), follower(({ isNeeded }) => isNeeded)];
+  return new Map(
+    reportedSteps(scenario).map(({ name }) => {
+      const work = requests[name]?.does;
+      const first = work === undefined ? ofBuiltInStep(name, scenario) : dependenciesOf(work, undefined);
+      return [name, { uses: usedBy(first), needs: neededBy(first) }];
+    }),
+  );
+}
+
+function dependenciesOf(work: readonly WorkStep[], caller: ServiceSpec | undefined): Dependency[] {
+  return operationsOf(work).flatMap(({ operation }) => {
+    const { read, write, take, keep, publish } = operation;
+    if ((read ?? write ?? take ?? keep) !== undefined) return [{ to: SETS, isNeeded: true }];
+    if (publish !== undefined) return [SETS, queueName(publish)].map(optional);
+    return callsOfOperation(operation).flatMap(({ to }) => {
+      const terms = caller?.calls[serviceOf(to)];
+      const fallback = fallbackOf(terms);
+      return [
+        { to, isNeeded: (terms?.whenFailed ?? "fail") === "fail" },
+        ...(fallback === undefined ? [] : [optional(fallback)]),
+      ];
+    });
+  });
+}
+
+function ofBuiltInStep(step: string, { chain }: Scenario): Dependency[] {
+  const calls = Object.entries(chain.calls ?? {}).flatMap(([before, to]) => (before === step && to) || []);
+  return [
+    { to: SETS, isNeeded: step !== "shake" || chain.shake === "owner" },
+    ...QUEUES.map(queueName).map(optional),
+    ...[...calls, ...(step === "send" ? [BANK] : [])].map((to) => ({ to, isNeeded: true })),
+  ];
+}
+
+const optional = (to: string): Dependency => ({ to, isNeeded: false });
