@@ -14,10 +14,13 @@ export async function judged(file: string, set: readonly string[]): Promise<Reco
  * The verdicts of a scenario's budgets on one run, which counts as all that a verdict takes: they say on which side of its
  * limits each figure is. How far runs scatter is the business of `test/check`.
  */
-export async function verdictsOf(scenario: Scenario): Promise<Record<string, VerdictWord>> {
+export async function verdictsOf(
+  scenario: Scenario,
+  looks: readonly number[] = [REPLICATIONS_MIN],
+): Promise<Record<string, VerdictWord>> {
   const [outcome] = await inProcess().execute([{ scenario, seed: scenario.run.seed }]);
   if (outcome?.kind !== "done") throw new Error(outcome?.kind);
-  const decision = new Decision(scenario.budgets, [REPLICATIONS_MIN]);
-  decision.see(new Array(REPLICATIONS_MIN).fill(outcome.replication));
+  const decision = new Decision(scenario.budgets, looks);
+  for (const runs of looks) decision.see(new Array(runs).fill(outcome.replication));
   return Object.fromEntries(decision.all.map(({ id, verdict }) => [id, verdict]));
 }

@@ -14,7 +14,7 @@ test.each(["ticket-sale", "sneaker-drop", "payday"])("%s takes 60 lines, and non
   expect(text).not.toMatch(/packet|shake|grab|wallet|gala/i);
 });
 
-test("in the ticket sale one of twelve sets is down, and one reservation in twelve is hurt", () => {
+test("in the ticket sale one of sixteen sets is down, and one reservation in sixteen is hurt", () => {
   const { series, totals } = run(
     "ticket-sale",
     "run.scale=1/1000",
@@ -29,8 +29,8 @@ test("in the ticket sale one of twelve sets is down, and one reservation in twel
   const down = (180_000 - series.fromMs) / series.stepWindowMs;
   const sum = (values: readonly number[]) => values.slice(down, down + 30).reduce((total, n) => total + n, 0);
   const hurt = (sum(refused) + sum(failed)) / sum(offered);
-  expect(hurt).toBeGreaterThan(0.04);
-  expect(hurt).toBeLessThan(0.13);
+  expect(hurt).toBeGreaterThan(0.03);
+  expect(hurt).toBeLessThan(0.1);
 });
 
 test("the sneakers are sold out, no pair twice, and the summary never mentions red packets", () => {
