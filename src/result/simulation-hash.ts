@@ -29,6 +29,7 @@ const NOT_SIMULATED = [
   "switches",
   // Limits on the outcome.
   "budgets",
+  "failures",
   "exact",
   "costs",
   "plan",

@@ -133,9 +133,9 @@ type Visit = (path: string, value: unknown, leaf: LeafRecord, schema: z.core.$Zo
 
 /** Visits every value of a scenario that may affect figures, in the order of the file language. */
 export function eachValue(scenario: Scenario, visit: Visit): void {
-  // Budgets, switches that nobody uses, and published figures affect no simulated figure.
+  // Budgets, the failure gate, switches that nobody uses, and published figures affect no simulated figure.
   collect(
-    { ...scenario, budgets: [], switches: undefined, published: undefined },
+    { ...scenario, budgets: [], failures: undefined, switches: undefined, published: undefined },
     schemaOfRead(scenario),
     "",
     visit,

@@ -12,6 +12,7 @@ import { chainSchema } from "./parts/chain.ts";
 import { clientSchema } from "./parts/client.ts";
 import { costsSchema } from "./parts/costs.ts";
 import { databasesSchema } from "./parts/databases.ts";
+import { failuresSchema } from "./parts/failures.ts";
 import { faultsSchema } from "./parts/faults.ts";
 import { ladderSchema } from "./parts/ladder.ts";
 import { metricsSchema } from "./parts/metrics.ts";
@@ -80,6 +81,7 @@ export function architectureSchema(custom?: CustomNames) {
     actions: actionsSchema(custom),
     switches: switchesSchema(custom),
     budgets: budgetsSchema,
+    failures: failuresSchema,
     costs: costsSchema,
     words: wordsSchema,
     metrics: metricsSchema,

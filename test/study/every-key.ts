@@ -38,6 +38,7 @@ const NOT_OF_THE_NIGHT = new Set([
   "defaults",
   "run",
   "budgets",
+  "failures",
   "costs",
   "requests",
   "items",
