@@ -149,13 +149,17 @@ function notesOnPolls({ queues }: Scenario, tree: SourceNode): string[] {
   });
 }
 
-/** Brokers share the partitions of a queue. */
-function notesOnBrokers({ queues }: Scenario, tree: SourceNode): string[] {
+/** Brokers share the partitions of a queue, and stand in for a broker that is lost, alone or with its campus. */
+function notesOnBrokers({ queues, faults, failures }: Scenario, tree: SourceNode): string[] {
   return [...queuesByName(queues)].flatMap(([name, spec]) => {
     const key = `queues.${name}.brokers.count`;
     const hasPartitions = isBuiltIn(name, spec) || spec.consumersMax !== undefined;
-    return !hasPartitions && isWritten(nodeAt(tree, key.split(".")))
-      ? [`${key}: no effect, because queues.${name} has no partitions`]
+    const mayLoseBroker =
+      spec.in !== undefined ||
+      failures !== undefined ||
+      faults.some((fault) => fault.kind === "loseBroker" && fault.queue === name);
+    return !hasPartitions && !mayLoseBroker && isWritten(nodeAt(tree, key.split(".")))
+      ? [`${key}: no effect, because queues.${name} has no partitions, and loses no broker`]
       : [];
   });
 }

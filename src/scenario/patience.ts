@@ -8,6 +8,8 @@ import { networkSchema } from "./parts/network.ts";
 import { queuesByName } from "./parts/queues.ts";
 import { isOfClosedClients } from "./parts/traffic.ts";
 import type { Scenario } from "./scenario.ts";
+import type { ServiceSpec } from "./services/work.ts";
+import { NO_LIMIT } from "./units/unit.ts";
 import { PART_WINDOW_MS } from "./windows.ts";
 
 type Timeout = Scenario["client"]["timeout"];
@@ -164,4 +166,20 @@ export function usualMs(scenario: Scenario, called: string, msOf = meanMs): numb
   const does = scenario.services?.[called]?.does ?? [];
   const kinds = Array.isArray(does) ? [called] : Object.keys(does).map((kind) => `${called}/${kind}`);
   return Math.max(...kinds.map(timesNeeded(scenario, msOf).ofCall));
+}
+
+/** Whether calls to a service or partner end without an answer. */
+export const hasTimeout = (
+  { partners }: Scenario,
+  { to, terms }: { to: string; terms: ServiceSpec["calls"][string] },
+): boolean => (terms?.timeout ?? partners?.[to]?.timeout ?? NO_LIMIT) !== NO_LIMIT;
+
+/** A timeout that outlasts slow answers and the patience of users, so that it only ends useless calls [ms]. */
+export function generousTimeoutMs(scenario: Scenario, called: string): number {
+  const waits = Object.keys(scenario.requests ?? {}).flatMap((step) =>
+    Object.values(usersTimeout(scenario, step)),
+  );
+  return (
+    1000 * Math.ceil(Math.max(1, ...waits, PATIENCE * usualMs(scenario, called, quantileMs(0.99))) / 1000)
+  );
 }

@@ -9,7 +9,7 @@ import { activeFaults, isActiveFault } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
-import { timeoutOf, usersTimeout, usualMs } from "../../scenario/patience.ts";
+import { hasTimeout, timeoutOf, usersTimeout, usualMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsForRequests, type ServiceSpec, serviceOf } from "../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
@@ -186,9 +186,6 @@ export const missingTimeouts = (scenario: Scenario) =>
       waiting,
       sets,
     }));
-
-export const hasTimeout = ({ partners }: Scenario, { to, terms }: BlockingCalls): boolean =>
-  (terms?.timeout ?? partners?.[to]?.timeout ?? NO_LIMIT) !== NO_LIMIT;
 
 const endlessCalls = (scenario: Scenario, part: string) =>
   callsTo(scenario, part)

@@ -3,6 +3,7 @@ import { listText } from "../../result/listed.ts";
 import { durationText, percentText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { serviceKey } from "../../result/service-key.ts";
+import { generousTimeoutMs, hasTimeout } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { lentThreads } from "../../scenario/services/lent-threads.ts";
 import { callsOfService, type ServiceSpec } from "../../scenario/services/work.ts";
@@ -15,7 +16,6 @@ import {
   type BlockingCalls,
   blockingCalls,
   callsTo,
-  hasTimeout,
   partsLosingCalls,
   shortTimeouts,
   timeoutFor,
@@ -110,9 +110,12 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
   const places = threads === "none" ? 0 : lentThreads(threads);
   const { pool, whenFull } = terms ?? {};
   const key = `services.${call.from}.calls.${to}`;
-  const { ms, sets } = timeoutFor(scenario, call);
-  const isEndless = partsLosingCalls(scenario).has(to) && !hasTimeout(scenario, call);
-  const limits = isEndless ? sets : [];
+  // Unless calls get lost, a short timeout would only fail slow calls for which the pool has room.
+  const ms = partsLosingCalls(scenario).has(to)
+    ? timeoutFor(scenario, call).ms
+    : generousTimeoutMs(scenario, to);
+  const isEndless = !hasTimeout(scenario, call);
+  const limits = isEndless ? [`${key}.timeout=${duration.print(ms)}`] : [];
   const within = (limit: string) =>
     isEndless ? timeoutEdit(ms, (time) => `${limit} and a timeout of ${time} for them`) : limit;
   if (places > 0 && (pool === undefined || pool > places))

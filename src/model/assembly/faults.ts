@@ -1,6 +1,7 @@
 import { instancesHit } from "../../scenario/databases/instances.ts";
+import { incidentText } from "../../scenario/incident-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
-import { faultTarget, faultText, ofServers } from "../../scenario/parts/faults.ts";
+import { faultTarget, ofServers } from "../../scenario/parts/faults.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Fault } from "../../scenario/scenario.ts";
 import { kindsCalled } from "../../scenario/services/work.ts";
@@ -30,7 +31,7 @@ export function scheduleFaults(targets: FaultTargets): void {
     idcs.flatMap((idc) => idc.cells.map((cell) => [cell, new ReplicaFaults(cell.parts.replicas)])),
   );
   for (const fault of activeFaults(params.scenario).sort((a, b) => a.at - b.at)) {
-    const named = { part: faultTarget(fault).part, text: faultText(fault) };
+    const named = { part: faultTarget(fault).part, text: incidentText(fault, params.scenario) };
     const whole = spanOf(fault);
     const spans = spansOf(fault, whole, params);
     effectsOf(fault, targets, copies).forEach((effect, i) => {

@@ -1,5 +1,6 @@
+import { incidentText } from "../../scenario/incident-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
-import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
+import { faultTarget } from "../../scenario/parts/faults.ts";
 import { campusesTakenBy, linesBetween } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
@@ -51,7 +52,7 @@ export function makeIncidents(scenario: Scenario, plan: SitePlan, endMs: number)
     return {
       kind: fault.kind,
       part: faultTarget(fault).part,
-      text: faultText(fault),
+      text: incidentText(fault, scenario),
       atMs: fault.at,
       ...(untilMs === undefined ? {} : { untilMs }),
       ...broken,

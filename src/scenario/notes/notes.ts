@@ -43,6 +43,7 @@ import {
   notesOnSingleConnections,
   notesOnUploads,
 } from "./notes-on-services.ts";
+import { notesOnBlockedConsumers, notesOnBlockedPools } from "./notes-on-timeouts.ts";
 import { notesOnWalletBudgets } from "./notes-on-wallet-budgets.ts";
 
 /** Where a note appears, in addition to `validate`: before a run, in its summary as a warning or as a default, or with the verdicts of `check`. */
@@ -82,6 +83,8 @@ const RULES: readonly Rule[] = [
   { notes: oneKind(notesOnGrowingPools) },
   { notes: oneKind(notesOnCallsToShards), alsoIn: ["check"] },
   { notes: notesOnWaiting },
+  { notes: oneKind(notesOnBlockedPools) },
+  { notes: oneKind(notesOnBlockedConsumers) },
   { notes: notesOnDatabases, alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnFailover), alsoIn: ["summary", "check"] },
   {

@@ -406,9 +406,9 @@ export const faultsSchema = z
   .prefault([]);
 
 /** A fault's name in reports: "line cut", or with the name that the scenario gives it: "line cut (duct dug up)". */
-export function faultText(fault: Fault): string {
+export function faultText(fault: Fault, where = ""): string {
   const { text } = KINDS[fault.kind] as { text: string | ((fault: Fault) => string) };
-  const kindText = typeof text === "string" ? text : text(fault);
+  const kindText = `${typeof text === "string" ? text : text(fault)}${where}`;
   return fault.name === undefined || fault.name === kindText ? kindText : `${kindText} (${fault.name})`;
 }
 

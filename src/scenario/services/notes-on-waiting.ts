@@ -11,8 +11,9 @@ import { silencesIn } from "../flow/silence.ts";
 import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
-import { triesOfUser } from "../patience.ts";
+import { generousTimeoutMs, hasTimeout, triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
+import { duration } from "../units/unit.ts";
 import { PERIOD_MS, timeWithLimit } from "./cpu-limit.ts";
 import { notesOnGivenUp } from "./given-up.ts";
 import { lentThreads } from "./lent-threads.ts";
@@ -300,16 +301,20 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   const timeoutMs = rounded((1000 * free) / triesRps);
   const connections = servers * shardsCalledBy(service, services[to], scenario);
   const pool = Math.min(Math.floor(free / connections), lentThreads(threads), ownPool);
+  // Without a timeout, unanswered calls would fill the pool for good.
+  const poolTerms = hasTimeout(scenario, { to, terms: service.calls[to] })
+    ? " and whenFull: fail"
+    : `, whenFull: fail and timeout: ${duration.print(generousTimeoutMs(scenario, to))}`;
   const cures = [
     ...(timeoutMs >= ABOVE_MEAN * callMs ? [`timeout: ${durationText(timeoutMs).replace(" ", "")}`] : []),
     // A pool for `next` would also refuse requests that do not need `to`.
     ...(next === to && pool >= 1 && pool * connections * 1000 >= ABOVE_MEAN * triesRps * callMs
-      ? [`pool: ${pool} and whenFull: fail`]
+      ? [`pool: ${pool}${poolTerms}`]
       : []),
   ];
   const prevention =
     cures.length === 0
-      ? `To limit the harm, limit the calls to ${to} with pool and whenFull: fail. For ordinary days, ${name} then needs more threads`
+      ? `To limit the harm, limit the calls to ${to} with pool${poolTerms}. For ordinary days, ${name} then needs more threads`
       : `To limit the harm, set ${cures.join(", or ")}, in services.${name}.calls.${next}`;
   return {
     text: `${blockedText(to, `threads of ${name}`, count, blocked)}. ${prevention}`,

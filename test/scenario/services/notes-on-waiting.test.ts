@@ -106,7 +106,7 @@ test.each([
   [
     "threads: 50",
     "",
-    /^if cards stops responding, it blocks all threads of front within 9.9 s, .* timeout: 7.9s, or pool: 25 and whenFull: fail, in services.front.calls.cards$/,
+    /^if cards stops responding, it blocks all threads of front within 9.9 s, .* timeout: 7.9s, or pool: 25, whenFull: fail and timeout: 15s, in services.front.calls.cards$/,
   ],
   ["threads: 5k", "timeout: 1s", /front\.threads is the number per server/],
 ])("A service with %s and {%s} gets the warning %s", (more, calls, expected) => {

@@ -1,10 +1,10 @@
-# If calls to a slow service block all threads, the fix is a limit on concurrent calls.
+# If calls to a slow service block all threads, the fix is a limit on concurrent calls, with a timeout.
 x-expect:
   - ask: run
     verdict: missed
     fixes:
       first:
-        set: {services.web.calls.bank.pool: 10, services.web.calls.bank.whenFull: fail}
+        set: {services.web.calls.bank.pool: 10, services.web.calls.bank.whenFull: fail, services.web.calls.bank.timeout: 15s}
         meets: pages
 
 version: 1
