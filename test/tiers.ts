@@ -14,6 +14,7 @@ const WITH_PROGRAMS = [
   "execute/queue",
   "manual/outputs",
   "open/engine",
+  "open/kept-work",
   "open/page",
   "report/browser",
   "report/first/layout",

@@ -2,6 +2,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { parse } from "yaml";
 
+/** As in src/open/messages.ts. */
+const GIVEN_GALLERY = "(gallery)";
 const GALLERY = new URL("../../scenarios/", import.meta.url);
 
 /** Folders of the gallery with systems to start from, their headings, and the files that come first or are the only ones. */
@@ -35,18 +37,24 @@ export function startingSystems() {
   return [...systems, ...evenings];
 }
 
-/** In the page, the files that a system extends are in its own folder. */
+/** A system extends files by their names in the gallery, so that its saved file works in any folder. */
 function systemIn(place) {
   const text = readFileSync(place, "utf8").replace(/^extends: .*\//m, "extends: ");
   const { name, description } = parse(text);
   const files = extendedFiles(place);
-  return { name, about: description, text, ...(Object.keys(files).length > 0 && { files }) };
+  return {
+    name,
+    about: description,
+    path: place.href.slice(GALLERY.href.length),
+    text,
+    ...(Object.keys(files).length > 0 && { files }),
+  };
 }
 
-/** The files that a file extends, by their names. */
+/** The files that a file extends, by their paths in the page. */
 function extendedFiles(place) {
   const { extends: path } = parse(readFileSync(place, "utf8"));
   if (path === undefined) return {};
   const other = new URL(path, place);
-  return { [basename(path)]: readFileSync(other, "utf8"), ...extendedFiles(other) };
+  return { [`${GIVEN_GALLERY}/${basename(path)}`]: readFileSync(other, "utf8"), ...extendedFiles(other) };
 }

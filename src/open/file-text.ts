@@ -1,3 +1,5 @@
+import { decodeText } from "../scenario/decode-text.ts";
+
 const BYTE_ORDER_MARK = "\uFEFF";
 
 /** A file's text, and how it was written. */
@@ -6,18 +8,30 @@ export interface FileText {
   readonly text: string;
   /** As the file has it. */
   readonly written: string;
-  /** A text in an older encoding is shown, but never written, because nobody knows which encoding it has. */
+  /** A text in another encoding is shown, but never written. */
   readonly isUtf8: boolean;
 }
 
 export function fileText(bytes: Uint8Array): FileText {
+  const utf8 = utf8Text(bytes);
+  // UTF-16 without a byte order mark may be valid UTF-8.
+  const isUtf8 = utf8 !== undefined && !utf8.includes("\0");
+  const written = isUtf8 ? utf8 : otherText(bytes);
+  return { text: plain(written), written, isUtf8 };
+}
+
+function utf8Text(bytes: Uint8Array): string | undefined {
   try {
-    const written = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-    return { text: plain(written), written, isUtf8: true };
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
-    const written = new TextDecoder("windows-1252").decode(bytes);
-    return { text: plain(written), written, isUtf8: false };
+    return undefined;
   }
+}
+
+/** UTF-16, or else the most common code page. */
+function otherText(bytes: Uint8Array): string {
+  const decoded = decodeText(Buffer.from(bytes));
+  return "text" in decoded ? decoded.text : new TextDecoder("windows-1252").decode(bytes);
 }
 
 /** A changed text, written as its file was: unchanged lines keep their ends, and new lines end as most others do. */

@@ -68,3 +68,7 @@ export async function violations(page: Page): Promise<unknown> {
     "axe.run(document, { resultTypes: ['violations'], preload: false }).then(({ violations }) => violations.map(({ id, nodes }) => [id, nodes[0].html]))",
   );
 }
+
+/** Expects a value that the page reaches by itself. */
+export const eventually = <Value>(look: () => Value) =>
+  expect.poll(look, { timeout: Number(process.env.PAGE_WAIT_MS ?? HANG_MS), interval: 100 });

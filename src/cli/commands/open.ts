@@ -1,9 +1,19 @@
 import { pathToFileURL } from "node:url";
 import type { ScenarioFile } from "../../open/server/scenario-file.ts";
-import { type Arguments, type Command, type Context, flag, textOption } from "../command.ts";
+import {
+  type Arguments,
+  type Command,
+  type Context,
+  countOption,
+  flag,
+  oneValue,
+  textOption,
+} from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
 import type { Terminal } from "../terminal.ts";
+
+const PORT_MAX = 65_535;
 
 export const openCommand: Command = {
   usage: "open [file]",
@@ -16,6 +26,10 @@ export const openCommand: Command = {
           "Scenario file (YAML) that the page changes; without it, the page keeps systems in the browser",
       })
       .option("no-browser", { type: "boolean", describe: "Only print the page's address" })
+      .option(
+        "port",
+        oneValue("Serve the page on this port of 127.0.0.1; by default the same one whenever it is free"),
+      )
       .option("rehearse", {
         type: "boolean",
         describe: "Begin with a rehearsal: something breaks, and you are not told what",
@@ -32,26 +46,43 @@ export const openCommand: Command = {
 async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
   const { pageFile, pageFor } = await import("../../open/server/page-file.ts");
   const name = textOption(args, "file");
+  const portText = textOption(args, "port");
+  const port = portText === undefined ? undefined : countOption("port", portText, PORT_MAX);
   const opens = !flag(args, "no-browser") && hasBrowser(terminal);
-  if (name === undefined) {
+  for (const option of ["rehearse", "alerts"])
+    if (name === undefined && args[option])
+      throw new InputError(`--${option} needs a scenario file: hongbao open FILE --${option}`);
+  if (name === undefined && port === undefined) {
     const page = pageFile();
     await terminal.stdout.write(`${pathToFileURL(page).href}\n`);
     if (opens) await terminal.open(page);
     return EXIT.ok;
   }
-  const file = await scenarioFile(name);
+  const file = name === undefined ? undefined : await scenarioFile(name);
   const { servePage } = await import("../../open/server/serve-page.ts");
+  const { USUAL_PORT } = await import("../../open/server/listen.ts");
   const { redirectTo } = await import("../../open/server/redirect.ts");
   const { rehearsedAlerts } = await import("../rehearsed-alerts.ts");
-  const server = await servePage(pageFor(file), file, await rehearsedAlerts(args, name));
+  const alertsIn = name === undefined ? undefined : await rehearsedAlerts(args, name);
+  const server = await servePage(pageFor(file), file, { port, alertsIn, onVisit: () => redirect?.remove() });
   const interrupted = new Promise<void>((resolve) => void terminal.onInterrupt(resolve));
-  const address = `${server.address}${flag(args, "rehearse") ? "#rehearse" : ""}`;
-  await terminal.stdout.write(`${address}\nThe page changes ${name}. Ctrl-C ends it.\n`);
-  const redirect = opens ? redirectTo(address) : undefined;
-  if (redirect !== undefined) await terminal.open(redirect.file);
-  await interrupted;
-  redirect?.remove();
-  await server.close();
+  const address: string = `${server.address}${flag(args, "rehearse") ? "#rehearse" : ""}`;
+  const redirect = opens ? redirectTo(address, terminal.env.HOME) : undefined;
+  const lines = [
+    address,
+    opens && "If no page opens, copy this address into your browser.",
+    server.port !== (port ?? USUAL_PORT) &&
+      `Port ${USUAL_PORT} is in use. To find the work that the browser keeps for this page again, add --port ${server.port}.`,
+    `The page ${name === undefined ? "keeps systems in the browser" : `changes ${name}`}. Ctrl-C ends it.`,
+  ];
+  try {
+    await terminal.stdout.write(`${lines.filter(Boolean).join("\n")}\n`);
+    if (redirect !== undefined) await terminal.open(redirect.file);
+    await interrupted;
+  } finally {
+    redirect?.remove();
+    await server.close();
+  }
   return EXIT.interrupted;
 }
 

@@ -1,4 +1,6 @@
 import { escaped } from "../../result/escaped.ts";
+import { bytesOf } from "../file-content.ts";
+import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
 
 /** Saves a file on the reader's computer. */
 export function download(content: BlobPart, name: string, type: string): void {
@@ -13,6 +15,19 @@ export const fileName = (name: string): string =>
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
     .replaceAll(/^-|-$/g, "") || "system";
+
+/** Saves a scenario, and the files that it needs unless they come with hongbao. Returns the paths of these files. */
+export function saveFiles(name: string, text: string, files: GivenFiles): string[] {
+  const own = fileName(name);
+  download(text, `${own}${`${own}.yaml` in files ? "-changed" : ""}.yaml`, "text/yaml");
+  const saved: string[] = [];
+  for (const [path, content] of Object.entries(files)) {
+    if (path.startsWith(`${GIVEN_GALLERY}/`) || (typeof content === "object" && "why" in content)) continue;
+    download(bytesOf(content), path.replace(/.*\//, ""), "application/octet-stream");
+    saved.push(path);
+  }
+  return saved;
+}
 
 /** What a saved page can contain: a system, or an evening to rehearse. */
 type Content = "own" | "rehearsal";

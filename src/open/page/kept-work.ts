@@ -1,15 +1,15 @@
 import type { GivenFiles } from "../messages.ts";
 import type { SavedText } from "./editor.ts";
 
-/** A system that the browser keeps, so that a reload or a closed tab loses nothing. */
+/** A system that the browser keeps until its user deletes it. Earlier releases have stored this form, so new members are optional. */
 export interface Work {
   readonly id: string;
   readonly name: string;
   /** The file as it was opened, with its line ends. */
   readonly written: string;
   readonly editor: SavedText;
-  /** What the page's address showed, so that a reload brings this work back, and another link does not. */
-  readonly address: string;
+  /** Identifies the served file, link or saved page that the system came from. */
+  readonly source?: string | undefined;
   readonly isEdited: boolean;
   /** The files that the system extends or measures. */
   readonly files: GivenFiles;
@@ -17,15 +17,10 @@ export interface Work {
   readonly isUnsaved: boolean;
   /** The tag of the served file that the text is based on. */
   readonly tag?: string | undefined;
-}
-
-interface KeptWork extends Work {
+  /** When it was last changed [ms since 1970]. */
   readonly atMs: number;
-  /** The page that wrote it: two tabs never overwrite each other's work. */
-  readonly page: string;
 }
 
-const MOST = 8;
 const PREFIX = "hongbao-system-";
 const TAB = "hongbao-tab";
 
@@ -38,64 +33,51 @@ function attempt<Value>(act: () => Value): Value | undefined {
   }
 }
 
-const parsed = (text: string | null | undefined): KeptWork | undefined =>
-  typeof text === "string" ? attempt(() => JSON.parse(text) as KeptWork) : undefined;
-
-/** Returns whether the browser has stored the work. */
-const write = (storage: () => Storage, key: string, work: KeptWork): boolean =>
+const read = (storage: () => Storage, key: string): (Work & { readonly address?: string }) | undefined =>
   attempt(() => {
-    storage().setItem(key, JSON.stringify(work));
-    return true;
-  }) === true;
+    const work = JSON.parse(storage().getItem(key) ?? "") as Work;
+    return typeof work.editor.doc === "string" ? work : undefined;
+  });
 
-const nowMs = (): number => performance.timeOrigin + performance.now();
+export const keptWork = (id: string): Work | undefined => read(() => localStorage, PREFIX + id);
 
-/** Keeps the work of this tab, and lists that of all tabs. */
-export class WorkStore {
-  private readonly page = newId();
+/** Edited systems of all tabs, the newest first. */
+export const allKeptWork = (): Work[] =>
+  (attempt(() => Object.keys(localStorage)) ?? [])
+    .filter((key) => key.startsWith(PREFIX))
+    .flatMap((key) => read(() => localStorage, key) ?? [])
+    .sort((a, b) => b.atMs - a.atMs);
 
-  /** The work that this tab showed before a reload. */
-  ofTab(): Work | undefined {
-    return parsed(attempt(() => sessionStorage.getItem(TAB)));
-  }
+/**
+ * Stores work. If another tab has changed the same system meanwhile, both versions stay.
+ *
+ * @param basedOn the text that this tab has last read or stored
+ * @returns the id of the stored work; undefined if the browser refuses it
+ */
+export function keepWork(work: Work, basedOn: string | undefined): string | undefined {
+  const stored = keptWork(work.id);
+  const isReplaceable =
+    stored === undefined ||
+    [basedOn, work.editor.doc].includes(stored.editor.doc) ||
+    // Tabs on one file have seen each other's saved edits.
+    (work.tag !== undefined && stored.tag !== undefined && !stored.isUnsaved);
+  const id = isReplaceable ? work.id : newId();
+  return attempt(() => {
+    localStorage.setItem(PREFIX + id, JSON.stringify({ ...work, id }));
+    return id;
+  });
+}
 
-  /** Edited systems of all tabs, the newest first. */
-  all(): KeptWork[] {
-    const keys = attempt(() => Object.keys(localStorage)) ?? [];
-    return keys
-      .filter((key) => key.startsWith(PREFIX))
-      .flatMap((key) => parsed(localStorage.getItem(key)) ?? [])
-      .sort((a, b) => b.atMs - a.atMs);
-  }
+export const deleteWork = (id: string): void => localStorage.removeItem(PREFIX + id);
 
-  /** Takes over kept work, so that this page goes on with it. Another tab that still changes it keeps its own copy. */
-  take({ id }: Work): void {
-    const work = parsed(attempt(() => localStorage.getItem(PREFIX + id)));
-    if (work !== undefined) this.put({ ...work, page: this.page });
-  }
+/** The work that this tab showed before a reload, if its address still holds the same. */
+export function workOfTab(address: string): Work | undefined {
+  const work = read(() => sessionStorage, TAB);
+  return work?.address === address ? work : undefined;
+}
 
-  /** Keeps work, and returns its id: another one if a second tab has changed the same system meanwhile. */
-  keep(work: Work): { readonly id: string; readonly isSafe: boolean } {
-    const other = work.isEdited ? parsed(attempt(() => localStorage.getItem(PREFIX + work.id))) : undefined;
-    const id = other === undefined || other.page === this.page ? work.id : newId();
-    const kept: KeptWork = { ...work, id, atMs: nowMs(), page: this.page };
-    const isInTab = write(() => sessionStorage, TAB, kept);
-    return { id, isSafe: (work.isEdited && this.put(kept)) || isInTab };
-  }
-
-  /** Older systems make room. */
-  private put(work: KeptWork): boolean {
-    const older = this.all().filter(({ id }) => id !== work.id);
-    const forget = ({ id }: KeptWork) => attempt(() => localStorage.removeItem(PREFIX + id));
-    for (const each of older.splice(MOST - 1)) forget(each);
-    const isPut = () => write(() => localStorage, PREFIX + work.id, work);
-    for (;;) {
-      if (isPut()) return true;
-      const oldest = older.pop();
-      if (oldest === undefined) return false;
-      forget(oldest);
-    }
-  }
+export function keepInTab(work: Work, address: string): void {
+  attempt(() => sessionStorage.setItem(TAB, JSON.stringify({ ...work, address })));
 }
 
 /** An id that no other page has. */

@@ -1,16 +1,18 @@
 import "../../what-if/without-eval.ts";
 import { EditedText } from "../../scenario/edit/edited-text.ts";
-import { bytesOf } from "../file-content.ts";
 import { fetchAlerts } from "../server/protocol.ts";
 import { inheritedValue } from "./changes/inherited.ts";
+import { systemInFiles } from "./chosen-files.ts";
 import { byId } from "./dom.ts";
-import { download, fileName, ownText, pageWith, pngOf } from "./downloads.ts";
+import { ownText } from "./downloads.ts";
 import { Engine } from "./engine.ts";
-import { Rehearsal, type SharedEvening } from "./rehearsal/rehearsal.ts";
+import { Rehearsal } from "./rehearsal/rehearsal.ts";
 import { Session } from "./session.ts";
-import { linkedText, linkHash } from "./share-link.ts";
-import { sharedText } from "./shared-system.ts";
-import { StartDialog, startingSystems } from "./start.ts";
+import { readLink } from "./share-link.ts";
+import { saveEvening, startShareMenu } from "./share-menu.ts";
+import { type SharedSystem, sharedSystem } from "./shared-system.ts";
+import { StartDialog } from "./start.ts";
+import { emptySystem, galleryOf, startingSystems } from "./starting-systems.ts";
 import { SystemPage } from "./system-page.ts";
 
 /** The page as it came, before any script has changed it. */
@@ -24,99 +26,51 @@ const page = new SystemPage(engine, () => {
 });
 const session = new Session(page);
 const systems = startingSystems();
-const start = new StartDialog(session.store, systems, {
+const start = new StartDialog(session, systems, {
   open({ text, files = {}, rehearses }) {
     if (rehearses === "its faults") rehearseSent({ text, files });
-    else session.open(text, files);
-    if (rehearses === "any fault") rehearse();
+    else if (session.open({ text, files }) && rehearses === "any fault") rehearse();
   },
-  goOn: (work) => session.goOn(work),
-  openFile: (file) => void session.openFile(file),
+  openFiles,
 });
+startShareMenu(page, session, source);
 
-const saveEvening = (evening: SharedEvening): void =>
-  download(
-    pageWith(source, JSON.stringify(evening), "rehearsal"),
-    `${fileName(page.name)}-rehearsal.html`,
-    "text/html",
-  );
+async function openFiles(files: readonly File[]): Promise<void> {
+  try {
+    const system = await systemInFiles(files, galleryOf(systems));
+    if (system !== undefined && session.open(system)) start.close();
+  } catch {
+    start.show("open", `${files.map(({ name }) => name).join(", ")} cannot be read.`);
+  }
+}
+
 const rehearsal = new Rehearsal(engine, {
-  open: (text) => session.open(text, page.files),
-  save: saveEvening,
-  alerts: async (run) => (session.isServed ? fetchAlerts(run) : undefined),
+  open: (text) => session.open({ text, files: page.files, isEdited: true }),
+  save: (evening) => saveEvening(source, page.name, evening),
+  alerts: async (run) => session.shownFile && fetchAlerts(run),
   closed: () => page.useFiles(page.files),
 });
 const rehearse = (): void =>
   void rehearsal.begin(page.name, { text: page.editor.text, files: page.files, hasSecret: false });
 byId("rehearse").addEventListener("click", rehearse);
 /** Behind the rehearsal, the page shows the system without its faults. */
-function rehearseSent({ text, files = {}, othersLost }: SharedEvening): void {
+function rehearseSent({ text, files, othersLost }: SharedSystem): void {
   const file = new EditedText(text, inheritedValue(text, files));
   file.remove(["faults"]);
-  session.open(file.text, files);
+  if (!session.open({ text: file.text, files })) return;
   void rehearsal.begin(page.name, { text, files, othersLost, hasSecret: true });
 }
 
 byId("to-map").addEventListener("click", () => page.map.focus());
-byId("new").addEventListener("click", () => start.show(session.id));
+byId("new").addEventListener("click", () => start.show("new"));
+byId("open").addEventListener("click", () => start.show("open"));
 byId("undo").addEventListener("click", () => page.editor.undo());
 byId("redo").addEventListener("click", () => page.editor.redo());
-
-const share = byId<HTMLDetailsElement>("share");
-/** A button of the menu, which closes afterwards. */
-function onShare(id: string, act: () => void | Promise<void>): void {
-  byId(id).addEventListener("click", async () => {
-    share.open = false;
-    try {
-      await act();
-    } catch (error) {
-      page.say(error instanceof Error ? error.message : String(error));
-    }
-  });
-}
-/** Puts a link into the address bar and the clipboard. */
-async function copyLink(hash: string, told: string): Promise<void> {
-  history.replaceState(null, "", hash);
-  await navigator.clipboard.writeText(location.href).catch(() => undefined);
-  page.say(told);
-}
-onShare("copy-link", async () =>
-  copyLink(
-    await linkHash(sharedText(page)),
-    "The address of this page now holds the whole system. It is copied.",
-  ),
-);
-onShare("copy-rehearsal", async () => {
-  const evening: SharedEvening = { text: page.editor.text, files: page.files };
-  await copyLink(
-    await linkHash(JSON.stringify(evening), "rehearse"),
-    "People who open the address of this page rehearse these faults. The address is copied.",
-  );
-});
-onShare("save-page", () =>
-  download(pageWith(source, sharedText(page)), `${fileName(page.name)}.html`, "text/html"),
-);
-onShare("save-rehearsal", () => saveEvening({ text: page.editor.text, files: page.files }));
-onShare("save-file", () => {
-  download(session.written, `${fileName(page.name)}.yaml`, "text/yaml");
-  // The file finds the others in its own folder.
-  for (const [path, content] of Object.entries(page.files))
-    if (typeof content === "string" || "base64" in content) download(bytesOf(content), path, "text/yaml");
-});
-onShare("save-picture", async () => {
-  download(await pngOf(page.map.picture()), `${fileName(page.name)}.png`, "image/png");
-});
-// A local address helps nobody else, but the page as a file does.
-const hasLink = location.protocol === "https:";
-byId("copy-link").hidden = !hasLink;
-byId("copy-rehearsal").hidden = !hasLink;
-byId("no-link").hidden = hasLink;
 
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {
   event.preventDefault();
-  const file = event.dataTransfer?.files[0];
-  if (file !== undefined) void session.openFile(file);
+  void openFiles([...(event.dataTransfer?.files ?? [])]);
 });
 addEventListener("keydown", (event) => {
   const { target } = event;
@@ -128,11 +82,33 @@ addEventListener("keydown", (event) => {
   event.preventDefault();
 });
 
-// Somebody has sent an evening: its players see the system, but not what breaks.
-const sent = ownText("rehearsal") ?? (await linkedText(location.hash, "rehearse"));
-if (sent !== undefined) rehearseSent(JSON.parse(sent) as SharedEvening);
-else if (!(await session.begin())) {
-  const [first] = systems;
-  if (first !== undefined) session.open(first.text, first.files);
-  start.show(session.id);
-} else if (location.hash === "#rehearse") rehearse();
+/** Opens the link in the page's address. Returns false if there is none, or if it is damaged. */
+async function followLink(): Promise<boolean> {
+  const link = await readLink(location.hash).catch(() =>
+    start.show(
+      "new",
+      "This link is damaged, perhaps because its end was cut off. Ask its sender for the whole link, or for the file.",
+    ),
+  );
+  if (link === undefined) return false;
+  start.close();
+  rehearsal.close();
+  if (link.content === "rehearse") rehearseSent(link.system);
+  else session.openShared(link.system);
+  return true;
+}
+
+async function begin(): Promise<void> {
+  const [system, evening] = [ownText(), ownText("rehearsal")];
+  const hasWork = await session.begin();
+  if (await followLink()) return;
+  if (evening !== undefined) rehearseSent(sharedSystem(evening));
+  else if (system !== undefined) session.openShared(sharedSystem(system));
+  else if (!hasWork) {
+    session.open({ text: emptySystem().text, files: {} });
+    if (!start.isOpen) start.show("new");
+  } else if (location.hash === "#rehearse") rehearse();
+}
+
+await begin();
+addEventListener("hashchange", followLink);

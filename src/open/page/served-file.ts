@@ -1,144 +1,184 @@
 import { contentOf } from "../file-content.ts";
 import type { GivenFiles } from "../messages.ts";
 import type { OtherFile } from "../server/protocol.ts";
+import type { Notice } from "./notices.ts";
 
 const SAVE_MS = 400;
-const SAFE = "Your text is safe here.";
+const POLL_MS = 1000;
+const TIMEOUT_MS = 15_000;
 
-/** What the page can do about trouble with the file. */
-export type Way = "take" | "write" | "again";
-
-/** What the served file needs from the page. */
-interface ServedPage {
-  /** The text in the editor. */
-  readonly text: () => string;
-  /** Whether the page shows the served file, and not another system. */
-  readonly isShown: () => boolean;
-  readonly open: (text: string, isReadOnly: boolean) => void;
-  readonly change: (text: string) => void;
+/** What the served file tells the page. */
+interface FileListener {
+  /** Another program has changed the text. */
+  readonly textChanged: () => void;
   /** Files that the system extends or measures have changed. */
-  readonly useFiles: (files: GivenFiles) => void;
-  readonly tell: (trouble: string, way?: Way) => void;
+  readonly filesChanged: () => void;
+  readonly saved: () => void;
+  /** Called without a notice when the trouble is over. */
+  readonly tell: (trouble?: Notice) => void;
 }
 
-interface Version {
-  readonly text: string;
-  readonly tag: string;
-  readonly isGone?: boolean;
-}
+class Unreachable extends Error {}
 
-const bytesAt = async (address: string): Promise<Uint8Array> =>
-  new Uint8Array(await (await fetch(address)).arrayBuffer());
+async function request(path: string, options: RequestInit = {}): Promise<Response> {
+  const reply = await fetch(path, { ...options, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => {
+    throw new Unreachable(
+      "hongbao has stopped, or does not answer. Start it again, and go on in the page that it opens.",
+    );
+  });
+  if (reply.status === 403) throw new Unreachable("hongbao was started again. Go on at its new address.");
+  return reply;
+}
 
 /** The file of `hongbao open FILE`. Only edits are written, and never over a text that the page has not seen. */
 export class ServedFile {
-  private readonly page: ServedPage;
-  /** The file as the page last saw it. */
-  private seen: Version | undefined;
-  private sent: string | undefined;
-  private timer: number | undefined;
-  private saving: Promise<void> = Promise.resolve();
+  readonly name: string;
+  /** The same for each start of the server. */
+  readonly id: string;
+  /** The text with the page's edits. */
+  text = "";
+  files: GivenFiles = {};
+  isReadOnly = false;
+  /** The version that the edits are based on. */
+  private base: { readonly text?: string; readonly tag: string } = { text: "", tag: "" };
+  /** The tag of the newest version that the page has dealt with. */
+  private seenTag: string | undefined;
+  private listedOthers = "[]";
+  /** After the server has gone, another program may have its port. So the page sends nothing more by itself. */
+  private unreachable: Unreachable | undefined;
+  private readonly listener: FileListener;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+  private requests: Promise<void> = Promise.resolve();
 
-  constructor(page: ServedPage) {
-    this.page = page;
+  constructor({ content, dataset }: HTMLMetaElement, listener: FileListener) {
+    this.name = content;
+    this.id = dataset.id ?? content;
+    this.listener = listener;
   }
 
-  get tag(): string | undefined {
-    return this.seen?.tag;
+  get tag(): string {
+    return this.base.tag;
   }
 
   /** Whether the page has edits that the file lacks. */
   get hasEdits(): boolean {
-    return this.page.isShown() && this.seen !== undefined && this.seen.text !== this.page.text();
+    return this.text !== this.base.text;
   }
 
-  /** Writes the text soon, together with the edits that follow at once. */
-  save(): void {
-    if (!this.page.isShown()) return;
+  /** Reads the file, and follows its changes. @param template the text to begin with if the file does not exist yet */
+  async begin(template: string): Promise<void> {
+    await this.inTurn(() => this.read(template));
+    const poll = async (): Promise<void> => {
+      if (!document.hidden) await this.inTurn(() => this.read());
+      setTimeout(poll, POLL_MS);
+    };
+    setTimeout(poll, POLL_MS);
+    document.addEventListener("visibilitychange", () => {
+      void this.inTurn(() => (document.hidden ? this.save() : this.read()));
+    });
+  }
+
+  /** Writes a text soon, together with the edits that follow at once. */
+  edit(text: string): void {
+    if (text === this.text) return;
+    this.text = text;
+    // An undo may end a conflict or a failure to save.
+    if (!this.hasEdits) this.seenTag = undefined;
     clearTimeout(this.timer);
-    if (this.hasEdits && this.seen?.isGone !== true) this.timer = setTimeout(() => this.write(), SAVE_MS);
+    this.timer = setTimeout(() => this.inTurn(() => this.save()), SAVE_MS);
   }
 
-  /** The page closes, so a text that waits is written at once. */
-  close(): void {
-    if (this.hasEdits && this.seen?.isGone !== true) void this.put(this.page.text(), true);
+  /** Edits of an earlier visit belong to the version that they changed. The server refuses them if the file has changed since. */
+  resume(text: string, tag = ""): void {
+    if (text !== this.text && tag !== this.tag) this.base = { tag };
+    this.edit(text);
   }
 
-  /** Edits from before a reload belong to the version that they changed. The server refuses them if the file has changed since. */
-  goOnFrom(tag: string | undefined): void {
-    if (this.seen !== undefined && tag !== undefined) this.seen = { ...this.seen, tag };
+  /** One request at a time, so that no reply is older than the reply before it. */
+  private inTurn(task: () => Promise<void>): Promise<void> {
+    this.requests = this.requests.then(async () => {
+      try {
+        if (this.unreachable !== undefined) throw this.unreachable;
+        await task();
+      } catch (error) {
+        if (error instanceof Unreachable) this.unreachable = error;
+        this.tell(error instanceof Error ? error.message : String(error), {
+          "Try again": () => this.retry(),
+        });
+      }
+    });
+    return this.requests;
   }
 
-  act(way: Way): void {
-    if (way === "take") void this.read(true);
-    else this.write();
+  private retry(): void {
+    this.unreachable = undefined;
+    this.seenTag = undefined;
+    void this.inTurn(() => (this.hasEdits ? this.save() : this.read()));
   }
 
-  watch(): void {
-    new EventSource("changes").onmessage = ({ data }) =>
-      void (data === "others" ? this.readOthers() : this.read());
+  private tell(why: string, actions: NonNullable<Notice["actions"]>): void {
+    this.listener.tell({ text: this.hasEdits ? `Not saved to ${this.name}. ${why}` : why, actions });
   }
 
-  async readOthers(): Promise<void> {
-    const answer = await fetch("others").catch(() => undefined);
-    if (answer?.ok !== true) return;
-    const list = (await answer.json()) as OtherFile[];
-    const contents = await Promise.all(
-      list.map(async ({ name, why }, i) => {
-        if (why !== undefined) return [name, { why }] as const;
-        return [name, contentOf(await bytesAt(`others/${i}`))] as const;
-      }),
-    );
-    this.page.useFiles(Object.fromEntries(contents));
-  }
-
-  /** @param isForced whether another program's text replaces the edits of this page */
-  async read(isForced = false): Promise<void> {
-    const answer = await fetch("file").catch(() => undefined);
-    if (answer === undefined) {
-      this.page.tell(`hongbao has stopped. ${SAFE}`, "again");
+  private async read(template?: string): Promise<void> {
+    await this.readOthers();
+    const reply = await request("file");
+    const [tag, text] = [reply.headers.get("etag") ?? "", await reply.text()];
+    if (tag === this.seenTag) return;
+    this.seenTag = tag;
+    const overwrite = () => void this.inTurn(() => this.write(tag));
+    if (reply.status === 404) {
+      if (template === undefined) this.tell(`${text}.`, { "Write it again": overwrite });
+      else this.take(template, tag);
       return;
     }
-    const [tag, text] = [answer.headers.get("etag") ?? "", await answer.text()];
-    if (tag === this.seen?.tag && !isForced) return undefined;
-    if (!answer.ok) {
-      this.seen = { text: this.seen?.text ?? "", tag, isGone: true };
-      return this.page.tell(`${text}. ${SAFE}`, answer.status === 404 ? "write" : "again");
-    }
-    const isOther = text !== this.page.text() && text !== this.sent;
-    // Without the new tag, the server refuses to write over the other program's text.
-    if (this.hasEdits && isOther && !isForced && this.seen?.isGone !== true) {
-      this.page.tell(`Another program changed the file. Your last edit is not saved. ${SAFE}`, "take");
-      return;
-    }
-    const isFirst = this.seen === undefined;
-    this.seen = { text, tag };
-    const isReadOnly = answer.headers.has("x-read-only");
-    if (isFirst || (isReadOnly && this.page.isShown())) {
-      this.page.open(text, isReadOnly);
-      return;
-    }
-    if (!this.page.isShown()) return undefined;
-    this.page.tell("");
-    if (isOther || isForced) this.page.change(text);
+    if (!reply.ok) throw new Error(`${text}.`);
+    this.isReadOnly = reply.headers.has("x-read-only");
+    if (!this.hasEdits || text === this.text) this.take(text, tag);
+    else if (tag === this.tag) await this.save();
+    else
+      this.tell("Another program changed the file.", {
+        "Take the other text": () => this.take(text, tag),
+        "Keep mine": overwrite,
+      });
   }
 
-  private write(): void {
-    this.saving = this.saving.then(() => this.put(this.page.text()));
+  private take(text: string, tag: string): void {
+    this.base = { text, tag };
+    this.text = text;
+    this.listener.tell();
+    this.listener.textChanged();
   }
 
-  private async put(text: string, keepalive = false): Promise<void> {
-    this.sent = text;
-    const headers = { "if-match": this.seen?.tag ?? "" };
-    const answer = await fetch("file", { method: "PUT", headers, body: text, keepalive }).catch(
-      () => undefined,
-    );
-    if (answer?.ok === true) {
-      this.seen = { text, tag: answer.headers.get("etag") ?? "" };
-      this.page.tell("");
-      return;
+  private async readOthers(): Promise<void> {
+    const reply = await request("others");
+    const listed = await reply.text();
+    if (!reply.ok || listed === this.listedOthers) return;
+    const contents = (JSON.parse(listed) as OtherFile[]).map(async ({ name, why }, i) => {
+      const file = why === undefined ? await request(`others/${i}`) : undefined;
+      if (file?.ok !== true) return [name, { why: why ?? "cannot be read" }] as const;
+      return [name, contentOf(new Uint8Array(await file.arrayBuffer()))] as const;
+    });
+    this.files = Object.fromEntries(await Promise.all(contents));
+    this.listedOthers = listed;
+    this.listener.filesChanged();
+  }
+
+  private async save(): Promise<void> {
+    if (this.hasEdits) await this.write(this.tag);
+  }
+
+  private async write(replacedTag: string): Promise<void> {
+    const { text } = this;
+    const reply = await request("file", { method: "PUT", headers: { "if-match": replacedTag }, body: text });
+    if (reply.status === 412) {
+      this.seenTag = undefined;
+      return this.read();
     }
-    const why = answer === undefined ? "hongbao has stopped." : await answer.text();
-    this.page.tell(`Not saved. ${why} ${SAFE}`, answer?.status === 412 ? "take" : "again");
+    if (!reply.ok) throw new Error(await reply.text());
+    this.base = { text, tag: reply.headers.get("etag") ?? "" };
+    this.seenTag = this.tag;
+    this.listener.tell();
+    this.listener.saved();
   }
 }

@@ -1,49 +1,50 @@
-import { fileText, writtenLike } from "../file-text.ts";
+import { sha256Hex } from "../../result/sha-256.ts";
+import { writtenLike } from "../file-text.ts";
 import type { GivenFiles } from "../messages.ts";
-import { byId } from "./dom.ts";
-import { ownText } from "./downloads.ts";
-import { newId, type Work, WorkStore } from "./kept-work.ts";
-import { ServedFile, type Way } from "./served-file.ts";
-import { linkedText } from "./share-link.ts";
-import { sharedSystem } from "./shared-system.ts";
+import { saveFiles } from "./downloads.ts";
+import { allKeptWork, keepInTab, keepWork, keptWork, newId, type Work, workOfTab } from "./kept-work.ts";
+import { Notices } from "./notices.ts";
+import { ServedFile } from "./served-file.ts";
+import { type SharedSystem, sharedText } from "./shared-system.ts";
+import { emptySystem } from "./starting-systems.ts";
 import type { SystemPage } from "./system-page.ts";
 
 const KEEP_MS = 250;
 
-/** The labels of what the page can do about trouble with its file. */
-const WAYS: Readonly<Record<Way, string>> = {
-  take: "Take the other text",
-  write: "Write it again",
-  again: "Try again",
-};
-
-interface Opened {
-  readonly id: string;
-  /** The file as it was opened, with its line ends. */
-  readonly written: string;
-  readonly isServed: boolean;
+/** A system that the page shows with a new history. */
+export interface NewSystem extends SharedSystem {
+  /** The text as its file has it, with its line ends. */
+  readonly written?: string;
+  readonly isReadOnly?: boolean;
+  /** Whether the text exists nowhere else, so that it is kept even without an edit. */
+  readonly isEdited?: boolean;
 }
+
+type Opened = Pick<Work, "id" | "written" | "source" | "isEdited">;
 
 /** Which system the page shows, and where its text is kept: in the browser, and in the file of `hongbao open FILE`. */
 export class Session {
-  readonly store = new WorkStore();
+  readonly served: ServedFile | undefined;
   private readonly page: SystemPage;
-  private readonly served: ServedFile | undefined;
-  private opened: Opened = { id: newId(), written: "", isServed: false };
+  private readonly notices = new Notices();
+  private opened: Opened = { id: newId(), written: "", isEdited: false };
+  /** The last state that exists outside this tab, too. */
+  private safe: { readonly text: string; readonly isUnsaved: boolean } | undefined = {
+    text: "",
+    isUnsaved: false,
+  };
+  /** Identifies what the tab's address holds, so that a reload brings the tab's work back, and another link does not. */
   private address = "";
-  private isSafe = true;
-  private timer: number | undefined;
+  private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(page: SystemPage) {
     this.page = page;
-    const isServed = document.querySelector("meta[name=hongbao-file]") !== null;
-    this.served = isServed ? this.serve() : undefined;
-    addEventListener("pagehide", () => {
-      this.keep();
-      this.served?.close();
-    });
+    const meta = document.querySelector<HTMLMetaElement>("meta[name=hongbao-file]");
+    this.served = meta === null ? undefined : this.serve(meta);
+    // Phones close tabs without a further event.
+    document.addEventListener("visibilitychange", () => this.keep());
     addEventListener("beforeunload", (event) => {
-      if (!this.isSafe && page.editor.canUndo) event.preventDefault();
+      if (!this.keep() || this.served?.hasEdits) event.preventDefault();
     });
   }
 
@@ -52,121 +53,166 @@ export class Session {
     return this.opened.id;
   }
 
-  /** Whether the page comes from the server of `hongbao open FILE`. */
-  get isServed(): boolean {
-    return this.served !== undefined;
+  /** The served file, unless the page shows another system. */
+  get shownFile(): ServedFile | undefined {
+    return this.opened.source === this.served?.id ? this.served : undefined;
   }
 
-  /** The text as its file should have it. */
-  get written(): string {
-    return writtenLike(this.page.editor.text, this.opened);
-  }
-
-  /** Opens what the tab showed before a reload, or what its address holds. Returns false if there is nothing. */
+  /** Opens the served file, or what the tab showed before a reload. Returns false if there is neither. */
   async begin(): Promise<boolean> {
-    const linked = ownText() ?? (await linkedText(location.hash));
-    this.address = `${location.pathname} ${linked ?? ""}`;
-    const last = this.store.ofTab();
-    const work = last?.address === this.address ? last : undefined;
-    if (this.served !== undefined) {
-      await this.served.readOthers();
-      await this.served.read();
-      // The history comes back with its text, and edits that were not saved come back as edits.
-      if (work !== undefined && (work.editor.doc === this.page.editor.text || work.isUnsaved)) {
-        if (work.isUnsaved) this.served.goOnFrom(work.tag);
-        this.goOn(work, true);
-      }
-      this.served.watch();
-      return true;
+    const { served } = this;
+    if (served === undefined) {
+      const work = workOfTab(this.address);
+      return work !== undefined && this.resume(work);
     }
-    if (work !== undefined) this.goOn(work);
-    else if (linked !== undefined) {
-      const { text, files } = sharedSystem(linked);
-      this.open(text, files);
-    }
-    return work !== undefined || linked !== undefined;
+    await served.begin(emptySystem().text);
+    const works = [workOfTab(this.address), ...allKeptWork()].filter((work) => work?.source === served.id);
+    const [work] = works;
+    if (work?.isUnsaved && !served.isReadOnly) served.resume(work.editor.doc, work.tag);
+    this.openServed(served, works);
+    if (served.hasEdits) this.page.say("Your unsaved edits are back. Undo removes them.");
+    return true;
   }
 
-  /** Another system: the one before stays in the browser. */
-  open(text: string, files: GivenFiles = {}): void {
-    this.change({ id: newId(), written: text, isServed: false }, files);
-    this.page.editor.open(text);
+  /** Opens the system of a link or a saved page, with the changes that were made to it in this browser. */
+  openShared(system: SharedSystem): void {
+    this.keep();
+    const source = sha256Hex(sharedText(system));
+    const ofTab = source === this.address ? undefined : workOfTab(source);
+    const changed = allKeptWork().find((work) => work.source === source);
+    if (ofTab !== undefined) this.resume(ofTab);
+    else if (changed === undefined) this.open(system, source);
+    else if (this.resume(changed))
+      this.notices.show("system", {
+        text: "This is the system with your changes.",
+        actions: { "Show the original": () => this.open(system, source) },
+      });
+    this.address = source;
   }
 
-  goOn(work: Work, isServed = false): void {
-    this.store.take(work);
-    this.change({ id: work.id, written: work.written, isServed }, work.files);
-    this.page.editor.restore(work.editor);
+  /** Called when the page has put a link to its system into its own address. */
+  linked(): void {
+    this.address = sha256Hex(sharedText(this.page));
   }
 
-  async openFile(file: File): Promise<void> {
-    const { text, written, isUtf8 } = fileText(new Uint8Array(await file.arrayBuffer()));
-    this.change({ id: newId(), written, isServed: false });
-    this.page.editor.open(text, !isUtf8);
-    if (!isUtf8)
-      this.tell("This file is not in UTF-8, so it is only shown. To change it, save it as UTF-8 first.");
+  /** Shows another system. Returns false if the user would rather stay with unsaved work. */
+  open(
+    { text, files, written = text, isReadOnly = false, isEdited = false }: NewSystem,
+    source?: string,
+  ): boolean {
+    if (!this.switchTo({ id: newId(), written, source, isEdited }, files)) return false;
+    this.page.editor.open(text, isReadOnly);
+    this.safe = isEdited ? undefined : { text: this.page.editor.text, isUnsaved: false };
+    if (isReadOnly)
+      this.notices.show("system", {
+        text: "This file is not in UTF-8, so it is only shown. To change it, save it as UTF-8 first.",
+      });
+    return true;
+  }
+
+  /** Shows kept work with its history. Returns false if the user would rather stay with unsaved work. */
+  resume({ id, written, source, isEdited, isUnsaved, editor, files }: Work): boolean {
+    const file = source === this.served?.id ? this.served : undefined;
+    // An older version of the served file must not overwrite it.
+    const isOlder = file !== undefined && editor.doc !== file.text;
+    const opened = { id, written, isEdited, source: isOlder ? undefined : source };
+    if (!this.switchTo(opened, file === undefined || isOlder ? files : file.files)) return false;
+    this.page.editor.restore(editor);
+    const isStored = keptWork(id)?.editor.doc === editor.doc;
+    this.safe = isStored || !isEdited ? { text: editor.doc, isUnsaved } : undefined;
+    return true;
   }
 
   /** Called after each edit. */
   edited(): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.keep(), KEEP_MS);
-    this.served?.save();
+    this.shownFile?.edit(this.page.editor.text);
   }
 
-  private change(opened: Opened, files: GivenFiles = {}): void {
-    if (this.page.editor.text !== "") this.keep();
-    this.opened = opened;
-    this.page.begin(files);
-    const isOther = this.served !== undefined && !opened.isServed;
-    this.tell(
-      isOther ? "This is not your file, which stays as it is. To go on with it, reload the page." : "",
-    );
+  /** Downloads the text as it is, and the files that it needs. */
+  saveFile(): void {
+    const { name, files, editor } = this.page;
+    const others = saveFiles(name, writtenLike(editor.text, this.opened), files);
+    if (others.length > 0)
+      this.notices.show("system", {
+        text: `The file needs ${others.join(", ")} beside it. If your browser asks, allow several downloads.`,
+      });
   }
 
-  private keep(): void {
+  /** Stores the shown system in the browser. Returns false if its text exists in this tab alone. */
+  keep(): boolean {
     clearTimeout(this.timer);
     const { editor, name, files } = this.page;
-    if (editor.text === "") return;
-    const kept = this.store.keep({
-      ...{ id: this.opened.id, written: this.opened.written, name, files, address: this.address },
-      ...{ editor: editor.saved(), isEdited: editor.canUndo },
-      ...{ tag: this.served?.tag, isUnsaved: this.served?.hasEdits === true },
-    });
-    this.isSafe = kept.isSafe;
-    this.opened = { ...this.opened, id: kept.id };
+    const { shownFile: file, safe } = this;
+    const { text } = editor;
+    if (text === "" && !editor.canUndo) return true;
+    // Only its own server can save a file's edits.
+    const isUnsaved = file?.hasEdits ?? safe?.isUnsaved ?? false;
+    const isChanged = text !== safe?.text || isUnsaved !== safe.isUnsaved;
+    const isEdited = this.opened.isEdited || isChanged;
+    const atMs = performance.timeOrigin + performance.now();
+    const work = {
+      ...this.opened,
+      name,
+      files,
+      isEdited,
+      isUnsaved,
+      atMs,
+      editor: editor.saved(),
+      tag: file?.tag,
+    };
+    const id = isChanged ? keepWork(work, safe?.text) : work.id;
+    if (id !== undefined) this.safe = { text, isUnsaved };
+    this.opened = { ...this.opened, isEdited, id: id ?? work.id };
+    keepInTab({ ...work, id: this.id }, this.address);
+    const isSafe = id !== undefined || file?.hasEdits === false;
+    const trouble = {
+      text: "Your changes are not kept: this browser's storage is full or switched off. Save the file, or delete systems under “Open”.",
+      actions: { "Save the file": () => this.saveFile() },
+    };
+    // A served file reports its own failures.
+    this.notices.show("storage", isSafe || file !== undefined ? undefined : trouble);
+    return isSafe;
   }
 
-  private serve(): ServedFile {
+  private switchTo(opened: Opened, files: GivenFiles): boolean {
+    if (
+      !this.keep() &&
+      !confirm(`This browser could not keep your changes to “${this.page.name}”. Discard them?`)
+    )
+      return false;
+    this.opened = opened;
+    this.page.begin(files);
+    const { served } = this;
+    const notice = served && {
+      text: `This system is kept in the browser, and ${served.name} stays as it is.`,
+      actions: { [`Back to ${served.name}`]: () => this.openServed(served) },
+    };
+    this.notices.show("system", this.shownFile === undefined ? notice : undefined);
+    return true;
+  }
+
+  /** The history of edits comes back with its text. */
+  private openServed(file: ServedFile, works: readonly (Work | undefined)[] = allKeptWork()): void {
+    const work = works.find((one) => one?.source === file.id && one.editor.doc === file.text);
+    if (work === undefined || file.isReadOnly) this.open(file, file.id);
+    else this.resume(work);
+  }
+
+  private serve(meta: HTMLMetaElement): ServedFile {
     const { page } = this;
-    const served = new ServedFile({
-      text: () => page.editor.text,
-      isShown: () => this.opened.isServed,
-      open: (text, isReadOnly) => {
-        this.change({ id: newId(), written: text, isServed: true }, page.files);
-        page.editor.open(text, isReadOnly);
-        if (isReadOnly)
-          this.tell("This file is not in UTF-8, so it is only shown. To change it, save it as UTF-8 first.");
+    const file: ServedFile = new ServedFile(meta, {
+      textChanged: () => {
+        if (this.shownFile === undefined) return;
+        if (this.safe?.isUnsaved === false) this.safe = { text: file.text, isUnsaved: false };
+        if (file.isReadOnly || page.editor.isReadOnly) this.openServed(file);
+        else page.editor.change(file.text);
       },
-      change: (text) => page.editor.change(text),
-      useFiles: (files) => page.useFiles(files),
-      tell: (trouble, way) => this.tell(trouble, way),
+      filesChanged: () => this.shownFile && page.useFiles(file.files),
+      saved: () => this.keep(),
+      tell: (trouble) => this.notices.show("file", trouble),
     });
-    byId("trouble").addEventListener("click", ({ target }) => {
-      const { way } = (target as HTMLElement).dataset;
-      if (way !== undefined) served.act(way as Way);
-    });
-    return served;
-  }
-
-  /** Trouble with the file stays in sight until it is over. */
-  private tell(trouble: string, way?: Way): void {
-    const place = byId("trouble");
-    place.hidden = trouble === "";
-    place.textContent = trouble;
-    if (way === undefined) return;
-    const button = Object.assign(document.createElement("button"), { textContent: WAYS[way] });
-    button.dataset.way = way;
-    place.append(" ", button);
+    return file;
   }
 }

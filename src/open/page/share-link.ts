@@ -1,4 +1,5 @@
 // A link holds the whole system behind its "#", which browsers send to no server.
+import { type SharedSystem, sharedSystem } from "./shared-system.ts";
 import { decompressed } from "./unpacked.ts";
 
 /** What a link can hold: a system, or an evening to rehearse. */
@@ -12,9 +13,12 @@ export async function linkHash(text: string, content: Content = "system"): Promi
   return `#${content}/${code.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
-/** The text in a link; undefined if there is none, or if the link is damaged. */
-export async function linkedText(hash: string, content: Content = "system"): Promise<string | undefined> {
-  const [, found, code] = /^#(\w+)\/([\w-]+)/.exec(hash) ?? [];
-  if (code === undefined || found !== content) return undefined;
-  return decompressed(code.replaceAll("-", "+").replaceAll("_", "/"), "deflate-raw").catch(() => undefined);
+/** What a link holds; undefined if the address is no such link. Rejects if the link is damaged. */
+export async function readLink(
+  hash: string,
+): Promise<{ content: Content; system: SharedSystem } | undefined> {
+  const [, content, code] = /^#(system|rehearse)\/([\w-]*)/.exec(hash) ?? [];
+  if (code === undefined) return undefined;
+  const text = await decompressed(code.replaceAll("-", "+").replaceAll("_", "/"), "deflate-raw");
+  return { content: content as Content, system: sharedSystem(text) };
 }

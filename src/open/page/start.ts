@@ -1,101 +1,112 @@
-import { html } from "../../report/markup.ts";
-import type { GivenFiles } from "../messages.ts";
-import { byId, fill } from "./dom.ts";
-import type { Work, WorkStore } from "./kept-work.ts";
+import { groups } from "d3-array";
+import { byId, html, nothing, render, repeat, type TemplateResult } from "./dom.ts";
+import { allKeptWork, deleteWork, keptWork, type Work } from "./kept-work.ts";
+import type { Session } from "./session.ts";
+import { emptySystem, type StartingSystem } from "./starting-systems.ts";
 
-/** A system that people can start from. The builder of the page writes the list into it. */
-interface StartingSystem {
-  readonly name: string;
-  /** What to look at, in one or two sentences. */
-  readonly about: string;
-  /** The heading above it; none by default. */
-  readonly group?: string;
-  readonly text: string;
-  readonly files?: GivenFiles;
-  /** For an evening to rehearse: what breaks. */
-  readonly rehearses?: "its faults" | "any fault";
-}
-
-const EMPTY: StartingSystem = {
-  name: "Empty page",
-  about: "One kind of request, and one service",
-  text: `version: 1
-name: My system
-defaults: neutral
-run: {from: 2026-01-01 12:00, to: "12:05"}
-
-traffic:
-  visit: {background: [{from: "12:00", to: "12:05", rate: 100/s}]}
-requests:
-  visit: {does: [call: web]}
-services:
-  web: {servers: 2, cores: 2, threads: 100, does: [logic: 10ms]}
-
-budgets:
-  - {id: answered, figure: availability, min: 99.9%}
-`,
-};
-
-export function startingSystems(): StartingSystem[] {
-  const text = document.getElementById("systems")?.textContent ?? "[]";
-  return [EMPTY, ...(JSON.parse(text) as StartingSystem[])];
-}
+/** Number of kept systems above the systems to start from. */
+const RECENT = 3;
 
 /** What people do in the dialog. */
 interface StartActs {
   readonly open: (system: StartingSystem) => void;
-  readonly goOn: (work: Work) => void;
-  readonly openFile: (file: File) => void;
+  readonly openFiles: (files: readonly File[]) => void;
 }
 
-/** The dialog with systems to start from, and those that the browser keeps. */
+/** "new" offers the systems to start from, and "open" all that the browser keeps. */
+type Purpose = "new" | "open";
+
+/** The dialog of "New" and "Open". */
 export class StartDialog {
   private readonly dialog = byId<HTMLDialogElement>("start");
-  private readonly store: WorkStore;
+  private readonly chooser = byId<HTMLInputElement>("chosen-file");
+  private readonly session: Session;
+  private readonly systems: readonly StartingSystem[];
+  private readonly acts: StartActs;
 
-  constructor(store: WorkStore, systems: readonly StartingSystem[], acts: StartActs) {
-    this.store = store;
-    const groups = [...new Set(systems.map(({ group = "" }) => group))];
-    const cards = groups.map((group) => {
-      const own = systems.filter((system) => (system.group ?? "") === group);
-      const buttons = own.map(
-        ({ name, about }) =>
-          html`<button data-system="${systems.findIndex((system) => system.name === name && (system.group ?? "") === group)}"><b>${name}</b><span>${about}</span></button>`,
-      );
-      return html`${group === "" ? "" : html`<h3>${group}</h3>`}<div class="cards">${buttons}</div>`;
+  constructor(session: Session, systems: readonly StartingSystem[], acts: StartActs) {
+    this.session = session;
+    this.systems = systems;
+    this.acts = acts;
+    this.chooser.addEventListener("change", () => {
+      const files = [...(this.chooser.files ?? [])];
+      this.chooser.value = "";
+      acts.openFiles(files);
     });
-    fill(byId("start-list"), html`${cards}`);
-    const chosenFile = byId<HTMLInputElement>("chosen-file");
-    byId("open-file").addEventListener("click", () => chosenFile.click());
-    byId("open").addEventListener("click", () => chosenFile.click());
-    byId("close-start").addEventListener("click", () => this.dialog.close());
-    chosenFile.addEventListener("change", () => {
-      const file = chosenFile.files?.[0];
-      chosenFile.value = "";
-      this.dialog.close();
-      if (file !== undefined) acts.openFile(file);
-    });
-    this.dialog.addEventListener("click", ({ target }) => {
-      const { system, kept } =
-        (target as Element).closest<HTMLElement>("[data-system], [data-kept]")?.dataset ?? {};
-      const chosen = systems[Number(system)];
-      const work = this.store.all().find(({ id }) => id === kept);
-      if (target === this.dialog || chosen !== undefined || work !== undefined) this.dialog.close();
-      if (chosen !== undefined) acts.open(chosen);
-      if (work !== undefined) acts.goOn(work);
-    });
+    this.dialog.addEventListener("click", ({ target }) => target === this.dialog && this.close());
   }
 
-  /** @param current the id of the work that the page shows */
-  show(current: string): void {
-    const kept = this.store.all().filter(({ id }) => id !== current);
-    byId("kept").hidden = kept.length === 0;
-    const cards = kept.map(
-      ({ id, name, atMs }) =>
-        html`<button data-kept="${id}"><b>${name}</b><span>changed ${dateText(atMs)}</span></button>`,
+  /** @param problem why the page does not show what the user has asked for */
+  show(purpose: Purpose, problem?: string): void {
+    this.session.keep();
+    const kept = allKeptWork();
+    const isNew = purpose === "new";
+    render(
+      html`<div class="content">
+        <header>
+          <h2 id="start-title">${isNew ? "What do you want to try?" : "Open a system"}</h2>
+          <button type="button" id="open-file" title="Choose a scenario together with the files that it needs" @click=${() => this.chooser.click()}>Open a file</button>
+          <button type="button" id="close-start" @click=${() => this.close()}>Close</button>
+        </header>
+        ${problem === undefined ? nothing : html`<p role="alert">${problem}</p>`}
+        <p>${isNew ? "Choose a system. Then click a part, and break it." : "This browser keeps each system that you change, until you delete it."}</p>
+        ${kept.length === 0 ? nothing : this.keptCards(kept, purpose)}
+        ${isNew ? this.systemCards(kept) : nothing}
+      </div>`,
+      this.dialog,
     );
-    fill(byId("kept-list"), html`${cards}`);
-    this.dialog.showModal();
+    if (!this.dialog.open) this.dialog.showModal();
+  }
+
+  get isOpen(): boolean {
+    return this.dialog.open;
+  }
+
+  close(): void {
+    this.dialog.close();
+  }
+
+  private keptCards(kept: readonly Work[], purpose: Purpose): TemplateResult {
+    const shown = purpose === "new" ? kept.slice(0, RECENT) : kept;
+    return html`<h3>Yours, kept in this browser</h3>
+      <div class="cards">${repeat(
+        shown,
+        ({ id }) => id,
+        (work) => this.keptCard(work, purpose),
+      )}</div>
+      <button type="button" ?hidden=${shown.length === kept.length} @click=${() => this.show("open")}>Show all ${kept.length}</button>`;
+  }
+
+  private keptCard(work: Work, purpose: Purpose): TemplateResult {
+    const { id, name, atMs } = work;
+    const isShown = id === this.session.id;
+    const resume = () => {
+      this.close();
+      if (!isShown) this.session.resume(keptWork(id) ?? work);
+    };
+    const remove = () => {
+      if (!confirm(`Delete “${name}” from this browser? This cannot be undone.`)) return;
+      deleteWork(id);
+      this.show(purpose);
+    };
+    return html`<div class="kept">
+      <button type="button" data-kept=${id} @click=${resume}><b>${name}</b><span>${isShown ? "open now" : `changed ${dateText(atMs)}`}</span></button>
+      <button type="button" ?hidden=${isShown} aria-label="Delete ${name}" @click=${remove}><span>Delete</span></button>
+    </div>`;
+  }
+
+  private systemCards(kept: readonly Work[]): TemplateResult[] {
+    const systems = [emptySystem(kept.map(({ name }) => name)), ...this.systems];
+    const card = (system: StartingSystem) => {
+      const open = () => {
+        this.close();
+        this.acts.open(system);
+      };
+      return html`<button type="button" @click=${open}><b>${system.name}</b><span>${system.about}</span></button>`;
+    };
+    return groups(systems, ({ group = "Systems to start from" }) => group).map(
+      ([group, own]) => html`<h3>${group}</h3><div class="cards">${own.map(card)}</div>`,
+    );
   }
 }
 

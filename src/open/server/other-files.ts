@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { realpathSync, statSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { DISK, type Disk, type FileBytes } from "../../scenario/disk.ts";
 import { FilesRead } from "../../scenario/files-read.ts";
@@ -6,12 +6,39 @@ import { loadAny } from "../../scenario/load.ts";
 import { GIVEN_GALLERY } from "../messages.ts";
 import type { OtherFile } from "./protocol.ts";
 
-export interface LocalFile extends OtherFile {
+interface LocalFile extends Omit<OtherFile, "stamp"> {
   readonly path: string;
 }
 
 /** The files that a scenario extends or measures. Only those in its own folder and in the gallery may be read. */
-export function otherFiles(scenario: string): LocalFile[] {
+export class OtherFiles {
+  private readonly scenario: string;
+  private files: readonly LocalFile[] = [];
+  private stamps: string | undefined;
+
+  constructor(scenario: string) {
+    this.scenario = scenario;
+  }
+
+  /** Pages ask every second, so the scenario is only read again after a change. */
+  list(): (LocalFile & OtherFile)[] {
+    const stamps = [this.scenario, ...this.files.map(({ path }) => path)].map(stampOf).join();
+    if (stamps !== this.stamps) this.files = filesOf(this.scenario, this.files);
+    this.stamps = stamps;
+    return this.files.map((file) => ({ ...file, stamp: file.why === undefined ? stampOf(file.path) : "" }));
+  }
+}
+
+function stampOf(path: string): string {
+  try {
+    const { ino, size, ctimeMs } = statSync(path);
+    return `${ino}-${size}-${ctimeMs}`;
+  } catch {
+    return "";
+  }
+}
+
+function filesOf(scenario: string, before: readonly LocalFile[]): LocalFile[] {
   const folder = dirname(scenario);
   const found = new Map<string, LocalFile>();
   // The page knows files by their paths from this folder, so the gallery appears as a folder in it.
@@ -29,7 +56,10 @@ export function otherFiles(scenario: string): LocalFile[] {
     return file;
   };
   const disk: Disk = { ...DISK, gallery, read, namesIn: (path) => DISK.namesIn(realPath(path)) };
-  loadAny({ file: scenario, filesRead: new FilesRead(disk) });
+  const { ok } = loadAny({ file: scenario, filesRead: new FilesRead(disk) });
+  // Reading stops at a problem, but the page needs the remaining files again as soon as the problem is mended.
+  for (const { name, why } of ok ? [] : before)
+    if (why === undefined && !found.has(name)) read(join(folder, name), Number.POSITIVE_INFINITY);
   return [...found.values()];
 }
 

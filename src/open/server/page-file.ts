@@ -1,7 +1,9 @@
+import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inPackage } from "../../result/engine-version.ts";
+import { escaped } from "../../result/escaped.ts";
 import { InputError } from "../../scenario/input-error.ts";
 import type { ScenarioFile } from "./scenario-file.ts";
 
@@ -12,13 +14,13 @@ export function pageFile(): string {
   throw new InputError("The page is missing: run `npm run build` in hongbao's folder");
 }
 
-const ESCAPED: Readonly<Record<string, string>> = { "&": "&amp;", '"': "&quot;", "<": "&lt;" };
-
-/** The page for a file of the server. It knows the file's name only. */
-export function pageFor({ path }: ScenarioFile): string {
-  const name = basename(path).replace(/[&"<]/g, (sign) => ESCAPED[sign] ?? "");
-  return readFileSync(pageFile(), "utf8").replace(
+/** The page for a file of the server. It knows the file's name, and an id by which it finds unsaved edits after a restart. */
+export function pageFor(file: ScenarioFile | undefined): string {
+  const page = readFileSync(pageFile(), "utf8");
+  if (file === undefined) return page;
+  const id = createHash("sha256").update(file.path).digest("hex");
+  return page.replace(
     "</head>",
-    () => `<meta name="hongbao-file" content="${name}">\n</head>`,
+    () => `<meta name="hongbao-file" content="${escaped(basename(file.path))}" data-id="${id}">\n</head>`,
   );
 }

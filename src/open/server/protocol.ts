@@ -8,9 +8,9 @@ import type { FiringAlert } from "../../ask/alerts/firing.ts";
  * GET others    the files that the saved text extends or measures: a list of OtherFile
  * GET others/0  the content of the first of them
  * POST alerts   the alerts that fire in a rehearsal: for a RehearsedRun, a list of FiringAlert. 404: the server knows no rules.
- * GET changes   events: "file" at first and after each change of the file, "others" after a change of another file
  *
- * The body of an error is a sentence for people.
+ * The body of an error is a sentence for people. Pages poll `file` and `others`: a stream of events would hold one of the six connections
+ * that a browser has for all tabs.
  */
 
 /** The texts of a rehearsal so far, and of the same system before anything breaks. */
@@ -23,6 +23,8 @@ export interface RehearsedRun {
 export interface OtherFile {
   /** Its path from the folder of the scenario. */
   readonly name: string;
+  /** Changes whenever the file changes. */
+  readonly stamp: string;
   /** Why it cannot be read: "does not exist". */
   readonly why?: string;
 }

@@ -1,22 +1,12 @@
 import { createHash } from "node:crypto";
-import {
-  accessSync,
-  chownSync,
-  constants,
-  existsSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, readFileSync, readlinkSync, realpathSync, type Stats, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { DISK } from "../../scenario/disk.ts";
 import { parseYaml } from "../../scenario/parse-yaml.ts";
 import { formatProblem } from "../../scenario/problem.ts";
 import { whyUnreadable } from "../../scenario/unreadable.ts";
 import { type FileText, fileText, writtenLike } from "../file-text.ts";
+import { writeKeepingAccess } from "./write-file.ts";
 
 /** A file's state. A page may only replace the state that it has seen, which `tag` names. */
 type FileState = { readonly tag: string } & (
@@ -26,14 +16,14 @@ type FileState = { readonly tag: string } & (
 
 /** Largest file that hongbao reads as a scenario [bytes]. */
 export const SIZE_MAX = 1_000_000;
-/** Permissions of a new file. */
-const MODE = 0o644;
+/** Longest chain of symbolic links, as on Linux. */
+const LINKS_MAX = 40;
 
 /** The scenario file that a page edits. */
 export class ScenarioFile {
   readonly path: string;
   /** How the file was written when it was last read, so that it can be written again after it was deleted. */
-  private last: Pick<FileText, "written"> = { written: "" };
+  private last: { readonly written: string; readonly stats?: Stats } = { written: "" };
 
   constructor(path: string) {
     this.path = path;
@@ -43,7 +33,7 @@ export class ScenarioFile {
     try {
       const bytes = readFileSync(this.path);
       const content = fileText(bytes);
-      this.last = content;
+      this.last = { written: content.written, stats: statSync(this.path) };
       return { kind: "text", content, tag: createHash("sha256").update(bytes).digest("hex") };
     } catch (error) {
       const isGone = error instanceof Error && "code" in error && error.code === "ENOENT";
@@ -52,35 +42,39 @@ export class ScenarioFile {
     }
   }
 
-  /**
-   * Replaces the file as a whole, so that no other program reads a part of it. @throws an error of the file system, or of a text that is not
-   * readable
-   */
+  /** @throws an error of the file system, or of a text that is not YAML */
   write(text: string): void {
     const [problem] = parseYaml(text, basename(this.path)).problems;
     if (problem !== undefined) throw new Error(formatProblem(problem));
-    const next = join(dirname(this.path), `.${basename(this.path)}.${process.pid}.new`);
-    const before = statSync(this.path, { throwIfNoEntry: false });
-    // A new file would replace a write-protected one.
-    if (before !== undefined) accessSync(this.path, constants.W_OK);
-    try {
-      writeFileSync(next, writtenLike(text, this.last), { mode: before?.mode ?? MODE });
-      if (before !== undefined && before.uid !== statSync(next).uid) chownSync(next, before.uid, before.gid);
-      renameSync(next, this.path);
-    } catch (error) {
-      rmSync(next, { force: true });
-      throw error;
-    }
+    writeKeepingAccess(this.path, writtenLike(text, this.last), this.last.stats);
   }
 }
 
 /** The file of a name, through symbolic links; or why it cannot be opened. A file that does not exist yet is created by the first edit. */
 export function openScenarioFile(name: string): ScenarioFile | string {
-  const folder = dirname(resolve(name));
-  if (!existsSync(folder)) return `the folder ${dirname(name)} does not exist`;
-  const path = existsSync(name) ? realpathSync(name) : join(realpathSync(folder), basename(name));
+  let path = resolve(name);
+  for (let links = 0; ; links++) {
+    const folder = dirname(path);
+    if (!existsSync(folder) || !statSync(folder).isDirectory())
+      return `the folder ${links === 0 ? dirname(name) : folder} does not exist`;
+    path = join(realpathSync(folder), basename(path));
+    const target = linkTarget(path);
+    if (target === undefined) break;
+    if (links === LINKS_MAX) return "is a circular symbolic link";
+    path = target;
+  }
   const found = DISK.read(path, SIZE_MAX);
   if ("why" in found && existsSync(path)) return found.why;
-  if ("bytes" in found && found.bytes.includes(0)) return "is not a text, expected a scenario file";
+  if ("bytes" in found && fileText(found.bytes).text.includes("\0"))
+    return "is not a text, expected a scenario file";
   return new ScenarioFile(path);
+}
+
+/** Where a symbolic link points, even if nothing is there yet; undefined for other files. */
+function linkTarget(path: string): string | undefined {
+  try {
+    return resolve(dirname(path), readlinkSync(path));
+  } catch {
+    return undefined;
+  }
 }

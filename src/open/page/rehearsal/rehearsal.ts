@@ -4,6 +4,7 @@ import type { RehearsedRun } from "../../server/protocol.ts";
 import { byId, fill } from "../dom.ts";
 import type { Engine } from "../engine.ts";
 import { RunClock } from "../run-clock.ts";
+import type { SharedSystem } from "../shared-system.ts";
 import { bestPlan, effectsOf } from "./debrief.ts";
 import { type Debrief, debriefMarkup } from "./debrief-view.ts";
 import { Evening, type Plan, type Played, PlayersLeft, unanswered } from "./evening.ts";
@@ -19,15 +20,12 @@ interface RehearsalActs {
   /** Shows the evening as a system: its file has what broke and what the players did. */
   readonly open: (text: string) => void;
   /** Saves an evening for others, who get the same fault. */
-  readonly save: (evening: SharedEvening) => void;
+  readonly save: (evening: SharedSystem) => void;
   /** Finds the team's alerts that fire; undefined without rules. */
   readonly alerts: (run: RehearsedRun) => Promise<readonly FiringAlert[] | undefined>;
   /** Called when the screen closes: the engine is free again. */
   readonly closed: () => void;
 }
-
-/** An evening that somebody sends. */
-export type SharedEvening = Pick<Plan, "text" | "othersLost"> & Partial<Pick<Plan, "files">>;
 
 /** A number from 0 to 1, another one for each evening. */
 const chance = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) / 2 ** 32;
@@ -59,7 +57,12 @@ export class Rehearsal {
     this.dialog.addEventListener("change", ({ target }) => {
       if (target instanceof HTMLSelectElement) this.speed = Number(target.value);
     });
-    this.dialog.addEventListener("close", () => this.leave());
+    this.dialog.addEventListener("close", () => !this.dialog.open && this.leave());
+  }
+
+  close(): void {
+    this.pause();
+    this.dialog.close();
   }
 
   async begin(name: string, plan: Plan): Promise<void> {

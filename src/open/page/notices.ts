@@ -1,0 +1,29 @@
+import { byId, html, render } from "./dom.ts";
+
+/** A message that stays in sight, with the actions that it offers, by their labels. */
+export interface Notice {
+  readonly text: string;
+  readonly actions?: Readonly<Record<string, () => void>>;
+}
+
+/** The served file, the browser's storage, or the origin of the shown system. */
+type Topic = "file" | "storage" | "system";
+
+/** Shows the newest notice on each topic. A failure to save stays until it is over. */
+export class Notices {
+  private readonly shown = new Map<Topic, Notice>();
+
+  show(topic: Topic, notice: Notice | undefined): void {
+    if (notice === undefined) this.shown.delete(topic);
+    else this.shown.set(topic, notice);
+    const lines = [...this.shown].map(([topic, { text, actions }]) => {
+      const close = topic === "system" ? { Close: () => this.show(topic, undefined) } : {};
+      const buttons = Object.entries({ ...actions, ...close }).map(
+        ([label, act]) => html`<button type="button" @click=${act}>${label}</button>`,
+      );
+      return html`<p class="row" data-topic=${topic}><span>${text}</span>${buttons}</p>`;
+    });
+    byId("trouble").hidden = lines.length === 0;
+    render(lines, byId("trouble"));
+  }
+}
