@@ -11,5 +11,5 @@ test.each(checkedFiles())("%s meets its goals, or says at its top which ones it 
 const EXAMPLES = [...readdirSync("scenarios/start").map((file) => `start/${file}`), "ticket-sale.yaml"];
 
 test.each(EXAMPLES)("%s passes its own check", async (file) => {
-  expect(await main(["check", `scenarios/${file}`, "--workers", "1"], fakeTerminal().terminal)).toBe(0);
+  expect(await main(["check", `scenarios/${file}`, "--workers", "1"], fakeTerminal())).toBe(0);
 });
