@@ -1,4 +1,6 @@
 import { greatest, groups, sort, sum } from "d3-array";
+import { flowText } from "../../scenario/edit/flow-text.ts";
+import { allFailures, type Failure, failuresNamed, faultsAt } from "../../scenario/failures/catalogue.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -9,6 +11,8 @@ import { lengthsOf } from "./recovery-limit.ts";
 import { type Disturbance, disturbancesOf, ownRateOf } from "./trouble.ts";
 import { TroubleRuns } from "./trouble-runs.ts";
 
+/** The failures of the catalogue in which a whole part never answers. */
+const SILENCES = ["service/*/silent", "database/*/silent", "partner/*/hangs"];
 /** Maximum number of parts that fail in turn: those with most calls. */
 const PARTS_MAX = 8;
 /** Number of runs to leave for the limit of the worst trouble. */
@@ -58,22 +62,21 @@ export function silences(trials: Trials, scenario: Scenario, runs: TroubleRuns["
   const { services, partners } = estimateLoad(scenario);
   const { fromMs, toMs } = trials.setup.window;
   const atMs = ordinaryMoment(scenario, fromMs, toMs);
-  const called = (kind: string, key: string, parts: typeof services | typeof partners) =>
-    [...parts].map(([name, { loads }]) => ({
-      fault: `{kind: ${kind}, ${key}: ${name}`,
-      calls: sum(loads, ({ rateRps }) => rateRps),
-    }));
-  const parts = [...called("grayService", "service", services), ...called("grayPartner", "partner", partners)]
-    .filter(({ calls }) => calls > 0)
-    .sort((a, b) => b.calls - a.calls)
-    .slice(0, PARTS_MAX);
-  return parts.flatMap(({ fault }) => {
-    const sets = [`faults=[${fault}, silent: 100%, at: ${atMs}ms, for: 30s}]`];
-    if (!trials.isValid(sets)) return [];
-    return disturbancesOf(trials.scenarioAt(sets) as Scenario, fromMs, toMs).map(
-      (disturbance) => new TroubleRuns(trials, disturbance, sets, runs),
-    );
-  });
+  const all = allFailures(scenario);
+  const callsOf = ({ part }: Failure) =>
+    sum((services.get(part) ?? partners.get(part))?.loads ?? [], ({ rateRps }) => rateRps);
+  const called = SILENCES.flatMap((pattern) => failuresNamed(all, pattern)).filter(
+    (failure) => callsOf(failure) > 0,
+  );
+  return sort(called, (failure) => -callsOf(failure))
+    .slice(0, PARTS_MAX)
+    .flatMap((failure) => {
+      const sets = [`faults=${flowText(faultsAt(failure, `${atMs}ms`, "30s"))}`];
+      if (!trials.isValid(sets)) return [];
+      return disturbancesOf(trials.scenarioAt(sets) as Scenario, fromMs, toMs).map(
+        (disturbance) => new TroubleRuns(trials, disturbance, sets, runs),
+      );
+    });
 }
 
 /** The trouble that the system survives for the shortest time; the first one if it survives all. */
