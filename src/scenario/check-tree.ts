@@ -4,6 +4,7 @@ import { withUsualSpellings } from "./budgets/with-usual-spellings.ts";
 import { byKind } from "./by-kind.ts";
 import { checkScenario } from "./checks/check.ts";
 import { namesOfDatabases } from "./checks/databases.ts";
+import { checkFailures } from "./checks/failures.ts";
 import type { Finding } from "./checks/finding.ts";
 import { checkReferences } from "./checks/references.ts";
 import { inheritedNames } from "./checks/requests.ts";
@@ -51,6 +52,10 @@ export function checkTree(
         ),
     });
     const findings = checkAny(scenario);
+    if (findings.length === 0)
+      findings.push(
+        ...byKind<AnyScenario, Finding[]>(scenario, { lab: () => [], architecture: checkFailures }),
+      );
     if (findings.length === 0) return { scenario: withSwitchActions(scenario) };
     return { problems: findings.map((finding) => findingProblem(finding, tree)) };
   }

@@ -3,7 +3,7 @@ import { enumLeaf, leaf, quantity, text } from "../leaf.ts";
 import { duration, share } from "../units/unit.ts";
 
 /** The latest start of the window in which goals must be met again [ms]. */
-const WITHIN_MAX_MS = 600_000;
+const WITHIN_MAX_MS = 3_600_000;
 
 /** Names one or more failures of the catalogue. `checks/failures.ts` reports those that the system lacks. */
 const selector = (description: string, example: string) =>
