@@ -10,6 +10,7 @@ const STYLES = [
   "style/capacity.css",
   "style/verdict.css",
   "style/tables.css",
+  "style/order.css",
   "style/form.css",
   "style/plan.css",
   "style/figures.css",

@@ -33,6 +33,7 @@ const NOT_SIMULATED = [
   "exact",
   "costs",
   "plan",
+  "reserve",
   "stations.*.price",
   // The seed is an argument of the run; `study` only says who checks it.
   "run.seed",

@@ -14,8 +14,11 @@ export interface NumberParameter {
   readonly meaning: string;
   /** The current value, as `--set` takes it. */
   readonly text: string;
-  /** Returns the overrides that multiply the value; undefined if that changes nothing, or is not possible. */
-  times(factor: number): { readonly text: string; readonly sets: readonly string[] } | undefined;
+  /** Returns the overrides that multiply the value; undefined if that changes nothing, or is not possible. By default, the value is rounded to two digits. */
+  times(
+    factor: number,
+    digits?: number,
+  ): { readonly text: string; readonly sets: readonly string[] } | undefined;
 }
 
 /** All values that can be multiplied, in the order of the file language. */
@@ -33,8 +36,8 @@ export function numberParametersOf(scenario: Scenario): NumberParameter[] {
     if (text === undefined) return;
     found.push({
       ...{ path, mark, role, meaning, text },
-      times: (factor) => {
-        const changed = textOf(value, unit, factor);
+      times: (factor, digits) => {
+        const changed = textOf(value, unit, factor, digits);
         if (changed === undefined || changed === text) return undefined;
         const others = unit === share.name ? othersOf(path, shares) : [];
         const sets =
@@ -49,20 +52,20 @@ export function numberParametersOf(scenario: Scenario): NumberParameter[] {
 }
 
 /** A number in its unit, or a distribution with its numbers; undefined for other values, and for a 0 that cannot grow. */
-function textOf(value: unknown, unit: string, factor: number): string | undefined {
+function textOf(value: unknown, unit: string, factor: number, digits?: number): string | undefined {
   if (typeof value === "number") {
     const numberUnit = unitNamed(["count or none", "count or sets"].includes(unit) ? "count" : unit);
     if (numberUnit === undefined || unit === "scale" || value === NO_LIMIT) return undefined;
     // A count of 0 grows to 1, then to 2.
     if (value === 0)
       return unit === "count" && factor >= 1 ? numberUnit.print(Math.round(Math.log2(factor))) : undefined;
-    return printed(timesAsMuch(value, unit, factor), numberUnit, factor);
+    return printed(timesAsMuch(value, unit, factor), numberUnit, factor, digits);
   }
   const distributionUnit = unitOfDistribution(unit);
   return (
     distributionUnit &&
     distributionText(value as DistributionSpec, (number) =>
-      printed(number * factor, distributionUnit, factor),
+      printed(number * factor, distributionUnit, factor, digits),
     )
   );
 }
@@ -79,10 +82,10 @@ const EXACT = 4;
 /** Below this sigma, the p99 of a lognormal distribution is less than twice its median. */
 const NARROW = 0.3;
 
-function printed(value: number, unit: Unit<number>, factor: number): string {
+function printed(value: number, unit: Unit<number>, factor: number, wanted?: number): string {
   const isExact = factor === 1;
   // Answers speak of "half or twice" a value, and half of 25 ms is not 13 ms.
-  const digits = factor === 2 || factor === 1 / 2 ? DIGITS + 1 : DIGITS;
+  const digits = wanted ?? (factor === 2 || factor === 1 / 2 ? DIGITS + 1 : DIGITS);
   const exact = isExact ? unit.print(value) : "";
   const short = Number(value.toPrecision(isExact ? EXACT : digits));
   // A unit such as bytes has no text for fractions.

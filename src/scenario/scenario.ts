@@ -19,7 +19,7 @@ import { metricsSchema } from "./parts/metrics.ts";
 import { bytesSchema, networkSchema } from "./parts/network.ts";
 import { prioritiesSchema } from "./parts/overload.ts";
 import { packetsSchema } from "./parts/packets.ts";
-import { planSchema } from "./parts/plan.ts";
+import { planSchema, reserveSchema } from "./parts/plan.ts";
 import { publishedSchema } from "./parts/published.ts";
 import { queuesSchema } from "./parts/queues.ts";
 import { populationSchema, regionsSchema } from "./parts/regions.ts";
@@ -58,6 +58,7 @@ export function architectureSchema(custom?: CustomNames) {
     population: populationSchema,
     traffic: trafficSchema(custom),
     plan: planSchema,
+    reserve: reserveSchema,
     requests: requestsSchema(custom),
     items: itemsSchema(custom),
     partners: partnersSchema(custom),

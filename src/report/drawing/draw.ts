@@ -40,7 +40,9 @@ export function startDrawing(): void {
   vega.resetSVGDefIds();
 }
 
-function compiled(drawing: Drawing, desk: Frame): vega.Spec {
+type Plot = Omit<Drawing, "lead" | "table">;
+
+function compiled(drawing: Plot, desk: Frame): vega.Spec {
   const whole = {
     ...drawing.spec(desk),
     params: [{ name: "ticks", value: drawing.ticks(desk) }],
@@ -73,7 +75,7 @@ function svgOf(
  */
 export function drawSvgs(
   id: string,
-  drawing: Drawing,
+  drawing: Plot,
   [wide, phone]: readonly [Frame, Frame],
   label: string,
 ): readonly [wide: string, phone: string] {

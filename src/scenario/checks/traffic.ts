@@ -84,15 +84,20 @@ interface Stretch {
   rateAt(atMs: number): number;
 }
 
-/**
- * Peak rate. Between the corners of a curve the rate is never higher than just before or after them.
- *
- * @param answerMs shortest response time of closed clients
- */
-export function peakRps(
-  { background, rounds, measured = [], closed }: TrafficCurve,
-  answerMs = ANSWER_MS,
-): number {
+/** @param answerMs shortest response time of closed clients */
+export function peakRps(curve: TrafficCurve, answerMs = ANSWER_MS): number {
+  const { corners, rateAt } = outlineOf(curve);
+  return (
+    corners.reduce((highest, atMs) => Math.max(highest, rateAt(atMs)), 0) +
+    (curve.closed === undefined ? 0 : peakOfClients(curve.closed, answerMs))
+  );
+}
+
+/** The times at which a curve bends or jumps, and its rate; at a jump the higher one. Between two corners the rate is never higher than at both. */
+export function outlineOf({ background, rounds, measured = [] }: TrafficCurve): {
+  corners: number[];
+  rateAt(atMs: number): number;
+} {
   const levels = levelsOf(measured);
   const stretches: Stretch[] = [
     ...background.map(({ from, to, rate }) => ({ fromMs: from, toMs: to, rateAt: () => rate })),
@@ -107,7 +112,7 @@ export function peakRps(
     ...rounds.flatMap(({ at, frames }) => frames.map(({ after }) => at + after)),
     ...levels.atMs,
   ];
-  const peak = corners.map((atMs) => {
+  const rateAt = (atMs: number) => {
     const rateOf = (active: Stretch[]) => active.reduce((total, { rateAt }) => total + rateAt(atMs), 0);
     return Math.max(
       rateOf(stretches.filter(({ fromMs, toMs }) => fromMs < atMs && atMs <= toMs)) +
@@ -115,11 +120,8 @@ export function peakRps(
       rateOf(stretches.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)) +
         (levels.rate[bisectRight(levels.atMs, atMs) - 1] ?? 0),
     );
-  });
-  return (
-    peak.reduce((highest, rps) => Math.max(highest, rps), 0) +
-    (closed === undefined ? 0 : peakOfClients(closed, answerMs))
-  );
+  };
+  return { corners, rateAt };
 }
 
 /** Assumed shortest response time, for clients that send their next request without a pause [ms]. */

@@ -1,6 +1,6 @@
-import { leaf, read } from "../leaf.ts";
+import { leaf, positive, read } from "../leaf.ts";
 import { addProblem } from "../problem.ts";
-import { factor, isQuantity, rate } from "../units/unit.ts";
+import { factor, isQuantity, rate, share } from "../units/unit.ts";
 
 /** A value of `traffic.load`, and the number of requests in the busiest second at this load. */
 interface PeakLoad {
@@ -36,4 +36,11 @@ export const planSchema = leaf(
     type: ["number", "string"],
     pattern: `^(?:${factor.pattern}|${rate.pattern})$`,
   },
+).optional();
+
+export const DEFAULT_RESERVE = 0.2;
+
+export const reserveSchema = positive(
+  share,
+  `How much more work than assumed the order of hongbao capacity must handle; without it, ${share.print(DEFAULT_RESERVE)}`,
 ).optional();

@@ -1,0 +1,182 @@
+import { sort, ticks } from "d3-array";
+import { type Demand, type DemandCurve, peakOf } from "../../result/capacity/demand.ts";
+import { countText } from "../../result/number-text.ts";
+import { Clock } from "../clock.ts";
+import type { Spec } from "../drawing/chart.ts";
+import { drawSvgs, startDrawing } from "../drawing/draw.ts";
+import type { Frame } from "../drawing/tokens.ts";
+import { labels } from "../drawing/value-axis.ts";
+import { textWidth } from "../first/text-width.ts";
+import { html, type Markup, raw } from "../markup.ts";
+import { escapeControls, shortenMiddle } from "../safe-text.ts";
+
+/** A rate that a system can carry. */
+export interface CapacityLine {
+  /** Its name on wide screens, and on phones. The chart adds the rate. */
+  readonly label: string;
+  readonly short: string;
+  readonly perSecond: number;
+  /** Demand above the line of `today` is red. */
+  readonly look: keyof typeof LOOKS;
+}
+
+const LOOKS = {
+  today: { color: "var(--ink)", strokeWidth: 1 },
+  other: { color: "var(--ink)", strokeWidth: 1 },
+  chosen: { color: "var(--accent)", strokeWidth: 2.5 },
+  next: { color: "var(--muted)", strokeWidth: 1, strokeDash: [3, 3] },
+};
+
+const [HEIGHT_PX, TEXT_PX, LINE_PX, LEFT_PX] = [230, 13, 16, 42];
+/** Width of the whole drawing [px], and the most letters of a line's name. */
+const SCREENS = { wide: { px: 660, letters: 36 }, phone: { px: 366, letters: 16 } };
+/** A line above this multiple of the peak would flatten the curve, so it has only its label. */
+const HIGHEST = 5;
+
+/** A curve, and the part of the chart's width that it takes, from 0 to 1. */
+interface Panel {
+  readonly curve: DemandCurve;
+  readonly left: number;
+  readonly right: number;
+  readonly title: string;
+}
+
+const X = { field: "x", type: "quantitative" };
+const Y = { field: "y", type: "quantitative" };
+
+/** The demand over time, with a horizontal line for each capacity. */
+export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Markup {
+  const peak = peakOf(demand);
+  const rates = lines.map(({ perSecond }) => perSecond).filter((rate) => rate <= HIGHEST * peak);
+  const top = 1.08 * Math.max(peak, ...rates) || 1;
+  const panels = panelsOf(demand);
+  const textOf = (line: CapacityLine, screen: Frame["name"]) =>
+    `${shortenMiddle(escapeControls(screen === "wide" ? line.label : line.short), SCREENS[screen].letters)}: ${countText(line.perSecond)}${line.perSecond > top ? " ↑" : ""}`;
+  const frameOf = (name: Frame["name"]): Frame => {
+    const right = 8 + Math.max(16, ...lines.map((line) => textWidth(textOf(line, name), TEXT_PX, true)));
+    const width = SCREENS[name].px - LEFT_PX - right;
+    return { name, width, height: HEIGHT_PX, left: LEFT_PX, right, top: 10, bottom: demand.rush ? 40 : 22 };
+  };
+  const [wide, phone] = [frameOf("wide"), frameOf("phone")];
+  const timesIn = (frame: Frame) => panels.flatMap((panel) => timeTicks(demand, panel, frame));
+  const limit = lines.find(({ look }) => look === "today")?.perSecond ?? peak;
+  const layer = [
+    axes(top, [wide, phone].flatMap(timesIn)),
+    ...panels.flatMap((panel) => areas(panel, limit)),
+    ...placed(lines, top).flatMap(({ line, yPx }) => [
+      {
+        data: { values: line.perSecond > top ? [] : [{ y: line.perSecond }] },
+        mark: { type: "rule", aria: false, ...LOOKS[line.look] },
+        encoding: { y: Y },
+      },
+      label(
+        { x: 1, wide: textOf(line, "wide"), phone: textOf(line, "phone") },
+        {
+          text: { expr: `width < ${wide.width} ? datum.phone : datum.wide` },
+          align: "left",
+          dx: 7,
+          y: yPx,
+          color: LOOKS[line.look].color,
+          fontWeight: line.look === "chosen" ? "bold" : "normal",
+        },
+      ),
+    ]),
+  ];
+  startDrawing();
+  const svgs = drawSvgs(
+    "demand",
+    { spec: () => ({ layer }), ticks: (frame) => timesIn(frame).map(([x]) => x), keys: [] },
+    [wide, phone],
+    [
+      `Demand peaks at ${countText(peak)} requests a second`,
+      ...lines.map((line) => textOf(line, "wide")),
+    ].join(". "),
+  );
+  return html`<div class="demand">${svgs.map(raw)}</div>`;
+}
+
+const panelsOf = ({ whole, rush }: Demand): Panel[] =>
+  rush === undefined
+    ? [{ curve: whole, left: 0, right: 1, title: "" }]
+    : [
+        { curve: whole, left: 0, right: 0.4, title: "All traffic" },
+        { curve: rush, left: 0.47, right: 1, title: "Its largest rush" },
+      ];
+
+/** Least distance between two times on the axis [px]. */
+const TICK_PX = 56;
+
+function timeTicks({ start }: Demand, { curve: { fromMs, toMs }, left, right }: Panel, { width }: Frame) {
+  const clock = new Clock(start);
+  return (
+    clock
+      .ticks(fromMs, toMs, ((right - left) * width) / TICK_PX)
+      .map((ms): [number, string] => [
+        left + ((right - left) * (ms - fromMs)) / (toMs - fromMs),
+        clock.time(ms),
+      ])
+      // The next panel begins with a time of its own.
+      .filter(([x]) => right === 1 || (right - x) * width > TICK_PX / 2)
+  );
+}
+
+function axes(top: number, times: readonly (readonly [number, string])[]): Spec {
+  const levels = ticks(0, top, 4);
+  const plain = { title: null, grid: false, labelOverlap: false, labelFlush: false };
+  const rateLabels = labels(levels.map((level) => [level, countText(level)]));
+  return {
+    data: { values: [] },
+    mark: { type: "point", aria: false },
+    encoding: {
+      x: {
+        ...X,
+        scale: { domain: [0, 1] },
+        axis: { ...plain, values: { expr: "ticks" }, labelExpr: labels(times) },
+      },
+      y: {
+        ...Y,
+        scale: { domain: [0, top], nice: false },
+        axis: { ...plain, domain: false, values: levels, labelExpr: rateLabels },
+      },
+    },
+  };
+}
+
+function areas({ curve: { perSecond }, left, right, title }: Panel, limit: number): Spec[] {
+  const area = (color: string, low: number, high: number): Spec => ({
+    data: {
+      values: perSecond.map((rate, i) => ({
+        x: left + ((right - left) * i) / (perSecond.length - 1),
+        y: Math.max(low, Math.min(high, rate)),
+        low,
+      })),
+    },
+    mark: { type: "area", aria: false, color, orient: "vertical" },
+    encoding: { x: X, y: Y, y2: { field: "low" } },
+  });
+  const peak = Math.max(...perSecond);
+  return [
+    area("var(--l4)", 0, limit),
+    ...(peak > limit ? [area("var(--lost)", limit, peak)] : []),
+    ...(title === ""
+      ? []
+      : [label({ x: (left + right) / 2 }, { text: title, y: HEIGHT_PX + 30, color: "var(--ink)" })]),
+  ];
+}
+
+const label = (datum: Spec, look: Spec): Spec => ({
+  data: { values: [datum] },
+  mark: { type: "text", aria: false, fontSize: TEXT_PX, ...look },
+  encoding: { x: X },
+});
+
+/** Puts each label at the height of its line, or as near to it as the other labels allow. */
+function placed(lines: readonly CapacityLine[], top: number): { line: CapacityLine; yPx: number }[] {
+  let freePx = 0;
+  return sort(lines, ({ perSecond }) => -perSecond).map((line, i) => {
+    const lowestPx = HEIGHT_PX - LINE_PX * (lines.length - i - 0.5);
+    const yPx = Math.max(freePx, Math.min(lowestPx, HEIGHT_PX * (1 - line.perSecond / top)));
+    freePx = yPx + LINE_PX;
+    return { line, yPx };
+  });
+}

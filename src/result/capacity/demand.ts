@@ -1,0 +1,23 @@
+import { z } from "zod";
+
+const rate = z.number().nonnegative();
+const span = { fromMs: z.number(), toMs: z.number() };
+
+/** The highest rate of requests in each of many equal parts of a period [1/s]. */
+const curve = z.strictObject({ ...span, perSecond: z.array(rate) });
+
+/** The traffic of a scenario over time. It follows from the file, without a run. */
+export const demandSchema = z.strictObject({
+  /** The scenario's start, from which all times count: "2015-02-18T20:00:00". */
+  start: z.string(),
+  whole: curve,
+  /** The largest rush, if it is too short to be seen in the whole. */
+  rush: curve.optional(),
+  /** The period that runs cover, and its highest rate. */
+  simulated: z.strictObject({ ...span, peakPerSecond: rate }),
+});
+
+export type Demand = z.infer<typeof demandSchema>;
+export type DemandCurve = z.infer<typeof curve>;
+
+export const peakOf = ({ whole }: Demand): number => Math.max(...whole.perSecond);
