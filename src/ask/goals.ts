@@ -75,9 +75,8 @@ export function goalsForQueues(scenario: Scenario, keys: readonly string[]): Bud
 }
 
 /** Nearly all requests must be answered. */
-const USUAL_GOALS: readonly Budget[] = budgetsSchema.parse([
-  { id: "answered", figure: "availability", min: share.print(1 - LOSS_SHARES.few) },
-]);
+export const USUAL_GOAL = { id: "answered", figure: "availability", min: share.print(1 - LOSS_SHARES.few) };
+const USUAL_GOALS: readonly Budget[] = budgetsSchema.parse([USUAL_GOAL]);
 
 /** The goals that `withGoals` has added. */
 export const addedGoals = ({ budgets }: Scenario): readonly Budget[] =>

@@ -3,7 +3,7 @@ import { windowOf } from "../ask/base-run.ts";
 import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
 import { faultsUnderSuspicion } from "../ask/suspects.ts";
-import type { Trials } from "../ask/trials.ts";
+import { Trials } from "../ask/trials.ts";
 import { answeredIn, budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
@@ -31,6 +31,10 @@ export interface SearchContext {
   /** Returns the planned load, given the scenario's load. */
   readonly plan?: ((own: System["own"]) => number) | undefined;
 }
+
+/** The same trials in another part of the run, or at another scale. */
+export const trialsIn = ({ setup, options }: Trials<Window>, window: Window): Trials<Window> =>
+  new Trials({ ...setup, window }, options);
 
 /** Tells which tested values are closest to the limit, on both sides of it. */
 export function tellKnown({ trials }: SearchContext, axis: string, tested: SearchRuns): void {
