@@ -5,6 +5,7 @@ import type { CountByName } from "../result/people.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { AlertInputs } from "./alerts/alerts.ts";
+import type { SurveyOptions } from "./failures/survey.ts";
 import type { GoalState } from "./goals.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
@@ -19,6 +20,8 @@ export interface Experiment {
   readonly notes?: Result["notes"];
   /** The alerting rules, for the question on alerts. */
   readonly alerts?: AlertInputs | undefined;
+  /** For the question on failures. */
+  readonly survey?: SurveyOptions;
 }
 
 interface Try extends Pick<Tried, "leftOut" | "enlarged" | "isIntermediate"> {
@@ -33,6 +36,8 @@ export interface AnswerDetails {
   readonly tone: AskResult["tone"];
   /** The most important one first: it is the headline. */
   readonly findings: readonly AnswerFinding[];
+  /** In place of findings, for an answer that is a table and does not rest on the scenario's own run. */
+  readonly heading?: Pick<AskResult, "headline" | "told">;
   readonly tries: readonly Try[];
   /** For `why` and `cure`: the unchanged run, with the causes or fixes that were found. */
   readonly explained?: Result;
@@ -49,6 +54,7 @@ export interface AnswerDetails {
     | "settings"
     | "guesses"
     | "alerts"
+    | "failures"
   >;
 }
 

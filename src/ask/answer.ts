@@ -20,7 +20,16 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const experiment = unlucky === undefined ? asked : withSeed(asked, unlucky);
   const { trials, scenario, commandOf } = experiment;
   const { answer } = await QUESTIONS[question].load();
-  const { tone, findings, explained, tries, more } = await answer(experiment);
+  const { tone, findings, heading, explained, tries, more } = await answer(experiment);
+  const about = {
+    format: ASKED_FORMAT,
+    version: ASKED_VERSION,
+    engine: { name: "hongbao", version: engineVersion() },
+    scenario: { name: scenario.name, description: scenario.description, sha256: scenarioHash(scenario) },
+    question,
+  } as const;
+  if (heading !== undefined)
+    return { ...about, tone, ...heading, ...more, tries: [], runs: trials.runs, events: trials.events };
   const isOfCore = Object.values(scenario.requests ?? {}).some(({ core }) => !core);
   const assumed = (question === "alerts" ? [] : addedGoals(scenario)).map(
     ({ id, min = 0 }): AnswerFinding => ({ kind: "assumedGoal", goal: id, min, isOfCore }),
@@ -47,15 +56,7 @@ export async function answer(question: keyof typeof QUESTIONS, asked: Experiment
   const isHarmed = tone === "good" && explained !== undefined && tries.length > 1;
   const [headline = "", ...told] = (worded.findings ?? []).map(({ text }) => text);
   return {
-    format: ASKED_FORMAT,
-    version: ASKED_VERSION,
-    engine: { name: "hongbao", version: engineVersion() },
-    scenario: {
-      name: scenario.name,
-      description: scenario.description,
-      sha256: scenarioHash(scenario),
-    },
-    question,
+    ...about,
     tone: doubts.length === 0 && !unlucky && !count && !isHarmed && !cut ? tone : "warn",
     headline,
     told,

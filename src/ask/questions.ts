@@ -21,6 +21,10 @@ export const QUESTIONS = {
     isAboutRun: true,
     load: () => import("./cure.ts"),
   },
+  failures: {
+    asks: "what happens if any one part is lost, hangs or is slow at the peak?",
+    load: () => import("./failures/failures-answer.ts"),
+  },
   room: {
     asks: "how much headroom is left, with the scenario's faults and without?",
     load: () => import("./room.ts"),

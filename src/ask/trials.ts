@@ -262,6 +262,38 @@ export class Trials<Of extends Window = Required<Window>> {
     return Promise.all(jobs.map((job) => this.replicationOf(job, [])));
   }
 
+  /** Runs the first tasks, as many as the limit on runs allows, until it is interrupted. Stored runs are free. See `storedRun`. */
+  async runAffordable(
+    tasks: readonly Task[],
+    onProgress?: (done: number, total: number) => void,
+  ): Promise<void> {
+    const { version, store, executor, signal, runsMax = Number.POSITIVE_INFINITY } = this.options;
+    const jobs = new Map(tasks.map((task) => jobOf(task, version)).map((job) => [job.key, job]));
+    const missing: Job[] = [];
+    for (const job of jobs.values()) if (!(await store.has(job))) missing.push(job);
+    const allowed = missing.slice(0, Math.max(0, runsMax - this.runs));
+    if (allowed.length < missing.length) this.noteLimit();
+    let done = jobs.size - missing.length;
+    const keep: RunStore["keep"] = async (key, outcome) => {
+      await store.keep(key, outcome);
+      onProgress?.(++done, jobs.size);
+    };
+    if (allowed.length > 0) await finish(allowed, { has: async () => false, keep }, executor, signal);
+  }
+
+  /** The stored run of a task that asks for its result, or why there is none. */
+  async storedRun(task: Task): Promise<{ replication: Replication; result: Result } | string> {
+    const { version, store, signal } = this.options;
+    const job = jobOf(task, version);
+    const [outcome, text] = [await store.read(job.key), await store.result(job.key)];
+    if (outcome?.kind === "failed") return outcome.message;
+    // If runs were left out, a result with the same key may be that of other limits of the budgets.
+    if (outcome === undefined || text === undefined || (this.end !== "complete" && !(await store.has(job))))
+      return signal?.aborted ? "interrupted" : "it needs more --runs";
+    this.eventsOf.set(job.key, outcome.replication.events);
+    return { replication: outcome.replication, result: decodeResult(text) };
+  }
+
   private async perform(jobs: readonly Job[]): Promise<void> {
     const keys = new Set([...this.eventsOf.keys(), ...jobs.map(({ key }) => key)]);
     const { store, executor, signal, runsMax = Number.POSITIVE_INFINITY } = this.options;

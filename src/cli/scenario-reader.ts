@@ -20,9 +20,10 @@ export async function scenarioReader(
   };
 }
 
-/** Like `scenarioReader`, for a scenario of kind architecture. Adds the default goals to its budgets. */
+/** Like `scenarioReader`, for a scenario of kind architecture. @param hasGoals whether its budgets are replaced by goals, by default the usual ones */
 export async function architectureReader(
   input: ScenarioInput,
+  hasGoals = true,
 ): Promise<(sets: readonly string[]) => Scenario> {
   const { withGoals } = await import("../ask/goals.ts");
   const { architectureOf } = await import("../scenario/by-kind.ts");
@@ -30,7 +31,7 @@ export async function architectureReader(
   return (sets) => {
     const { scenario, source } = read(sets);
     const architecture = architectureOf(scenario);
-    if (architecture !== undefined) return withGoals(architecture);
+    if (architecture !== undefined) return hasGoals ? withGoals(architecture) : architecture;
     throw new InputError(
       `${source.files[0]}: found a lab, expected a scenario of kind architecture. For labs, use hongbao capacity`,
     );

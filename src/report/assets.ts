@@ -13,6 +13,7 @@ const STYLES = [
   "style/order.css",
   "style/form.css",
   "style/plan.css",
+  "style/failures.css",
   "style/figures.css",
   "style/system-map.css",
   "style/player.css",

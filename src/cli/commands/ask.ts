@@ -3,6 +3,7 @@ import { type ExperimentSetup, SEEDS_MAX } from "../../ask/base-run.ts";
 import { QUESTIONS } from "../../ask/questions.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { documentText } from "../../result/canonical-json.ts";
+import { listText } from "../../result/listed.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../alert-inputs.ts";
 import {
@@ -13,6 +14,7 @@ import {
   flag,
   knownWord,
   listOption,
+  manyValues,
   oneValue,
   positional,
   QUIET,
@@ -20,6 +22,7 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
+import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
 import { prepareFolder, writeFiles } from "../output-folder.ts";
 import { repeatCommand, replayCommand } from "../repeat-command.ts";
@@ -61,6 +64,12 @@ export const askCommand: Command = {
           "Folder for the answer; finished runs in it are reused [default: reports/<name of the file>-ask]",
         ),
       )
+      .option(
+        "only",
+        manyValues(
+          "For failures: try only GROUP, GROUP/PART or GROUP/PART/MODE, and fold no row; repeatable",
+        ),
+      )
       .options(ALERT_OPTIONS)
       .options(WHERE_OPTIONS)
       .option("json", { type: "boolean", describe: "Print the answer as JSON instead of text" })
@@ -70,6 +79,7 @@ export const askCommand: Command = {
         describe: "Do not write report.html, the run's report with the answers",
       })
       .example("$0 ask shop.yaml why", "which fault or bottleneck was it?")
+      .example("$0 ask shop.yaml failures", "which part must not fail?")
       .example("$0 ask shop.yaml alerts rules.yml", "would our alerts have fired?"),
   execute,
 };
@@ -79,16 +89,25 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const file = positional(args, "file");
   const question = knownWord("ask", positional(args, "question"), WORDS);
   if (question !== "alerts") refuseAlertInputs(args, question);
+  const isSurvey = question === "failures";
+  const only = listOption(args, "only");
+  if (only.length > 0 && !isSurvey)
+    throw new InputError(`--only: only for the question failures, not for ${question}`);
   const runsMax = countOption("runs", textOption(args, "runs") ?? RUNS, 100_000);
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-ask`);
   const where = whereOption(args, terminal.env);
   const sets = listOption(args, "set");
   const { files } = await engine.checkable(inputOf(file), sets);
-  const read = await architectureReader(inputOf(file));
+  // A survey chooses its own goals.
+  const read = await architectureReader(inputOf(file), !isSurvey);
   const { windowOf } = await import("../../ask/base-run.ts");
   const scenario = read(sets);
   const inputs = question === "alerts" ? await alertInputs(args, scenario.metrics, file) : undefined;
-  const judged = await judgedWindow(file, args, scenario);
+  const judged = await judgedWindow(file, args, scenario, [scenario], isSurvey);
+  const survey = {
+    failures: (await import("../chosen-failures.ts")).chosenFailures(only, scenario),
+    commandOf: (flags: readonly string[]) => replayCommand(file, flags),
+  };
   const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS_MAX);
   const setup: ExperimentSetup = { sets, read, window: windowOf(scenario, judged.window), seeds };
   const store = new FolderStore(join(folder, "runs"));
@@ -125,10 +144,11 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       if (isOnPage) await trials.result();
       const { Promtool } = await import("../../ask/alerts/promtool.ts");
       const alerts = inputs && { ...inputs, promtool: new Promtool(signal) };
-      const found = await answer(question, { trials, scenario, commandOf, alerts, ...notes });
+      const found = await answer(question, { trials, scenario, commandOf, alerts, survey, ...notes });
       endProgress();
-      await deliver(found, folder, flag(args, "json"), terminal);
-      if (found.search?.isInterrupted) throw new Stopped();
+      await deliver(found, folder, args, terminal);
+      const notRun = found.failures?.notRun.length ?? 0;
+      if (found.search?.isInterrupted || (notRun > 0 && signal.aborted)) throw new Stopped();
       isDelivered = true;
       if (isOnPage) {
         const seed = found.tries[0]?.seeds[0] ?? firstSeed;
@@ -149,7 +169,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
         endProgress();
         await terminal.stderr.write(`A report of the run with this answer: ${join(folder, "report.html")}\n`);
       }
-      return found.untried === undefined ? EXIT.ok : EXIT.undecided;
+      return found.untried === undefined && notRun === 0 ? EXIT.ok : EXIT.undecided;
     } catch (error) {
       if (isDelivered && signal.aborted)
         throw new Interrupted("Interrupted. The answer is complete; only report.html is missing.");
@@ -166,7 +186,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
 async function deliver(
   found: AskResult,
   folder: string,
-  asJson: boolean,
+  args: Arguments,
   { stdout, stderr }: Terminal,
 ): Promise<void> {
   const { renderAskResult } = await import("../../report/ask/asked-report.ts");
@@ -175,13 +195,18 @@ async function deliver(
     { name: `${found.question}.json`, text: () => document },
     { name: `${found.question}.html`, text: () => renderAskResult(found) },
   ];
+  if (found.failures !== undefined) {
+    const { csvText } = await import("../../result/csv/table.ts");
+    const table = (await import("../../result/csv/failures.ts")).failuresTable(found.failures);
+    files.push({ name: table.file, text: () => csvText(table) });
+  }
   await writeFiles(folder, files);
-  const wrote = `Wrote ${files.map(({ name }) => name).join(" and ")} to ${folder}\n`;
-  if (asJson) {
+  const wrote = `Wrote ${listText(files.map(({ name }) => name))} to ${folder}\n`;
+  if (flag(args, "json")) {
     await stdout.write(document, "data");
     await stderr.write(wrote);
     return;
   }
   const { askResultLines } = await import("../../answer/ask/asked-lines.ts");
-  await stdout.write(`${askResultLines(found).join("\n")}\n\n${wrote}`);
+  await stdout.write(`${askResultLines(found, listOption(args, "only").length > 0).join("\n")}\n\n${wrote}`);
 }

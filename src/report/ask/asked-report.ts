@@ -9,6 +9,7 @@ import { counted, countLabel } from "../words.ts";
 import { alertsPicture } from "./alerts-picture.ts";
 import { triesTable } from "./answers-found.ts";
 import { edgePicture } from "./edge-picture.ts";
+import { failuresMarkup } from "./failures-table.ts";
 import { planSheet, useOf } from "./plan-sheet.ts";
 
 /** An answer of `hongbao ask` as a page: its sentences, and the runs that support them. */
@@ -49,6 +50,7 @@ export function renderAskResult(answer: AskResult): string {
           ? { tone, headline: first, details: [...(rest.length > 0 ? [rest.join(" ")] : []), ...details] }
           : { tone, headline: planTitle(plan, tone), details: warnings },
     ...(form && { body: explanationMarkup(form) }),
+    ...(answer.failures && { body: failuresMarkup(answer.failures) }),
     sections: [
       ...(plan === undefined
         ? []

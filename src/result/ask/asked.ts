@@ -3,6 +3,7 @@ import { explanationSchema } from "../form.ts";
 import { peopleSchema } from "../people.ts";
 import { evidenceSchema, searchSchema, suspectNames } from "../trials.ts";
 import { alertsSchema } from "./alerts.ts";
+import { failureSurveySchema } from "./failures.ts";
 
 export const ASKED_FORMAT = "hongbao-answer";
 export const ASKED_VERSION = 1;
@@ -252,6 +253,8 @@ export const askedSchema = z.strictObject({
     .optional(),
   /** For `alerts`: when alerting rules fire. */
   alerts: alertsSchema.optional(),
+  /** For `failures`: what happens if a single part fails. */
+  failures: failureSurveySchema.optional(),
   /** For `why` and `cure`: how the search ended, and what it tried; absent in older answers. */
   search: searchSchema.optional(),
   /** The runs that the answer is based on. */

@@ -1,0 +1,175 @@
+import { groups, max, sort } from "d3-array";
+import { type FailureVerdict, needsAttention } from "../../result/ask/failure-verdicts.ts";
+import { type FailureRow, type FailureSurvey, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { timeOfDay } from "../../result/clock-text.ts";
+import { listText } from "../../result/listed.ts";
+import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
+import type { ReportTable, Tone } from "../../result/report-table.ts";
+
+const MEANINGS: Readonly<Record<FailureVerdict, string>> = {
+  "stays down": "the harm goes on after the repair",
+  "loses data": "accepted writes or messages are never recorded",
+  spreads: "requests fail that do not need the part",
+  "spare fails": "other parts should take over, but the harm goes on",
+  "short gap": "requests fail until the system has reacted",
+  "no spare": "only requests that need the part suffer",
+  degrades: "slow, reduced or late",
+  "no harm": "nothing that users notice",
+  "not in use": "the fault acts on nothing, so nothing was tested",
+};
+
+/** A row of a table for people, with the rows that are merged into it. */
+export interface ShownRow extends FailureRow {
+  readonly equals: readonly FailureRow[];
+}
+
+/** The rows of each verdict, the worst first. */
+export const failureGroups = ({ rows }: FailureSurvey) =>
+  groups(rows, ({ verdict }) => verdict).map(([verdict, all]) => ({
+    verdict,
+    meaning: MEANINGS[verdict],
+    count: all.length,
+    isFolded: !needsAttention(verdict),
+    rows: all
+      .filter(({ equalTo }) => equalTo === undefined)
+      .map((row): ShownRow => ({ ...row, equals: all.filter(({ equalTo }) => equalTo === row.id) })),
+  }));
+
+export function failuresHeadline({ rows, notRun, missedAnyway }: FailureSurvey): {
+  headline: string;
+  tone: Tone;
+} {
+  const count = rows.filter(({ verdict }) => needsAttention(verdict)).length;
+  const isTested = rows.some(({ unused }) => unused === undefined);
+  return {
+    headline: `Single failures: ${count} of ${rows.length} need${count === 1 ? "s" : ""} attention${notRun.length > 0 ? `, ${notRun.length} not run` : ""}`,
+    tone: count > 0 ? "bad" : notRun.length + missedAnyway.length > 0 || !isTested ? "warn" : "good",
+  };
+}
+
+const secondsText = (ms: number): string =>
+  `${ms < 10_000 ? Number((ms / 1000).toPrecision(2)) : Math.round(ms / 1000)} s`;
+
+/** "60 s", or "60 s to 90 s". */
+const rangeText = (values: readonly number[], text: (value: number) => string): string =>
+  [...new Set([Math.min(...values), Math.max(...values)])].map(text).join(" to ");
+
+/** The duration of the failures, the time for spares, and the scale. */
+const termsOf = (rows: readonly FailureRow[]): string => {
+  const of = (key: "forMs" | "withinMs" | "k") => rows.map((row) => row[key]);
+  return `${rangeText(of("forMs"), secondsText)}, goals count after ${rangeText(of("withinMs"), secondsText)}, scale ${rangeText(of("k"), (k) => `1/${k}`)}`;
+};
+
+/** The conditions of a survey, and the goals about which its rows say nothing. */
+export function surveyNotes({ start, atMs, seed, rows, missedAnyway, notJudged }: FailureSurvey): string[] {
+  return [
+    ...(rows.length === 0
+      ? []
+      : [
+          `Each begins at ${timeOfDay(start, atMs)}, the busiest time, and lasts ${termsOf(rows)}, seed ${seed}.`,
+        ]),
+    ...(missedAnyway.length === 0 ? [] : [`Missed without any failure: ${missedAnyway.join(", ")}`]),
+    ...(notJudged.length === 0 ? [] : [`Budgets that are not judged: ${notJudged.join(", ")}`]),
+  ];
+}
+
+const STEPS_MAX = 6;
+
+/** The kinds of requests that get a column: those with the largest unexpected losses, in the order of the file. */
+export function shownSteps({ steps, rows }: FailureSurvey): string[] {
+  const all = rows.flatMap((row) => row.steps);
+  const excessOf = (name: string) =>
+    max(all, ({ step, during, expected }) => (step === name ? during - expected : 0)) ?? 0;
+  const worst = sort(steps, (name) => -excessOf(name)).slice(0, STEPS_MAX);
+  return steps.filter((name) => worst.includes(name));
+}
+
+/** A share in percent, without the unit; empty for 0. */
+export const lostText = (share = 0): string =>
+  share === 0 ? "" : share < 0.001 ? "<0.1" : (100 * share).toFixed(share < 0.0995 ? 1 : 0);
+
+const amountText = (count: number): string =>
+  count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
+
+function endText({ lossesEndMs: endMs, forMs, recovery }: FailureRow): string {
+  if (recovery?.how === "down") return "never";
+  if (recovery?.how === "unknown") return `not in ${durationText(recovery.afterMs, 2)}`;
+  if (recovery !== undefined && !endMs) return `repair + ${secondsText(recovery.afterMs)}`;
+  if (endMs === null) return "not in the run";
+  if (endMs === 0) return "";
+  if (endMs > forMs) return `repair + ${secondsText(endMs - forMs)}`;
+  return endMs === forMs ? "on repair" : `at ${secondsText(endMs)}`;
+}
+
+/** The texts of a row, each empty if there is nothing to say. */
+export function cellsOf(row: ShownRow) {
+  const { steps, data, lostOutside } = row;
+  const [degraded = 0, p99Ms] = [
+    max(steps, (step) => step.degraded),
+    max(steps, (step) => step.slowP99Ms ?? undefined),
+  ];
+  const equals = row.equals.flatMap((other) => (other.group === row.group ? other.like : other.id));
+  const alike = [...row.like.filter((part) => part !== row.part), ...equals];
+  return {
+    requests: row.lostRequests === 0 ? "" : amountText(row.lostRequests),
+    end: endText(row),
+    reaction: row.reactions.map(({ kind, afterMs }) => `${kind} ${secondsText(afterMs)}`).join(", "),
+    data: (["lost", "missing", "late", "stale"] as const)
+      .flatMap((kind) => (data[kind] > 0 ? `${amountText(data[kind])} ${kind}` : []))
+      .join(", "),
+    answers: [
+      ...(p99Ms === undefined ? [] : [`p99 ${durationText(p99Ms, 2)}`]),
+      ...(degraded < NOTABLE_LOSS ? [] : [`${percentText(degraded, 2)} degraded`]),
+      ...(lostOutside < NOTABLE_LOSS ? [] : [`${percentText(lostOutside, 2)} lost in other sets`]),
+    ].join(", "),
+    goals: judgedGoals(row.missed).join(", "),
+    undecided: judgedGoals(row.undecided).join(", "),
+    omitted: row.omitted.join(", "),
+    alike: listText(alike, 5),
+    unused: row.unused ?? "",
+    terms: termsOf([row]),
+  };
+}
+
+/** The names of the cells. */
+export const CELL_NAMES: Readonly<Record<keyof ReturnType<typeof cellsOf>, string>> = {
+  requests: "Requests lost",
+  end: "Losses end",
+  reaction: "Reaction",
+  data: "Data",
+  answers: "Answers",
+  goals: "Goals missed",
+  undecided: "Undecided",
+  omitted: "Not set",
+  alike: "Same for",
+  unused: "Not in use",
+  terms: "Lasts",
+};
+
+/** RTO and lost writes for the loss of each primary, campus and region; no rows without a named database. */
+export function databaseTable(
+  { rows }: FailureSurvey,
+  nameOf: (row: FailureRow) => string,
+): ReportTable<string> {
+  const losses = ["database", "campus", "region"].flatMap((group) =>
+    sort(
+      rows.filter((row) => row.group === group && row.mode === "down"),
+      ({ id }) => id,
+    ),
+  );
+  return {
+    caption: "Databases",
+    columns: ["Failure", "RTO", "Lost writes", "Verdict"],
+    rows: losses.flatMap((row) => {
+      if (row.rtoMs === null) return [];
+      const rto = `${durationText(row.rtoMs)}${row.rtoMs >= row.forMs ? " (until repair)" : ""}`;
+      return [[nameOf(row), rto, amountText(row.lostWrites), row.verdict]];
+    }),
+  };
+}
+
+export const notRunTable = ({ notRun }: FailureSurvey): ReportTable<string> => ({
+  caption: "Not run",
+  columns: ["Failure", "Why"],
+  rows: notRun.map(({ id, why }) => [id, why]),
+});

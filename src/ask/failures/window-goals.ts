@@ -1,0 +1,94 @@
+import { budgetIdOf } from "../../answer/first/goal-words.ts";
+import type { GoalsByWindow } from "../../result/ask/failures.ts";
+import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import type { Goal } from "../../result/result.ts";
+import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { reportedSteps } from "../../scenario/steps.ts";
+import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import { withGoals } from "../goals.ts";
+import { type Timing, windowsOf } from "./timing.ts";
+
+/** Figures of a whole run that do not depend on its length, and the window for which each counts. */
+const OF_WHOLE_RUN: Readonly<Partial<Record<Budget["figure"], keyof GoalsByWindow>>> = {
+  ledgerError: "data",
+  wrongRecords: "data",
+  lostWrites: "data",
+  rpo: "data",
+  rto: "settled",
+};
+
+/** Whether a budget means the same in any window. A goodput depends on the traffic there. */
+export const fitsWindows = (budget: Budget): boolean =>
+  budgetFigure(budget.figure)?.byMinute === true &&
+  budget.figure !== "goodput" &&
+  !("when" in budget && budget.when !== undefined);
+
+/** The goals that an experiment judges. */
+function goalsOf(scenario: Scenario): Budget[] {
+  const budgets = scenario.budgets.filter((budget) => fitsWindows(budget) || budget.figure in OF_WHOLE_RUN);
+  return withGoals({ ...scenario, budgets }).budgets.filter(({ severity }) => severity === "error");
+}
+
+/** The budget that counts a step's answers second by second. */
+export const counterId = (answers: "any" | "full", step: string): string => `${answers}:${step}`;
+
+/** Each goal in each window, as "settled:paying", and counters for each kind of request. */
+export function budgetsInWindows(scenario: Scenario, timing: Timing): Budget[] {
+  const { whole, ...windows } = windowsOf(timing);
+  const goals = goalsOf(scenario).flatMap((goal) =>
+    fitsWindows(goal)
+      ? Object.entries(windows).map(
+          ([name, { fromMs: from, toMs: to }]) =>
+            ({ ...goal, id: `${name}:${goal.id}`, when: { from, to } }) as Budget,
+        )
+      : { ...goal, id: `${OF_WHOLE_RUN[goal.figure]}:${goal.id}` },
+  );
+  const counters = reportedSteps(scenario).flatMap(({ name }) =>
+    (["any", "full"] as const).map(
+      (answers): Budget => ({
+        id: counterId(answers, name),
+        figure: "availability",
+        steps: [name],
+        answers,
+        judge: "together",
+        severity: "warn",
+        confidence: 0.99,
+        when: { from: whole.fromMs, to: whole.toMs },
+        slices: { each: STEP_WINDOW_MS, bad: 0 },
+      }),
+    ),
+  );
+  return [...goals, ...counters];
+}
+
+export const isMissed = ({ isKept }: Goal): boolean => isKept === false;
+
+export const isUndecided = ({ isKept, value, min, max }: Goal): boolean =>
+  isKept === null && (value === null || value < (min ?? value) || value > (max ?? value));
+
+/** The goals that pass a test in a run, but not in its baseline. */
+export function goalsThat(
+  test: (goal: Goal) => boolean,
+  goals: readonly Goal[],
+  baseline: readonly Goal[] = [],
+): GoalsByWindow {
+  const anyway = new Set(baseline.filter(test).map(({ id }) => id));
+  const ids = goals.filter((goal) => test(goal) && !anyway.has(goal.id)).map(({ id }) => id);
+  const inWindow = (name: string) =>
+    ids.flatMap((id) => (id.startsWith(`${name}:`) ? id.slice(name.length + 1) : []));
+  return {
+    during: inWindow("during"),
+    settled: inWindow("settled"),
+    after: inWindow("after"),
+    data: inWindow("data"),
+  };
+}
+
+/** The budgets that are no goals of experiments, or that have too few samples in a baseline. */
+export function notJudgedIn(scenario: Scenario, baselines: readonly Goal[]): string[] {
+  const judged = goalsOf(scenario).map(({ id }) => id);
+  const empty = goalsThat(({ value }) => value === null, baselines).settled.map((id) => budgetIdOf({ id }));
+  return scenario.budgets.flatMap(({ id, severity }) =>
+    severity !== "off" && (!judged.includes(id) || empty.includes(id)) ? id : [],
+  );
+}

@@ -1,0 +1,107 @@
+import { z } from "zod";
+import { FAILURE_VERDICTS } from "./failure-verdicts.ts";
+
+/** Width of a bar in a row's `strip` [ms]. */
+export const BAR_MS = 5000;
+
+export const REACTIONS = ["masked", "rerouted", "failover", "degraded", "breaker", "scaled"] as const;
+
+const names = z.array(z.string());
+
+/** Goals by window: the whole failure, its end from `withinMs` on, the last 30 s of the run, and goals on data over the whole run. */
+const goals = z.strictObject({ during: names, settled: names, after: names, data: names });
+
+/** What a failure did to a kind of request. */
+const step = z.strictObject({
+  step: z.string(),
+  /** Shares that were lost, of the requests that began in each window. */
+  during: z.number(),
+  settled: z.number(),
+  after: z.number(),
+  /** The share that needs the part, and has no spare. */
+  expected: z.number(),
+  /** Whether such requests do not use the part. */
+  isBystander: z.boolean(),
+  /** The share with a degraded answer during the failure. */
+  degraded: z.number(),
+  /** The p99 of the answers in the worst 10 s of the failure; null unless they were much slower than usual. */
+  slowP99Ms: z.number().nullable(),
+});
+
+/** A failure and its effects. Shares and counts are differences from a run without faults. Times count from the start of the failure. */
+const row = z.strictObject({
+  id: z.string(),
+  group: z.string(),
+  part: z.string(),
+  mode: z.string(),
+  label: z.string(),
+  /** The parts that the row stands for. */
+  like: names,
+  hasSpare: z.boolean(),
+  verdict: z.enum(FAILURE_VERDICTS),
+  /** An earlier row with nearly the same figures. Tables for people show the two as one row. */
+  equalTo: z.string().optional(),
+  /** For "not in use": why the fault acts on nothing. */
+  unused: z.string().optional(),
+  forMs: z.number(),
+  withinMs: z.number(),
+  steps: z.array(step),
+  lostRequests: z.number(),
+  /** For a set: the share that was lost of the requests to other sets. */
+  lostOutside: z.number(),
+  /** For each 5 s: the largest lost share of a kind of request, and the number of overdue messages. */
+  strip: z.strictObject({ lost: z.array(z.number()), overdue: z.array(z.number()) }),
+  /** 0 without losses; null if they outlast the run. */
+  lossesEndMs: z.number().nullable(),
+  /** If the harm outlasted the run: what a longer run showed, and when [ms after the repair]. */
+  recovery: z.strictObject({ how: z.enum(["back", "down", "unknown"]), afterMs: z.number() }).optional(),
+  reactions: z.array(z.strictObject({ kind: z.enum(REACTIONS), afterMs: z.number() })),
+  /** Writes and messages that are lost for good, messages that still wait at the end or came late, and reads of old data. */
+  data: z.strictObject({ lost: z.number(), missing: z.number(), late: z.number(), stale: z.number() }),
+  /** The longest time without a write to a named database; null if none is written to. */
+  rtoMs: z.number().nullable(),
+  lostWrites: z.number(),
+  missed: goals,
+  /** Goals that are beyond their limits by no more than chance, or that the failure leaves without enough samples. */
+  undecided: goals,
+  /** Keys that govern such a failure, and that the file does not set. */
+  omitted: names,
+  /** The run: its overrides besides those of the question, its scale 1/k, its period [ms since `start`], and its command. */
+  set: names,
+  k: z.number(),
+  fromMs: z.number(),
+  toMs: z.number(),
+  command: z.string(),
+});
+
+/** Single failures of a scenario's parts, each in a run of its own. */
+export const failureSurveySchema = z.strictObject({
+  seed: z.string(),
+  /** The start of the scenario's clock, and the time since then at which each failure begins. */
+  start: z.string(),
+  atMs: z.number(),
+  /** The kinds of requests that have traffic then. */
+  steps: names,
+  /** Goals that are missed without a failure, and budgets that the windows cannot judge. */
+  missedAnyway: names,
+  notJudged: names,
+  /** The worst first. */
+  rows: z.array(row),
+  notRun: z.array(z.strictObject({ id: z.string(), label: z.string(), why: z.string() })),
+});
+
+export type FailureSurvey = z.infer<typeof failureSurveySchema>;
+export type FailureRow = z.infer<typeof row>;
+export type GoalsByWindow = z.infer<typeof goals>;
+
+/** A lost share from which a verdict counts a kind of request as harmed. */
+export const NOTABLE_LOSS = 0.01;
+
+/** Whether requests were lost that do not use the part. */
+export const isHarmedBystander = ({ isBystander, during }: z.infer<typeof step>): boolean =>
+  isBystander && during >= NOTABLE_LOSS;
+
+/** The goals of the windows that are judged. */
+export const judgedGoals = ({ settled, after, data }: GoalsByWindow): string[] => [
+  ...new Set([...settled, ...after, ...data]),
+];
