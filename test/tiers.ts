@@ -94,6 +94,8 @@ const SLOW = [
   "laws/who-asked",
   "open/changes",
   "open/goals",
+  "open/panels",
+  "open/random-edits",
   "open/rehearsal",
   "package/bundle",
   "package/tarball",

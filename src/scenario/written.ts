@@ -91,7 +91,8 @@ function isDefault(value: unknown, schema: z.core.$ZodType | undefined, reading:
   return found?.success === true && JSON.stringify(found.data) === JSON.stringify(value);
 }
 
-function leafText(value: unknown, unit: string, originMs: number): WrittenValue {
+/** A value of a scenario in the notation of its unit. */
+export function leafText(value: unknown, unit: string, originMs: number): WrittenValue {
   const law = unitOfDistribution(unit);
   if (law !== undefined) return lawText(value as DistributionSpec, law);
   if (unit === "shares")

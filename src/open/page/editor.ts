@@ -3,7 +3,6 @@ import {
   history,
   historyField,
   historyKeymap,
-  isolateHistory,
   redo,
   redoDepth,
   undo,
@@ -25,6 +24,7 @@ import {
 import { classHighlighter } from "@lezer/highlight";
 import type { TextProblem } from "../messages.ts";
 import { isPhone } from "./dom.ts";
+import { replacement } from "./replacement.ts";
 
 const LOOK = EditorView.theme({
   "&": { height: "100%", fontSize: "12.5px", color: "var(--ink)" },
@@ -91,17 +91,9 @@ export class FileEditor {
   change(text: string): void {
     const old = this.text;
     if (old === text || this.isReadOnly) return;
-    let from = 0;
-    while (from < old.length && old[from] === text[from]) from++;
-    let same = 0;
-    while (same < Math.min(old.length, text.length) - from && old.at(-1 - same) === text.at(-1 - same))
-      same++;
-    this.view.dispatch({
-      changes: { from, to: old.length - same, insert: text.slice(from, text.length - same) },
-      selection: { anchor: from },
-      annotations: isolateHistory.of("full"),
-    });
-    this.reveal(from);
+    const transaction = replacement(old, text);
+    this.view.dispatch(transaction);
+    this.reveal(transaction.changes.from);
   }
 
   /** Shows the line of a position. */

@@ -1,4 +1,5 @@
 import { timeOfDay } from "../../result/clock-text.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { Clock } from "../messages.ts";
 
 const DAY_MS = 86_400_000;
@@ -40,3 +41,6 @@ export class RunClock {
 /** "90s" or "2min", as people write the length of a fault. */
 export const lengthText = (ms: number): string =>
   ms % 60_000 === 0 ? `${ms / 60_000}min` : `${Math.max(1, Math.round(ms / 1000))}s`;
+
+export const clockOf = ({ run }: Scenario): RunClock =>
+  new RunClock({ start: run.from, fromMs: run.begin, toMs: run.to });

@@ -195,7 +195,7 @@ const LAB: Readonly<Record<LabTarget, (lab: LabScenario) => TargetNames>> = {
 };
 
 /** The valid names of a kind of reference in this scenario. */
-function targetNames(to: Target, scenario: AnyScenario): TargetNames {
+export function targetNames(to: Target, scenario: AnyScenario): TargetNames {
   // The schema of each kind of scenario only has targets of this kind.
   return byKind<AnyScenario, TargetNames>(scenario, {
     architecture: ARCHITECTURE[to as ArchitectureTarget],

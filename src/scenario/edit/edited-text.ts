@@ -22,12 +22,27 @@ import { endOf, keepingComment, lineEndAt, lineStartAt, newLineOf, type Splice, 
 export type Path = readonly (string | number)[];
 
 /** The order of a scenario's sections. A new section stands behind those before it. */
-const SECTIONS = ["traffic", "requests", "services", "databases", "queues", "partners", "faults", "budgets"];
+const SECTIONS = [
+  "regions",
+  "lines",
+  "routes",
+  "access",
+  "traffic",
+  "requests",
+  "services",
+  "databases",
+  "queues",
+  "partners",
+  "faults",
+  "budgets",
+];
 
 interface ParsedText {
   readonly document: Document;
   /** The inherited value, without the keys that the text replaces. */
   readonly kept: unknown;
+  /** The value of the text alone. */
+  readonly own: unknown;
   readonly value: unknown;
 }
 
@@ -67,6 +82,12 @@ export class EditedText {
     return isJsonRecord(value) ? Object.keys(value) : [];
   }
 
+  /** The elements of a list. */
+  items(...path: Path): unknown[] {
+    const value = this.value(path);
+    return Array.isArray(value) ? value : [];
+  }
+
   /** Whether the extended file has a value at a path, too. */
   isInherited(path: Path): boolean {
     return path.reduce(memberOf, this.current.kept) !== undefined;
@@ -74,29 +95,48 @@ export class EditedText {
 
   /** Sets a value, and adds the maps above it that are missing. */
   set(path: Path, value: unknown): void {
-    this.copyShared(path);
-    this.splice(this.placed(path, value));
+    const own = this.ownPath(path);
+    this.copyShared(own, path);
+    this.splice(this.placed(own, value));
   }
 
   /** Adds an element at the end of a list. */
   add(path: Path, item: unknown): void {
-    const before = this.value(path);
-    const items = Array.isArray(before) ? before : [];
-    this.copyShared([...path, items.length]);
-    const { node, rest } = this.find(path);
-    if (isSeq(node) && rest.length === 0 && node.items.length > 0) this.splice(this.behindItems(node, item));
+    const items = this.items(...path);
+    const own = this.ownPath(path);
     // Elements with ids are added to those of the extended file.
-    else this.set(path, haveIds([...items, item]) && rest.length > 0 ? [item] : [...items, item]);
+    if (this.isMerged(path) && this.find(own).rest.length > 0) {
+      this.set(path, [item]);
+      return;
+    }
+    this.copyShared([...own, items.length], path);
+    const { node, rest } = this.find(own);
+    if (isSeq(node) && rest.length === 0 && node.items.length > 0) this.splice(this.behindItems(node, item));
+    else this.setWhole(path, [...items, item]);
   }
 
   /** Removes a value with its key, and the maps and lists that become empty. */
   remove(path: Path): void {
     if (this.value(path) === undefined) return;
-    this.copyShared(path);
-    const isOwn = this.find(path).rest.length === 0;
-    if (isOwn) this.cut(path);
+    const list = this.mergedListAbove(path);
+    // A file cannot take anything out of a list that is merged with its own.
+    if (list !== undefined && this.isInherited(path)) this.setWhole(list, this.value(list));
+    const own = this.ownPath(path);
+    this.copyShared(own, path);
+    const isOwn = this.find(own).rest.length === 0;
+    if (isOwn) this.cut(own);
     // A key of the extended file is removed with null.
-    if (typeof path.at(-1) === "string" && (!isOwn || this.isInherited(path))) this.set(path, null);
+    if (typeof path.at(-1) === "string" && this.value(path) !== undefined) this.set(path, null);
+  }
+
+  /** Sets a value that is not merged with that of the extended file. */
+  setWhole(path: Path, value: unknown): void {
+    const inherited = path.reduce(memberOf, this.current.kept);
+    const wouldMerge = isJsonRecord(inherited) || (Array.isArray(inherited) && haveIds(inherited));
+    this.set(path, value);
+    if (!wouldMerge) return;
+    const replaced = memberOf(this.current.own, "replace");
+    this.set(["replace"], [...(Array.isArray(replaced) ? replaced : []), path.join(".")]);
   }
 
   /**
@@ -132,12 +172,36 @@ export class EditedText {
     return own === undefined ? undefined : startOf(own);
   }
 
+  /** Whether a list has the elements of the extended file, and those of the text are merged into them by their ids. */
+  private isMerged(path: Path): boolean {
+    const inherited = path.reduce(memberOf, this.current.kept);
+    const own = path.reduce(memberOf, this.current.own);
+    return [inherited, own === undefined ? inherited : own].every(
+      (list) => Array.isArray(list) && haveIds(list),
+    );
+  }
+
+  private mergedListAbove(path: Path): Path | undefined {
+    return path.map((_, length) => path.slice(0, length)).find((above) => this.isMerged(above));
+  }
+
+  /** The path in the text, where the elements of a merged list have other places. An element that is only inherited is added with its id. */
+  private ownPath(path: Path): Path {
+    const list = this.mergedListAbove(path);
+    if (list === undefined) return path;
+    const id = this.value([...path.slice(0, list.length + 1), "id"]);
+    const own = (list.reduce(memberOf, this.current.own) ?? []) as unknown[];
+    const place = own.findIndex((item) => memberOf(item, "id") === id);
+    if (place < 0) this.add(list, { id });
+    return path.with(list.length, place < 0 ? own.length : place);
+  }
+
   private get current(): ParsedText {
     if (this.parsed !== undefined) return this.parsed;
     const document = parseDocument(this.written, { merge: true, logLevel: "error" });
-    const own = document.errors.length > 0 ? undefined : (document.toJS() ?? undefined);
+    const own = valueIn(document);
     const kept = keptValue(this.inherited, own);
-    this.parsed = { document, kept, value: mergedValue(kept, own) };
+    this.parsed = { document, kept, own, value: mergedValue(kept, own) };
     return this.parsed;
   }
 
@@ -158,12 +222,12 @@ export class EditedText {
   }
 
   /** Copies lists that the file inherits, and values that several places share (`&name` and `*name`), before one of them is changed. */
-  private copyShared(path: Path): void {
+  private copyShared(path: Path, merged: Path): void {
     this.copyAliases(path);
     for (let length = 1; length < path.length; length++) {
       const above = path.slice(0, length);
       const { node, rest } = this.find(above);
-      const value = this.value(above);
+      const value = this.value(merged.slice(0, length));
       if (isAlias(node) || (rest.length > 0 && Array.isArray(value))) this.splice(this.placed(above, value));
     }
   }
@@ -253,7 +317,7 @@ export class EditedText {
     const place = items.indexOf(itemOf(node, path.at(-1)));
     const isOnly = items.length === 1 && parent.length > 0;
     if (!isOnly) this.splice(node.flow ? flowItem(items, place) : this.blockItem(items, place));
-    else if (!this.isInherited(parent)) this.cut(parent);
+    else if (!this.isInherited(parent) || this.isMerged(parent)) this.cut(parent);
     else this.splice(this.replaced(parent, isSeq(node) ? [] : {}));
   }
 
@@ -290,10 +354,19 @@ export class EditedText {
   }
 }
 
+/** Undefined for a text with errors. An alias without its anchor is only found here. */
+function valueIn(document: Document): unknown {
+  try {
+    return document.errors.length > 0 ? undefined : (document.toJS() ?? undefined);
+  } catch {
+    return undefined;
+  }
+}
+
 function sectionBefore(map: YAMLMap, key: string): unknown {
   const rank = SECTIONS.indexOf(key);
-  const before = map.items.filter((pair) => rank < 0 || SECTIONS.indexOf(keyOf(pair)) < rank);
-  return before.at(-1) ?? map.items.at(-1);
+  const next = rank < 0 ? -1 : map.items.findIndex((pair) => SECTIONS.indexOf(keyOf(pair)) > rank);
+  return map.items[next - 1] ?? map.items.at(-1);
 }
 
 function flowItem(items: readonly unknown[], place: number): Splice {
@@ -302,7 +375,7 @@ function flowItem(items: readonly unknown[], place: number): Splice {
   return { from: before === undefined ? startOf(own) : endOf(before), to: endOf(own), put: "" };
 }
 
-function memberOf(value: unknown, key: string | number): unknown {
+export function memberOf(value: unknown, key: string | number): unknown {
   if (Array.isArray(value)) return value[Number(key)];
   return isJsonRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }

@@ -1,19 +1,10 @@
 import type { SystemParts } from "../../../report/map/parts.ts";
 import { isJsonRecord } from "../../../result/resolved.ts";
 import type { EditedText } from "../../../scenario/edit/edited-text.ts";
-import { perSecond } from "../fields/typed-values.ts";
 import { BLUEPRINTS, NEW_CACHE, NEW_NAMES, NEW_RATE, type NewPart, SECTION_OF } from "./blueprints.ts";
-import { connect, needsOf, type PartPath, partPath, setNeed } from "./calls.ts";
-
-const SECTIONS = ["requests", "services", "databases", "queues", "partners"];
-
-/** A name that no part has: "database", "database2". */
-export function freeName(file: EditedText, wanted: string): string {
-  const isTaken = (name: string) => SECTIONS.some((section) => file.value([section, name]) !== undefined);
-  let name = wanted;
-  for (let i = 2; isTaken(name); i++) name = `${wanted}${i}`;
-  return name;
-}
+import { connect, type PartPath, partPath, rarestFirst, setNeed } from "./calls.ts";
+import { addFirstWrite } from "./databases.ts";
+import { freeName } from "./names.ts";
 
 /**
  * Adds a part, and connects it as people mean it.
@@ -37,12 +28,10 @@ function addUsedPart(
   file.set(part, kind === "service" ? { ...BLUEPRINTS[kind], servers } : BLUEPRINTS[kind]);
   if (home !== undefined) connect(file, ["services", home], part);
   else if (kind === "service") connectFirst(file, name);
+  if (home !== undefined && kind === "database") addFirstWrite(file, home, name);
   // Queues and partners are mostly for the rarest requests: orders, not page views.
   if (home === undefined || (kind !== "queue" && kind !== "partner")) return;
-  const requests = needsOf(file, home, name)
-    .map(({ request }) => request)
-    .reverse();
-  const [, ...others] = requests.sort((a, b) => rateOf(file, a) - rateOf(file, b));
+  const [, ...others] = rarestFirst(file, home, name);
   for (const request of others) setNeed(file, home, part, request, false);
 }
 
@@ -78,10 +67,6 @@ function connectFirst(file: EditedText, service: string): void {
 const isSetting = (file: EditedText, section: string, name: string): boolean =>
   section === "queues" && (name === "reconciliation" || !isJsonRecord(file.value([section, name])));
 
-/** Requests per second, as far as the first rate of the file says it. */
-const rateOf = (file: EditedText, request: string): number =>
-  perSecond(file.value(["traffic", request, "background", 0, "rate"]));
-
 /** The service to which a new part belongs: the chosen one, or the one next to the chosen part; else the first that users call. */
 export function homeOf({ parts, links }: SystemParts, chosen: string | undefined): string | undefined {
   const all = [...links.values()];
@@ -97,20 +82,22 @@ export function homeOf({ parts, links }: SystemParts, chosen: string | undefined
   return id === undefined ? undefined : partPath(id)[1];
 }
 
-/** Puts a cache on the chosen call, or on the calls to the service's database. Without a database there is nothing to keep copies of, so it gets one. */
-export function addCache(
+/** The call that gets a new cache: the chosen one, or that to the service's database. Without a database there is nothing to keep copies of, so it gets one. */
+export function callToCache(
   file: EditedText,
   { parts, links }: SystemParts,
+  home: string,
   chosen: string | undefined,
-): string | undefined {
-  const home = homeOf({ parts, links }, chosen);
-  if (home === undefined) return undefined;
+): PartPath {
   const own = [...links.values()].filter(({ kind, from }) => kind === "call" && from === `services/${home}`);
   const call =
     own.find(({ id, to }) => id === chosen || to === chosen) ??
     own.find(({ to }) => parts.get(to)?.kind === "database");
-  const to = call === undefined ? `services/${freeName(file, NEW_NAMES.database)}` : call.to;
-  if (call === undefined) addPart(file, "database", partPath(to)[1], home);
-  file.set(["services", home, "calls", partPath(to)[1], "cache"], NEW_CACHE);
-  return `services/${home} > ${to}`;
+  return call === undefined ? ["databases", freeName(file, NEW_NAMES.database)] : partPath(call.to);
+}
+
+export function addCache(file: EditedText, service: string, to: PartPath): void {
+  if (file.value(to) === undefined) addPart(file, "database", to[1], service);
+  const path = ["services", service, "calls", to[1], "cache"];
+  if (file.value(path) === undefined) file.set(path, NEW_CACHE);
 }

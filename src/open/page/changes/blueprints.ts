@@ -8,7 +8,7 @@ export type NewPart = "users" | "service" | "database" | "queue" | "partner";
 export const SECTION_OF = {
   users: "requests",
   service: "services",
-  database: "services",
+  database: "databases",
   queue: "queues",
   partner: "partners",
 } as const satisfies Partial<Record<MapPartKind, string>>;
@@ -16,8 +16,7 @@ export const SECTION_OF = {
 /** A part before anybody has changed it. Its numbers are guesses, and the panel says so. */
 export const BLUEPRINTS: Readonly<Record<Exclude<NewPart, "users">, JsonRecord>> = {
   service: { servers: 2, cores: 2, threads: 100, does: [{ logic: "10ms" }] },
-  // As many connections as PostgreSQL allows by default.
-  database: { threads: "none", cores: 8, maxConnections: 97, does: [{ logic: "5ms" }] },
+  database: { cores: 8, reads: { read: [{ logic: "5ms" }] }, writes: { write: [{ logic: "5ms" }] } },
   queue: { consumers: 16, serviceTime: "20ms" },
   partner: { serviceTime: "300ms" },
 };
@@ -26,6 +25,11 @@ export const BLUEPRINTS: Readonly<Record<Exclude<NewPart, "users">, JsonRecord>>
 export const DATABASE_CALL = { pool: 10, whenFull: "wait", timeout: "5s" };
 
 export const NEW_CACHE = { hit: "90%", entries: "10k" };
+
+export const NEW_LINE = { bandwidth: "10Gbps", delay: "30ms" };
+
+/** Time until a replica is promoted, and until the users of a lost region enter another region. */
+export const NEW_FAILOVER = { database: "30s", users: "10s" };
 
 export const NEW_RATE = "100/s";
 

@@ -1,5 +1,6 @@
 import { isJsonRecord, type JsonRecord } from "../../../result/resolved.ts";
 import type { EditedText, Path } from "../../../scenario/edit/edited-text.ts";
+import { perSecond } from "../fields/typed-values.ts";
 import { DATABASE_CALL } from "./blueprints.ts";
 
 /** A part's section and name: `["services", "shop"]`. */
@@ -14,7 +15,7 @@ export const partPath = (id: string): PartPath => {
 const PLACEHOLDER = { logic: "1ms" };
 
 /** The lists of work of a part: one, or one for each kind of request. */
-function worksOf(file: EditedText, [section, name]: PartPath): Path[] {
+export function worksOf(file: EditedText, [section, name]: PartPath): Path[] {
   const path = [section, name, "does"];
   const kinds = file.keys(...path);
   return kinds.length === 0 ? [path] : kinds.map((kind) => [...path, kind]);
@@ -32,12 +33,19 @@ export function stepsIn(value: unknown, path: Path): { step: JsonRecord; path: P
 export const targetOf = ({ call, publish }: JsonRecord): string | undefined =>
   call === undefined && publish === undefined ? undefined : String(call ?? publish).split("/")[0];
 
-const hasCall = (value: unknown, target: string): boolean =>
+export const hasCall = (value: unknown, target: string): boolean =>
   stepsIn(value, []).some(({ step }) => targetOf(step) === target);
+
+/** Whether a step writes to one of the `databases`. */
+export function isWrite(file: EditedText, { call }: JsonRecord): boolean {
+  const [database = "", query = ""] = String(call).split("/");
+  return file.keys("databases", database, "writes").includes(query);
+}
 
 /** Lets a part call another one, or fill a queue. */
 export function connect(file: EditedText, from: PartPath, to: PartPath): void {
-  for (const path of worksOf(file, from)) addCall(file, path, from, to);
+  if (from[0] === "queues") file.set([...from, "calls"], workFor(file, to, from[1]));
+  else for (const path of worksOf(file, from)) addCall(file, path, from, to);
 }
 
 function addCall(file: EditedText, path: Path, from: PartPath, to: PartPath): void {
@@ -77,13 +85,14 @@ function removeCalls(file: EditedText, caller: PartPath, path: Path, target: str
   if (caller[0] !== "services" || hasCall(file.value([...caller, "does"]), target)) return;
   // Terms of a call that nobody makes are an error.
   file.remove([...caller, "calls", target]);
+  if (file.value([...caller, "health", "needs"]) === target) file.remove([...caller, "health", "needs"]);
   for (const called of file.keys(...caller, "calls"))
     if (file.value([...caller, "calls", called, "whenFailed", "call"]) === target)
       file.remove([...caller, "calls", called, "whenFailed"]);
 }
 
 /** A list of work needs at least one step. */
-function removeStep(file: EditedText, path: Path): void {
+export function removeStep(file: EditedText, path: Path): void {
   const above = path.slice(0, -1);
   const list = file.value(above);
   if (!Array.isArray(list)) file.set(path, PLACEHOLDER);
@@ -114,6 +123,15 @@ export function needsOf(file: EditedText, service: string, target: string): Requ
   }));
 }
 
+/** The kinds of request that need a call, the rarest first: orders, then page views. */
+export function rarestFirst(file: EditedText, service: string, target: string): string[] {
+  const rateOf = (request: string) => perSecond(file.value(["traffic", request, "background", 0, "rate"]));
+  return needsOf(file, service, target)
+    .flatMap(({ request, isNeeded }) => (isNeeded ? request : []))
+    .reverse()
+    .sort((a, b) => rateOf(a) - rateOf(b));
+}
+
 /** Lets a service make a call for a kind of request, or not. */
 export function setNeed(
   file: EditedText,
@@ -128,7 +146,7 @@ export function setNeed(
 }
 
 /** The work of a service for a kind of request. The first time, each kind gets work of its own. */
-function ownWork(file: EditedText, service: string, target: string, request: string): Path {
+export function ownWork(file: EditedText, service: string, target: string, request: string): Path {
   const path = ["services", service, "does"];
   const does = file.value(path);
   if (Array.isArray(does)) {
@@ -151,7 +169,7 @@ export function cachedFor(
   const does = file.value(["services", service, "does"]);
   return needsOf(file, service, target).flatMap(({ request, isNeeded }) => {
     const work = isJsonRecord(does) ? does[request] : does;
-    const steps = stepsIn(work, []).filter(({ step }) => targetOf(step) === target);
+    const steps = stepsIn(work, []).filter(({ step }) => targetOf(step) === target && !isWrite(file, step));
     return isNeeded ? [{ request, isCached: steps.some(({ step }) => step.hit !== PAST_CACHE) }] : [];
   });
 }
@@ -166,10 +184,18 @@ export function setCached(
 ): void {
   const own = ownWork(file, service, target, request);
   for (const { step, path } of stepsIn(file.value(own), own)) {
-    if (targetOf(step) !== target) continue;
+    if (targetOf(step) !== target || isWrite(file, step)) continue;
     if (isCached) file.remove([...path, "hit"]);
     else file.set([...path, "hit"], PAST_CACHE);
   }
+}
+
+/** Removes the cache of a call, and the hit rates of single steps. */
+export function removeCache(file: EditedText, service: string, target: string): void {
+  const does = ["services", service, "does"];
+  for (const { step, path } of stepsIn(file.value(does), does))
+    if (targetOf(step) === target) file.remove([...path, "hit"]);
+  file.remove(["services", service, "calls", target, "cache"]);
 }
 
 /** Lets users' requests call the service's work with their own name. */

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import { isJsonRecord } from "../../../result/resolved.ts";
 import type { EditedText, Path } from "../../../scenario/edit/edited-text.ts";
-import { freeName } from "./add-part.ts";
+import { freeName } from "./names.ts";
 
 /** Keys that name an element of a list, as in `--set budgets.browsing.min=99%`. */
 const NAMES = ["id", "name", "part", "kind"];
@@ -29,7 +29,8 @@ export function applySets(file: EditedText, sets: readonly string[]): void {
   }
 }
 
-function pathOf(file: EditedText, segments: readonly string[]): Path {
+/** The path of a key as `--set` and messages write it, which name the elements of lists. */
+export function pathOf(file: EditedText, segments: readonly string[]): Path {
   const path: (string | number)[] = [];
   for (const segment of segments) {
     const list = file.value(path);

@@ -1,164 +1,203 @@
-import type { MapLink } from "../../../report/map/parts.ts";
-import type { EditedText, Path } from "../../../scenario/edit/edited-text.ts";
-import type { TextProblem } from "../../messages.ts";
-import { NEW_CACHE } from "../changes/blueprints.ts";
-import { type Break, breaksOf, breaksOfLink } from "../changes/breaks.ts";
-import { partPath, setCached, setNeed } from "../changes/calls.ts";
-import { byId, fill } from "../dom.ts";
-import { type FieldType, fieldProblem, typedValue } from "../fields/typed-values.ts";
-import { type PanelState, panelMarkup } from "./panel.ts";
+import { live } from "lit-html/directives/live.js";
+import { InputError } from "../../../scenario/input-error.ts";
+import { byId, html, nothing, render, repeat } from "../dom.ts";
+import type { Action, Button, Field } from "../fields/controls.ts";
+import type { Panel, Section } from "./panel.ts";
 
 /** What people do in the panel. */
 interface PanelActs {
-  readonly change: (act: (file: EditedText) => void) => void;
-  readonly choose: (id: string | undefined) => void;
-  readonly remove: (id: string) => void;
-  readonly rename: (id: string, name: string) => void;
-  readonly connect: (from: string, to: string) => void;
-  readonly breakIt: (way: Break) => void;
-  readonly removeFault: (place: number) => void;
-  /** Sets when the next fault begins, or how long it lasts; returns a problem with the text. */
-  readonly setNextFault: (name: "at" | "length", text: string) => string | undefined;
+  /** Returns why the action was refused. */
+  readonly perform: (action: Action) => string | undefined;
+  readonly remove: () => void;
+  readonly close: () => void;
+  readonly say: (text: string) => void;
 }
 
-/** The panel of the chosen part: each field and button changes the file. */
+const NAME = "Name";
+
+/**
+ * Draws the panel of the chosen part.
+ *
+ * A press on a button first enters the text that people have typed, which changes the file. So the panel stands still until the click is
+ * over, and the click then uses the same control of the newest panel.
+ */
 export class PanelView {
-  private readonly panel = byId("panel");
+  private readonly element = byId("panel");
   private readonly acts: PanelActs;
-  private state: PanelState | undefined;
-  /** Whether the panel waits for the end of an input, and lacks later changes. */
-  private isOld = false;
+  private panel: Panel | undefined;
+  private isPressed = false;
+  private isNew = false;
+  /** Text that is not entered yet, and why the last text was refused, each with the key of its field. */
+  private typed: { key: string; text: string } | undefined;
+  private refused: { key: string; why: string } | undefined;
+  private readonly unfolded = new Set<string>();
 
   constructor(acts: PanelActs) {
     this.acts = acts;
-    this.panel.addEventListener("click", ({ target }) => {
-      const button = (target as Element).closest<HTMLElement>("[data-act]");
-      if (button !== null && this.state !== undefined) this.click(button.dataset, this.state);
+    this.element.addEventListener("mousedown", ({ button, target }) => {
+      // An open menu keeps the release of the mouse button to itself.
+      this.isPressed = button === 0 && !(target instanceof HTMLSelectElement);
     });
-    this.panel.addEventListener("change", ({ target }) => {
-      const field = target as HTMLInputElement;
-      if (field.type === "text") field.defaultValue = field.value;
-      const { state } = this;
-      // The Tab key first moves the focus on: a panel that is drawn earlier would lose it.
-      if (state !== undefined) setTimeout(() => this.changeField(field, state));
-    });
-    this.panel.addEventListener("focusout", () => {
-      setTimeout(() => {
-        if (this.isOld) this.draw(this.state, []);
-      });
-    });
-    this.panel.addEventListener("keydown", ({ key }) => {
-      if (key === "Escape") this.acts.choose(undefined);
+    for (const end of ["mouseup", "dragend"]) addEventListener(end, () => setTimeout(() => this.release()));
+    this.element.addEventListener("keydown", ({ key }) => {
+      if (key !== "Escape") return;
+      if (this.typed === undefined) acts.close();
+      this.typed = undefined;
+      this.render();
     });
   }
 
-  draw(state: PanelState | undefined, problems: readonly TextProblem[]): void {
-    const isSame = state !== undefined && state.chosen === this.state?.chosen;
-    this.state = state;
-    this.panel.hidden = state === undefined;
-    const control = document.activeElement;
-    const isOwn = control !== null && this.panel.contains(control);
-    // Answers of the engine arrive while people type. The panel is drawn again when they leave the field.
-    this.isOld =
-      isSame && isOwn && control instanceof HTMLInputElement && control.value !== control.defaultValue;
-    if (state === undefined || this.isOld) return;
-    const name = isOwn ? control.getAttribute("name") : null;
-    const { selectionStart = null, selectionEnd = null } = control as Partial<HTMLInputElement>;
-    fill(this.panel, panelMarkup(state));
-    if (name !== null) this.focus(name);
-    // The name of a new part is selected, so that people can type another one.
-    const { activeElement } = document;
-    if (name !== null && selectionStart !== null && activeElement instanceof HTMLInputElement)
-      activeElement.setSelectionRange(selectionStart, selectionEnd);
-    this.showProblems(problems);
+  draw(panel: Panel | undefined): void {
+    const isOther = panel?.path.join() !== this.panel?.path.join() || panel?.name !== this.panel?.name;
+    if (isOther) [this.typed, this.refused] = [undefined, undefined];
+    this.panel = panel;
+    this.render();
   }
 
-  /** Moves the focus to a control: by default the first that breaks the part. */
-  focus(name?: string): void {
-    const find = (selector: string) => this.panel.querySelector<HTMLInputElement>(selector);
+  /** Enters a typed text, before another part is chosen. */
+  finishTyping(): void {
+    if (this.typed !== undefined) this.element.querySelector<HTMLElement>(":focus")?.blur();
+  }
+
+  /** Shows the top of a new panel. @param focus the name, so that people can type another one, or the first button */
+  start(focus: "name" | "button" | undefined): void {
+    this.isNew = true;
+    if (focus === undefined) this.render();
+    else this.release();
+    if (focus === "name") this.element.querySelector<HTMLInputElement>("h2 input")?.select();
+    if (focus === "button") this.element.querySelector<HTMLElement>(".close")?.focus();
+  }
+
+  private release(): void {
+    this.isPressed = false;
+    this.render();
+  }
+
+  private render(): void {
+    if (this.isPressed) return;
+    const { panel } = this;
+    this.element.hidden = panel === undefined;
+    render(panel === undefined ? nothing : this.panelMarkup(panel), this.element);
+    if (this.isNew) this.element.scrollTop = 0;
+    this.isNew = false;
+  }
+
+  /** Titles have names and numbers in them, so a section whose title is gone is looked for in its place. */
+  private newest({ title }: Section, place: number): Section | undefined {
+    return this.panel?.sections.find((one) => one.title === title) ?? this.panel?.sections[place];
+  }
+
+  private enter(key: string, actionOf: () => Action | undefined): void {
+    this.typed = undefined;
+    let why: string | undefined;
+    try {
+      why = this.acts.perform(actionOf() ?? { note: "The panel has changed. Please try again." });
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      why = error.message;
+      this.acts.say(why);
+    }
+    if (why !== undefined) this.refused = { key, why };
+    else if (this.refused?.key === key) this.refused = undefined;
+    this.render();
+  }
+
+  private panelMarkup({ name, kind, rename, remove, sections }: Panel) {
+    const enterName = (text: string) => this.enter(NAME, () => this.panel?.rename?.(text));
+    const hasGuess = sections.some(({ fields }) => fields?.some(({ isGuess }) => isGuess));
+    return html`<header>
+        <h2 aria-label=${name}>${rename === undefined ? name : this.input(NAME, { label: NAME, value: name }, enterName)}</h2>
+        <span>${kind}</span>
+        ${remove && html`<button type="button" @click=${this.acts.remove}>Remove</button>`}
+        <button type="button" class="close" aria-label="Close" @click=${this.acts.close}>×</button>
+      </header>
+      ${this.refusal(NAME)}
+      ${repeat(
+        sections,
+        ({ title }) => title,
+        (section, place) => this.sectionMarkup(section, place),
+      )}
+      ${hasGuess ? html`<p class="guesses"><abbr>≈</abbr> marks a guess. Change it to your number.</p>` : nothing}`;
+  }
+
+  private sectionMarkup(section: Section, place: number) {
+    const { title, look, fields = [], buttons = [] } = section;
+    const newest = () => this.newest(section, place);
+    const content = () =>
+      html`${repeat(
+        fields,
+        ({ label }) => label,
+        (field) =>
+          this.fieldMarkup(`${title}: ${field.label}`, field, () =>
+            newest()?.fields?.find(({ label }) => label === field.label),
+          ),
+      )}
+      ${buttons.length > 0 ? html`<p class="row">${buttons.map((button, i) => this.buttonMarkup(section, button, () => sameButton(newest(), button, i)))}</p>` : nothing}`;
+    if (look !== "folded")
+      return html`<div class="group ${look ?? ""}" role="group" aria-label=${title}><h3>${title}</h3>${content()}</div>`;
+    const isOpen = this.unfolded.has(title);
+    const toggle = ({ target }: Event): void => {
+      if ((target as HTMLDetailsElement).open) this.unfolded.add(title);
+      else this.unfolded.delete(title);
+      this.render();
+    };
+    return html`<details class="group" ?open=${isOpen} @toggle=${toggle}><summary>${title}</summary>${isOpen ? content() : nothing}</details>`;
+  }
+
+  private buttonMarkup(
+    { title, look }: Section,
+    { label, hint, remove }: Button,
+    newest: () => Button | undefined,
+  ) {
+    // The second click of a double click would add a fault twice, or remove the neighbour that has moved up.
+    const once = (actionOf: () => Action | undefined) => (event: MouseEvent) =>
+      event.detail < 2 && this.enter(title, actionOf);
+    const main = html`<button type="button" title=${hint ?? nothing} aria-label=${look === "break" ? `${title}: ${label}` : nothing} @click=${once(newest)}>${label}</button>`;
+    if (remove === undefined) return main;
+    return html`<span class="removable">${main}<button type="button" aria-label="Remove ${label}" @click=${once(() => newest()?.remove)}>×</button></span>`;
+  }
+
+  private fieldMarkup(key: string, field: Field, newest: () => Field | undefined) {
+    const { label, hint = nothing, value, options, otherwise } = field;
+    const enter = (text: string) => this.enter(key, () => newest()?.enter(text));
+    if (field.isCheckbox)
+      return html`<label class="check" title=${hint}><input type="checkbox" .checked=${live(value === "true")} @change=${(event: Event) => enter(String(inputOf(event).checked))}>${label}</label>${this.refusal(key)}`;
+    const step = (way: "less" | "more", sign: string) =>
+      (field.less ?? field.more) &&
+      html`<button type="button" tabindex="-1" aria-label="${label}: ${way}" ?disabled=${field[way] === undefined} @click=${() => enter(newest()?.[way] ?? newest()?.value ?? value)}>${sign}</button>`;
     const control =
-      name === undefined ? (find(".break") ?? find("input, button")) : find(`[name="${CSS.escape(name)}"]`);
-    control?.focus({ preventScroll: name !== undefined });
+      options === undefined
+        ? html`<span class="stepper">${step("less", "−")}${this.input(key, field, enter)}${step("more", "+")}</span>`
+        : html`<select aria-label=${label} @change=${(event: Event) => enter(inputOf(event).value)}>
+            ${options.map((option) => html`<option value=${option} .selected=${live(option === value)}>${option || otherwise}</option>`)}
+          </select>`;
+    return html`<div class="field" title=${hint}><span>${label}${field.isGuess ? html` <abbr>≈</abbr>` : nothing}</span>${control}</div>${this.refusal(key)}`;
   }
 
-  /** Lets people type the name of a new part at once. */
-  nameIt(): void {
-    this.focus("rename");
-    this.panel.querySelector<HTMLInputElement>("[name=rename]")?.select();
+  private input(
+    key: string,
+    { label, value, otherwise }: Omit<Field, "enter">,
+    enter: (text: string) => void,
+  ) {
+    const type = (event: Event): void => {
+      this.typed = { key, text: inputOf(event).value };
+    };
+    const finish = (): void => {
+      if (this.typed?.key === key) enter(this.typed.text.trim());
+    };
+    return html`<input aria-label=${label} placeholder=${otherwise ?? nothing} spellcheck="false" autocomplete="off"
+      .value=${live(this.typed?.key === key ? this.typed.text : value)} @input=${type} @change=${finish} @blur=${finish}>`;
   }
 
-  /** Shows the fault of a bar. */
-  showFault(place: number): void {
-    const fault = this.panel.querySelector(`[data-fault="${place}"]`);
-    fault?.classList.add("chosen");
-    fault?.scrollIntoView({ block: "nearest" });
-    fault?.querySelector("input")?.focus({ preventScroll: true });
-  }
-
-  /** Each problem stands beside the field that it belongs to. */
-  showProblems(problems: readonly TextProblem[]): void {
-    for (const field of this.panel.querySelectorAll<HTMLInputElement>("[data-path]")) {
-      const path = pathOf(field).join(".");
-      const problem = problems.find((other) => other.path === path);
-      if (problem !== undefined) markWrong(field, fieldProblem(field.dataset.type as FieldType, problem));
-    }
-  }
-
-  private click({ act, place, id }: DOMStringMap, { chosen, system }: PanelState): void {
-    const [part, link] = [system.parts.get(chosen), system.links.get(chosen)];
-    const breaks = part === undefined ? link && breaksOfLink(link) : breaksOf(part);
-    const way = breaks?.[Number(place)];
-    if (act === "close") this.acts.choose(undefined);
-    else if (act === "choose") this.acts.choose(id);
-    else if (act === "remove") this.acts.remove(chosen);
-    else if (act === "mend") this.acts.removeFault(Number(place));
-    else if (act === "break" && way !== undefined) this.acts.breakIt(way);
-    else if (link !== undefined && act === "cache")
-      this.acts.change((file) => file.set(cachePath(link), NEW_CACHE));
-    else if (link !== undefined && act === "uncache")
-      this.acts.change((file) => file.remove(cachePath(link)));
-  }
-
-  private changeField(field: HTMLInputElement, state: PanelState): void {
-    const { acts } = this;
-    const { link, request, path, type, what } = field.dataset;
-    const text = field.value.trim();
-    if (link !== undefined && request !== undefined) {
-      const ends = state.system.links.get(link);
-      if (ends === undefined) return;
-      const [service, to] = [partPath(ends.from)[1], partPath(ends.to)];
-      acts.change((file) =>
-        what === "cached"
-          ? setCached(file, service, to[1], request, field.checked)
-          : setNeed(file, service, to, request, field.checked),
-      );
-    } else if (path !== undefined) {
-      const typed = typedValue(type as FieldType, text);
-      // A text that is no value stays in its field, and the file as it was.
-      if ("problem" in typed) markWrong(field, typed.problem);
-      else
-        acts.change((file) => {
-          if (typed.value === undefined) file.remove(pathOf(field));
-          else file.set(pathOf(field), typed.value);
-        });
-    } else if (field.name === "rename") acts.rename(state.chosen, text);
-    else if (field.name === "connect") acts.connect(state.chosen, text);
-    else if (field.name === "at" || field.name === "length") {
-      const problem = acts.setNextFault(field.name, text);
-      if (problem !== undefined) markWrong(field, problem);
-    }
+  private refusal(key: string) {
+    return this.refused?.key === key ? html`<small role="alert">${this.refused.why}</small>` : nothing;
   }
 }
 
-const pathOf = ({ dataset }: HTMLElement): Path => JSON.parse(dataset.path ?? "[]") as Path;
+const inputOf = ({ target }: Event) => target as HTMLInputElement;
 
-const cachePath = ({ from, to }: MapLink): Path => [...partPath(from), "calls", partPath(to)[1], "cache"];
-
-function markWrong(field: HTMLInputElement, text: string): void {
-  field.setAttribute("aria-invalid", "true");
-  const label = field.closest("label") ?? field.parentElement;
-  const note = label?.querySelector("small") ?? document.createElement("small");
-  note.textContent = text;
-  note.setAttribute("role", "alert");
-  label?.append(note);
+/** Two faults may have the same label, and a new name changes labels. In both cases the place decides. */
+function sameButton(section: Section | undefined, { label }: Button, place: number): Button | undefined {
+  const [first, second] = section?.buttons?.filter((one) => one.label === label) ?? [];
+  return first === undefined || second !== undefined ? section?.buttons?.[place] : first;
 }
