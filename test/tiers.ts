@@ -53,6 +53,7 @@ const SLOW = [
   "cli/capacity-load",
   "cli/capacity-own",
   "cli/capacity-plan",
+  "cli/check-gate",
   "cli/free-text",
   "cli/interrupt",
   "cli/rare-collapse",

@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { FIGURE_UNITS } from "../result/figures/figure.ts";
+import { gateVerdictSchema } from "../result/gate-verdict.ts";
+import { VERDICTS } from "../result/verdict-table.ts";
 
-export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
+export { VERDICTS };
 export type VerdictWord = (typeof VERDICTS)[number];
 
 const figure = z.number().nullable();
@@ -69,6 +71,9 @@ export const judgedSchema = verdictSchema.extend({
   level: z.enum(["none", "warning", "error"]),
 });
 
+/** The place is that of the failure's entry in the key `failures`. */
+const judgedFailure = gateVerdictSchema.extend({ place, level: judgedSchema.shape.level });
+
 const scenario = z.strictObject({
   file: z.string(),
   name: z.string(),
@@ -94,6 +99,14 @@ const scenario = z.strictObject({
   /** If all budgets pass: why that says less than it seems to, in a sentence. */
   caveat: z.string().optional(),
   verdicts: z.array(judgedSchema),
+  /** The failure gate, if the scenario has one: its seeds, its verdicts, and what these do not cover. */
+  failures: z
+    .strictObject({
+      seeds: z.array(z.string()),
+      verdicts: z.array(judgedFailure),
+      notes: z.array(z.string()),
+    })
+    .optional(),
 });
 
 /** The result of a check. All its outputs are made from this document. */
@@ -106,12 +119,20 @@ export const checkReportSchema = z.strictObject({
   scenarios: z.array(scenario),
   /** Scenarios that are studies. A check of several files leaves them out. */
   leftOut: z.array(z.strictObject({ file: z.string(), name: z.string() })),
+  /** Verdicts on budgets and on failures together. */
   counts: z.record(z.enum(VERDICTS), z.number()),
 });
 
 export type CheckReport = z.infer<typeof checkReportSchema>;
 export type CheckedScenario = CheckReport["scenarios"][number];
 export type Judged = CheckedScenario["verdicts"][number];
+export type JudgedFailure = z.infer<typeof judgedFailure>;
+
+/** The verdicts on a scenario's budgets, then those of its failure gate. */
+export const allVerdicts = ({ verdicts, failures }: CheckedScenario): (Judged | JudgedFailure)[] => [
+  ...verdicts,
+  ...(failures?.verdicts ?? []),
+];
 
 /** Failed budgets of this severity or above fail the build. */
 export const FAIL_ON = ["error", "warn", "never"] as const;
@@ -127,7 +148,10 @@ export interface Policy {
  * The effect of a verdict on the build. A budget without data was not judged. It always fails the build, even if undecided verdicts do
  * not.
  */
-export function levelOf({ verdict, severity }: Verdict, { failOn, onUndecided }: Policy): Judged["level"] {
+export function levelOf(
+  { verdict, severity }: Pick<Verdict, "verdict" | "severity">,
+  { failOn, onUndecided }: Policy,
+): Judged["level"] {
   const ending = failOn === "warn" || (failOn === "error" && severity === "error") ? "error" : "warning";
   switch (verdict) {
     case "pass":

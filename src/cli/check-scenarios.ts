@@ -1,5 +1,6 @@
 import { warningText } from "../answer/findings/caveat.ts";
 import {
+  allVerdicts,
   CHECK_FORMAT,
   CHECK_VERSION,
   type CheckedScenario,
@@ -11,7 +12,6 @@ import {
 } from "../check/check-report.ts";
 import { coarseVerdict } from "../check/coarse-verdict.ts";
 import { Decision } from "../check/decide.ts";
-import type { Executor } from "../execute/executor.ts";
 import { type ReplicationOutcome, replicate } from "../execute/replicate.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import { asksForGood, type Replication } from "../result/figures/figure.ts";
@@ -22,15 +22,13 @@ import { seedsOf } from "../result/seeds.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import { workRangeOf } from "../scenario/services/work-range.ts";
+import type { GateOptions } from "./check-gate.ts";
 import type { Checkable, Runnable } from "./engine.ts";
 import { replayCommand } from "./repeat-command.ts";
 import { scaleOf } from "./window-options.ts";
 
-interface CheckOptions {
+interface CheckOptions extends GateOptions {
   looks: readonly number[];
-  policy: Policy;
-  executor: Executor;
-  signal: AbortSignal;
 }
 
 /** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
@@ -49,7 +47,7 @@ export function reportOf(
   looks: readonly number[],
   leftOut: readonly Checkable[] = [],
 ): CheckReport {
-  const verdicts = scenarios.flatMap((scenario) => scenario.verdicts);
+  const verdicts = scenarios.flatMap(allVerdicts);
   const count = (word: string) => verdicts.filter(({ verdict }) => verdict === word).length;
   return {
     format: CHECK_FORMAT,
@@ -63,6 +61,12 @@ export function reportOf(
 }
 
 async function checkScenario(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
+  const checked = await checkBudgets(runnable, options);
+  if (runnable.gate === undefined) return checked;
+  return (await import("./check-gate.ts")).withGate(checked, runnable, runnable.gate, options);
+}
+
+async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
   const { looks, policy, executor, signal } = options;
   const { scenario, window, limits } = runnable;
   const judge = async (anyScenario: AnyScenario) => {

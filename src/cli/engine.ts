@@ -13,7 +13,7 @@ import type { RunOptions } from "../run/run-options.ts";
 import type { TraceFilter, TraceResult } from "../run/trace/trace.ts";
 import type { PlaceNames } from "../run/trace/wanted.ts";
 import type { ScenarioInput } from "../scenario/load.ts";
-import type { AnyScenario } from "../scenario/scenario.ts";
+import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 
 export type { ReportExtras };
 
@@ -100,6 +100,17 @@ export interface Checkable {
   defaultsAt?: FilePlace;
   /** Notes on what a verdict does not cover; undefined for a result. */
   doubts?: readonly string[];
+  /** Present if the scenario has the key `failures`. */
+  gate?: GateSource;
+}
+
+/** A scenario with a failure gate, which reads it again with each failure. */
+export interface GateSource {
+  scenario: Scenario;
+  /** The overrides of the command line. `read` does not add them. */
+  sets: readonly string[];
+  read(sets: readonly string[]): Scenario;
+  placeAt(...path: PropertyKey[]): FilePlace;
 }
 
 interface FilePlace {

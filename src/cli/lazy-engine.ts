@@ -1,7 +1,7 @@
 import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
 import type { Trigger } from "../result/recovery-probe.ts";
 import type { RunOptions } from "../run/run-options.ts";
-import { byKind } from "../scenario/by-kind.ts";
+import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import type { ScenarioInput, ScenarioSource } from "../scenario/load.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Checkable, Engine, Loaded, LoadedLab, LoadedScenario } from "./engine.ts";
@@ -50,6 +50,7 @@ async function checkable(input: ScenarioInput, sets: readonly string[]): Promise
     const { file, line = null, column = null } = placeOf(source.tree, path);
     return { file, line, column };
   };
+  const architecture = architectureOf(scenario);
   return {
     file: "file" in input ? input.file : input.name,
     files: source.files,
@@ -60,6 +61,9 @@ async function checkable(input: ScenarioInput, sets: readonly string[]): Promise
     places: scenario.budgets.map((_, i) => placeAt("budgets", i)),
     defaultsAt: placeAt("defaults"),
     doubts: notesOn(scenario, source, "check"),
+    ...(architecture?.failures && {
+      gate: { scenario: architecture, sets, read: await architectureReader(input, false), placeAt },
+    }),
   };
 }
 

@@ -1,6 +1,7 @@
 import { whyNoQuantile } from "../scenario/budgets/unknown-spread.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
+import type { Checkable } from "./engine.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Names the budgets that a search leaves out, because they have no verdict at any load. */
@@ -15,4 +16,9 @@ export async function noteUnjudgedGoals(scenario: AnyScenario, { stderr }: Termi
   const { notesOnWalletBudgets } = await import("../scenario/notes/notes-on-wallet-budgets.ts");
   for (const note of notesOnWalletBudgets(architecture, estimateLoad(architecture)))
     await stderr.write(`Note: ${note}\n`);
+}
+
+/** For commands that give verdicts on budgets only. */
+export async function noteUnjudgedGate({ file, gate }: Checkable, { stderr }: Terminal): Promise<void> {
+  if (gate !== undefined) await stderr.write(`${file}: only hongbao check judges the failure gate\n`);
 }

@@ -13,6 +13,8 @@ import { listText } from "./listed.ts";
 import { countText, durationText, percentText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
 
+export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
+
 /** The verdict of a check on one budget. */
 export interface BudgetVerdict {
   readonly id: string;
@@ -20,7 +22,7 @@ export interface BudgetVerdict {
   readonly text: string;
   readonly unit: FigureUnit;
   readonly severity: "error" | "warn";
-  readonly verdict: "pass" | "fail" | "undecided" | "no data";
+  readonly verdict: (typeof VERDICTS)[number];
   /** Why there is neither pass nor fail, or what a pass does not cover. */
   readonly why: string | null;
   /** The command that runs the worst seed again. */
@@ -54,7 +56,7 @@ export const isBeyondLimit = ({ low, high, max, min }: BudgetVerdict): boolean =
   (max !== null && low !== null && low > max) || (min !== null && high !== null && high < min);
 
 /** Signs beside the words, so that colour is never the only difference. The worst verdicts come first. */
-const LOOKS = {
+export const LOOKS = {
   fail: { sign: "✗", tone: "bad" },
   "no data": { sign: "∅", tone: "warn" },
   undecided: { sign: "?", tone: "warn" },

@@ -65,3 +65,12 @@ test("the gate does not change what is simulated", () => {
   expect(scenarioOf()).not.toHaveProperty("failures");
   expect(simulationHash(scenarioOf("failures={survive: [server]}"))).toBe(simulationHash(scenarioOf()));
 });
+
+test("a failure has at most one accepted risk", () => {
+  const risks = ["server", "server/gateway/hangs"].map(
+    (name) => `{failure: ${name}, as: spreads, upTo: 5%, why: rare}`,
+  );
+  expect(load(`failures.accept=[${risks}]`)).toMatchObject({
+    problems: [{ path: "failures.accept.1.failure" }],
+  });
+});

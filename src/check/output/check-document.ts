@@ -1,3 +1,4 @@
+import { gateTable } from "../../result/gate-verdict.ts";
 import type { ReportDocument } from "../../result/report-table.ts";
 import { verdictTable } from "../../result/verdict-table.ts";
 import type { CheckReport } from "../check-report.ts";
@@ -23,8 +24,8 @@ export const checkDocument = (
 ): ReportDocument => ({
   title,
   sentences: [countsText(report), ...leftOutText(report)],
-  tables: report.scenarios.map((scenario) => {
-    const { file, name, verdicts, error, onlyIf, caveat } = scenario;
+  tables: report.scenarios.flatMap((scenario) => {
+    const { file, name, verdicts, error, onlyIf, caveat, failures } = scenario;
     const caption = `${file}: ${name} (${runText(scenario)})`;
     const table = verdictTable(caption, verdicts, (judged) => {
       const worst = worstText(judged, scenario);
@@ -42,9 +43,12 @@ export const checkDocument = (
     });
     const broken = error === null ? undefined : `${brokenText(scenario)}: ${error}`;
     const notes = [caveat, onlyIf?.text, confidenceText(scenario), broken];
-    return {
+    const budgets = {
       ...table,
       notes: notes.filter((note) => note !== undefined).filter((note) => !told.includes(note)),
     };
+    if (failures === undefined) return [budgets];
+    if (verdicts.length > 0) return [budgets, gateTable(`${file}: failure gate`, failures)];
+    return [gateTable(caption, { ...failures, notes: [...failures.notes, ...budgets.notes] })];
   }),
 });

@@ -1,4 +1,5 @@
 import { figureText, intervalText, limitText } from "../../result/figure-text.ts";
+import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
 import { troubles, worstText } from "./facts.ts";
@@ -30,7 +31,10 @@ export function checkAnnotations(
     return ofLevel.slice(0, SHOWN_MAX).map(({ scenario, judged }, i) => {
       const path = judged.place.line === null ? undefined : repositoryPath(judged.place.file);
       const title = `${judged.verdict}: ${judged.id} (${scenario.name})`;
-      const message = messageLines(judged, scenario, path);
+      const message =
+        "rule" in judged
+          ? [`must ${judged.rule}: ${gateSummary(judged)}`, ...gateDetails(judged)]
+          : messageLines(judged, scenario, path);
       if (more <= 0 || i < SHOWN_MAX - 1) return command(judged, path, title, message);
       const rest = `${more} more ${level}${more === 1 ? "" : "s"}`;
       return command(judged, path, `${title}, and ${rest}`, [...message, `${rest}: see ${allIn}`]);

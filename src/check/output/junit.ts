@@ -1,13 +1,20 @@
 import { escaped } from "../../result/escaped.ts";
 import { marginText } from "../../result/figure-text.ts";
 import type { FigureUnit } from "../../result/figures/figure.ts";
-import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
+import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
+import {
+  allVerdicts,
+  type CheckedScenario,
+  type CheckReport,
+  type Judged,
+  type JudgedFailure,
+} from "../check-report.ts";
 import { storyText, worstText } from "./facts.ts";
 
 /** The time is left out: readers show NaN for a missing one, but a real one would give the same check other bytes. */
 const TIME = 'time="0"';
 
-/** JUnit XML: a suite for each scenario, a case for each budget, and at most one failure for each case. */
+/** JUnit XML: a suite for each scenario, a case for each budget and each row of the gate, and at most one failure for each case. */
 export function checkJunit({ scenarios }: CheckReport): string {
   const suites = scenarios.map(suite);
   const tests = sum(scenarios, casesOf);
@@ -16,7 +23,8 @@ export function checkJunit({ scenarios }: CheckReport): string {
 }
 
 function suite(scenario: CheckedScenario): string {
-  const { file, name, verdicts } = scenario;
+  const { file, name } = scenario;
+  const verdicts = allVerdicts(scenario);
   const error = errorOf(scenario);
   const skipped = verdicts.filter(isSkipped).length;
   const counts = `tests="${casesOf(scenario)}" failures="${failures(scenario)}" errors="${errors(scenario)}" skipped="${skipped}" ${TIME}`;
@@ -29,8 +37,10 @@ function suite(scenario: CheckedScenario): string {
   return `  <testsuite name="${attribute(name)}" package="${attribute(file)}" ${counts}>\n${cases}${broken}  </testsuite>\n`;
 }
 
-function testcase(judged: Judged, scenario: CheckedScenario): string {
-  const head = `    <testcase classname="${attribute(scenario.file)}" name="${attribute(`${judged.id}: ${judged.text}${overridesText(scenario)}`)}" ${TIME}`;
+function testcase(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
+  // The text of a failure counts servers, so it would rename the case with each change of size.
+  const name = `${judged.id}: ${"rule" in judged ? judged.rule : judged.text}`;
+  const head = `    <testcase classname="${attribute(scenario.file)}" name="${attribute(`${name}${overridesText(scenario)}`)}" ${TIME}`;
   const body = bodyOf(judged, scenario);
   return body === "" ? `${head}/>\n` : `${head}>\n      ${body}\n    </testcase>\n`;
 }
@@ -40,7 +50,7 @@ function overridesText({ set = [] }: CheckedScenario): string {
   return set.length === 0 ? "" : ` (${set.join(", ")})`;
 }
 
-function bodyOf(judged: Judged, scenario: CheckedScenario): string {
+function bodyOf(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
   const output = `<system-out>${escapeXml(story(judged, scenario))}</system-out>`;
   if (judged.level === "error") {
     const message = attribute(summaryOf(judged));
@@ -51,19 +61,23 @@ function bodyOf(judged: Judged, scenario: CheckedScenario): string {
 }
 
 /** A case that does not pass, but does not fail the build, counts as skipped. */
-function isSkipped({ verdict, level }: Judged): boolean {
+function isSkipped({ verdict, level }: Judged | JudgedFailure): boolean {
   return verdict !== "pass" && level !== "error";
 }
 
-function summaryOf(judged: Judged): string {
+function summaryOf(judged: Judged | JudgedFailure): string {
+  if ("rule" in judged) return `${judged.verdict}: ${gateSummary(judged)}`;
   const { verdict, estimate, unit, max, min } = judged;
   const found = estimate === null ? "no estimate" : junitFigure(estimate, unit);
   return `${verdict}: ${found}, expected ${junitLimit(max, min, unit)} (${marginText(judged)})`;
 }
 
-function story(judged: Judged, scenario: CheckedScenario): string {
+function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
+  const { file, line, column } = judged.place;
+  const place = line === null ? file : `${file}:${line}:${column}`;
+  if ("rule" in judged)
+    return [summaryOf(judged), ...gateDetails(judged), ...(scenario.failures?.notes ?? []), place].join("\n");
   const worst = worstText(judged, scenario, junitFigure);
-  const { place } = judged;
   return [
     storyText(judged, scenario),
     summaryOf(judged),
@@ -72,16 +86,16 @@ function story(judged: Judged, scenario: CheckedScenario): string {
     ...(judged.verdict === "pass" && scenario.onlyIf !== undefined ? [scenario.onlyIf.text] : []),
     ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
     ...(judged.replay === null ? [] : [judged.replay]),
-    place.line === null ? place.file : `${place.file}:${place.line}:${place.column}`,
+    place,
   ].join("\n");
 }
 
-function failures({ verdicts }: CheckedScenario): number {
-  return verdicts.filter(({ level }) => level === "error").length;
+function failures(scenario: CheckedScenario): number {
+  return allVerdicts(scenario).filter(({ level }) => level === "error").length;
 }
 
 function casesOf(scenario: CheckedScenario): number {
-  return scenario.verdicts.length + errors(scenario);
+  return allVerdicts(scenario).length + errors(scenario);
 }
 
 function errors(scenario: CheckedScenario): number {

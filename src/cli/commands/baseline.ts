@@ -18,6 +18,7 @@ import type { Runnable } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError, runFailure } from "../input-error.ts";
 import { prepareFile } from "../output-folder.ts";
+import { noteUnjudgedGate } from "../unjudged-goals.ts";
 import { writeUserFiles } from "../user-files.ts";
 import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../verdict-options.ts";
 import {
@@ -177,6 +178,7 @@ async function runSeeds(
   args: Arguments,
   context: Context,
 ): Promise<ReplicationOutcome> {
+  await noteUnjudgedGate(runnable, context.terminal);
   await printFinerScales([runnable], context.terminal);
   const { scenario, window } = runnable;
   let seen = false;

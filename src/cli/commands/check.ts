@@ -15,15 +15,16 @@ import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../deliver-check.ts";
 import type { Runnable } from "../engine.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
+import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
+import { FolderStore } from "../run-store.ts";
 import { declareVerdicts, policyOf } from "../verdict-options.ts";
 import { loadRunnable, printDoubts, printFinerScales, WINDOW_OPTIONS } from "../window-options.ts";
 import { withRuns } from "../with-runs.ts";
-import { runsAtATime, WORKERS } from "../workers-option.ts";
 import { prepareTargets, targetsOf } from "../written-outputs.ts";
 
 export const checkCommand: Command = {
   usage: "check <files..>",
-  describe: "Check scenarios against their budgets, with as many seeds as a verdict needs",
+  describe: "Check scenarios against their budgets and failure gates, with as many seeds as a verdict needs",
   readsInput: true,
   declare: (parser) =>
     declareVerdicts(
@@ -35,7 +36,11 @@ export const checkCommand: Command = {
           "seeds",
           oneValue("Evaluate after this many seeds; stop when every budget has a verdict [default: 5,10,20]"),
         )
-        .option("workers", WORKERS),
+        .options(WHERE_OPTIONS)
+        .option(
+          "store",
+          oneValue("Keep the runs of the failure gate in this folder, so that a repeated check continues"),
+        ),
     )
       .option("quiet", QUIET)
       .example("$0 check line-cut.yaml", "one scenario")
@@ -48,7 +53,7 @@ export const checkCommand: Command = {
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal } = context;
   const looks = looksOption(textOption(args, "seeds"));
-  const workers = runsAtATime(textOption(args, "workers"));
+  const where = whereOption(args, terminal.env);
   const policy = policyOf(args);
   const targets = targetsOf(args, CHECK_FORMATS);
   const files = listOption(args, "files");
@@ -59,12 +64,13 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     all.flatMap((scenario) => scenario.files),
     terminal,
   );
+  const store = await openStore(textOption(args, "store"), scenarios);
   await printFinerScales(scenarios, terminal);
   await printDoubts(scenarios, terminal);
 
-  return withRuns(args, context, workers, async ({ endProgress, ...runs }) => {
+  return withRuns(args, context, where, async ({ endProgress, ...runs }) => {
     const { checkScenarios } = await import("../check-scenarios.ts");
-    const report = await checkScenarios(scenarios, leftOut, { looks, policy, ...runs });
+    const report = await checkScenarios(scenarios, leftOut, { looks, policy, store, ...runs });
     endProgress();
     await deliverCheck(report, targets, args, terminal);
     return exitOfCheck(report, policy, runs.signal.aborted);
@@ -79,7 +85,7 @@ async function loadAll(files: readonly string[], args: Arguments, context: Conte
     if (files.indexOf(file) < i) continue;
     try {
       const runnable = await loadRunnable(file, args, context);
-      if (runnable.limits.some(isJudged)) scenarios.push(runnable);
+      if (runnable.limits.some(isJudged) || runnable.gate !== undefined) scenarios.push(runnable);
       else problems.push(`${file}: it has no budgets: add at least one`);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -88,6 +94,18 @@ async function loadAll(files: readonly string[], args: Arguments, context: Conte
   }
   if (problems.length > 0) throw new InputError(problems.join("\n"));
   return scenarios;
+}
+
+async function openStore(
+  folder: string | undefined,
+  scenarios: readonly Runnable[],
+): Promise<FolderStore | undefined> {
+  if (folder === undefined) return undefined;
+  if (scenarios.every(({ gate }) => gate === undefined))
+    throw new InputError("--store: only for the failure gate, but no scenario has the key failures");
+  const store = new FolderStore(folder);
+  await store.prepare();
+  return store;
 }
 
 /** Studies take very long: they are checked only if all files are studies. */

@@ -11,9 +11,15 @@ export function checkFailures(scenario: Scenario): Finding[] {
   if (entries.length === 0)
     return [contradiction(["failures"], "a failure in survive or contain, such as survive: [server]")];
   const all = allFailures(scenario);
-  return entries.flatMap(({ pattern, path }) =>
-    failuresNamed(all, pattern, GATE_MODES).length > 0 ? [] : unknownFailure(all, pattern, path),
-  );
+  const risks = new Set<Failure>();
+  return entries.flatMap(({ pattern, path, accepted }) => {
+    const named = failuresNamed(all, pattern, GATE_MODES);
+    if (named.length === 0) return unknownFailure(all, pattern, path);
+    if (accepted === undefined) return [];
+    const twice = named.find((failure) => risks.has(failure));
+    for (const failure of named) risks.add(failure);
+    return twice === undefined ? [] : contradiction(path, `only one accepted risk for ${twice.id}`);
+  });
 }
 
 /** Names the first segment that is wrong. */

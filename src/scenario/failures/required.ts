@@ -18,6 +18,8 @@ export interface RequiredFailure {
 /** The modes of an entry that names none. A call is "cut" where a part is "down". */
 export const GATE_MODES = [...TOTAL_MODES, "cut"];
 
+const UNCONTAINED: readonly FailureVerdict[] = ["stays down", "loses data", "spreads"];
+
 /** The entries of the key, each with its path: those of the stricter rule first, and accepted risks last. */
 export function gateEntries({
   survive,
@@ -31,7 +33,7 @@ export function gateEntries({
     ...entries("contain", contain),
     ...accept.map((accepted, i) => ({
       pattern: accepted.failure,
-      rule: isContained(accepted.as) ? ("survive" as const) : ("contain" as const),
+      rule: UNCONTAINED.includes(accepted.as) ? ("contain" as const) : ("survive" as const),
       accepted,
       path: ["failures", "accept", i, "failure"],
     })),
@@ -39,7 +41,7 @@ export function gateEntries({
 }
 
 /**
- * The failures that the gate judges, each once, with its first rule and its first accepted risk. A risk is judged even if no rule names its
+ * The failures that the gate judges, each once, with the stricter rule. A risk is judged even if no rule names its
  * failure, so that it cannot grow unnoticed.
  */
 export function requiredFailures(scenario: Scenario): RequiredFailure[] {
@@ -49,12 +51,8 @@ export function requiredFailures(scenario: Scenario): RequiredFailure[] {
   for (const { pattern, ...entry } of gateEntries(scenario.failures))
     for (const failure of failuresNamed(all, pattern, GATE_MODES)) {
       const earlier = required.get(failure.id);
-      if (earlier === undefined || (entry.accepted !== undefined && earlier.accepted === undefined))
+      if (earlier === undefined || entry.accepted !== undefined)
         required.set(failure.id, { ...entry, failure, rule: earlier?.rule ?? entry.rule });
     }
   return [...required.values()];
 }
-
-/** Whether the harm of a failure stays with the requests that need its part, and ends with the repair. */
-export const isContained = (outcome: FailureVerdict): boolean =>
-  !(["stays down", "loses data", "spreads"] as FailureVerdict[]).includes(outcome);

@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { FAILURE_VERDICTS } from "../../result/ask/failure-verdicts.ts";
 import { enumLeaf, leaf, quantity, text } from "../leaf.ts";
-import { duration, share } from "../units/unit.ts";
+import { count, duration, share } from "../units/unit.ts";
 
 /** The latest start of the window in which goals must be met again [ms]. */
 const WITHIN_MAX_MS = 3_600_000;
@@ -36,11 +37,12 @@ export const failuresSchema = z
       .array(
         z.strictObject({
           failure: selector("A known weak point that does not fail the gate", "server/shop/hangs"),
-          as: enumLeaf(
-            ["stays down", "loses data", "spreads", "spare fails", "no spare"],
-            "The accepted outcome; a worse one fails the gate",
-          ),
-          upTo: quantity(share, "The largest accepted loss, as `hongbao check` shows it"),
+          as: enumLeaf(FAILURE_VERDICTS, "The accepted outcome; a worse one fails the gate"),
+          upTo: quantity(share, "The largest accepted loss of requests, as `hongbao check` shows it"),
+          lostRecords: quantity(
+            count,
+            "The most writes and messages that may be lost, or stay stuck in a queue",
+          ).prefault(0),
           why: text("The reason for accepting the risk"),
         }),
       )

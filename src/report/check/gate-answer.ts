@@ -1,0 +1,27 @@
+import type { Answer } from "../../result/answer.ts";
+import { type GateVerdict, isAccepted } from "../../result/gate-verdict.ts";
+import { shorten } from "../safe-text.ts";
+import { counted, listText } from "../words.ts";
+
+/** Whether the failure gate is passed, and which failures keep it from that. */
+export function gateAnswer(all: readonly GateVerdict[]): Answer {
+  const failed = all.filter(({ verdict }) => verdict === "fail");
+  const open = all.filter(({ verdict }) => verdict === "undecided" || verdict === "no data");
+  const accepted = all.filter(isAccepted);
+  const named = (label: string, some: readonly GateVerdict[]) =>
+    some.length === 0 ? [] : [`${label}: ${listText([...new Set(some.map(({ id }) => shorten(id, 80)))])}.`];
+  const details = [
+    ...named("Failed", failed),
+    ...named("Without a verdict", open),
+    ...named(
+      "No longer needed in failures.accept",
+      all.filter((judged) => judged.accepted?.isNeeded === false),
+    ),
+  ];
+  const ofAll = ({ length }: readonly GateVerdict[]) => `${length} of ${counted(all.length, "failure")}`;
+  if (failed.length > 0) return { tone: "bad", headline: `The gate fails for ${ofAll(failed)}.`, details };
+  if (open.length > 0)
+    return { tone: "warn", headline: `The gate has no verdict on ${ofAll(open)}.`, details };
+  const risks = accepted.length === 0 ? "" : `, with ${counted(accepted.length, "accepted risk")}`;
+  return { tone: "good", headline: `The failure gate passes${risks}.`, details };
+}
