@@ -7,6 +7,7 @@ const STYLES = [
   "style/tokens.css",
   "style/page.css",
   "style/first.css",
+  "style/strips.css",
   "style/capacity.css",
   "style/verdict.css",
   "style/tables.css",

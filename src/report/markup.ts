@@ -40,6 +40,10 @@ export function swatch(width: number, height: number, inside: string): Markup {
   );
 }
 
+/** A share of the width, as a length in SVG. */
+export const percent = (share: number): string =>
+  `${Number((100 * Math.min(1, Math.max(0, share))).toFixed(2))}%`;
+
 const BAR_PX = 120;
 
 /** A share as a bar, beside its figure. */

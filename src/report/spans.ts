@@ -1,5 +1,6 @@
+import { group } from "d3-array";
 import { withEnds, withFacts } from "../result/event-facts.ts";
-import type { Result } from "../result/result.ts";
+import type { Result, TimelineEvent } from "../result/result.ts";
 import { mergedSpans, type Span } from "../result/span.ts";
 
 /** Something that lasted: a fault, a mask, a round. */
@@ -37,4 +38,35 @@ export function joinSpans(sorted: readonly Interval[], countMax: number): readon
     else kept[kept.length - 1] = { ...last, toMs: span.toMs };
   });
   return kept;
+}
+
+/**
+ * The events of a kind as intervals. An interval ends at the event's `untilMs`. Without `untilMs`, it ends at the next event of the
+ * kind `endedBy` with the same part and observer, or at the end of the charts.
+ */
+export function intervals(
+  result: Result,
+  kind: TimelineEvent["kind"],
+  toMs: number,
+  endedBy?: TimelineEvent["kind"],
+): Interval[] {
+  const partAndObserver = (event: TimelineEvent) => JSON.stringify([event.part, withFacts(event).observer]);
+  const ends = group(
+    result.timeline.filter((event) => event.kind === endedBy),
+    partAndObserver,
+  );
+  const found = result.timeline
+    .filter((event) => event.kind === kind)
+    .map((event) => {
+      const end = ends.get(partAndObserver(event))?.find(({ atMs }) => atMs > event.atMs);
+      const until = event.untilMs ?? end?.atMs ?? toMs;
+      return { fromMs: event.atMs, toMs: Math.min(until, toMs), part: event.part, text: event.text };
+    })
+    .sort((a, b) => a.fromMs - b.fromMs);
+  // Two districts may have recorded the same fault.
+  const seen = new Set<string>();
+  return found.filter(({ fromMs, part, text }) => {
+    const key = JSON.stringify([fromMs, part, text]);
+    return !seen.has(key) && seen.add(key);
+  });
 }

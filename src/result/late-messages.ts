@@ -92,3 +92,9 @@ export function hasRedeliveries(result: Result, queue: string): boolean {
     scenarioValue(result, "queues", queue, "visibilityTimeout") !== undefined
   );
 }
+
+/** Whether goals limit late messages, and all of these goals are met. */
+export function isLatenessWithinGoals({ goals = [] }: Result): boolean {
+  const ofLateness = goals.filter(({ figure }) => budgetFigure(figure ?? "")?.ofLateness === true);
+  return ofLateness.length > 0 && ofLateness.every(({ isKept }) => isKept === true);
+}

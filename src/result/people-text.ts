@@ -11,12 +11,6 @@ const SIZES = [
 /** "2.8 billion", "32 million", "41,000", "7". */
 export const roundedCountText = (count: number): string => countWithDigits(count, 2);
 
-/** A count that follows "at least": 2,300 for 2,369. */
-export function lowerCountText(count: number): string {
-  const step = 10 ** Math.max(0, Math.floor(Math.log10(count)) - 1);
-  return roundedCountText(count < 1 ? count : step * Math.floor(count / step));
-}
-
 /** "11,400", "2.84 billion" */
 export function countWithDigits(count: number, digits: number): string {
   const rounded = Number(count.toPrecision(digits));

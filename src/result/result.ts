@@ -104,7 +104,7 @@ const incidentSchema = z.strictObject({
   maskedSets: z.array(z.string()).optional(),
   /**
    * Time until the end of the last second in which 2 % more requests went unanswered inside the blast radius than outside; 0 if there was
-   * no such second, null if the last one is at the end of the run. Without a blast radius, the unanswered requests of `harm` count.
+   * no such second, null if the last one is at the end of the run. Without a blast radius, the requests of `unanswered` or `harm` count.
    */
   recoveredAfterMs: figure,
   /** Time until the last region used the set or line again; null if no region did. */
@@ -122,6 +122,8 @@ const incidentSchema = z.strictObject({
   }),
   /** Absent in results of earlier versions. */
   harm: faultHarm.optional(),
+  /** Requests that were unanswered or put off, if `harm` is a larger effect of another kind. */
+  unanswered: faultHarm.optional(),
   /**
    * Blast radius: the requests that need the broken set, or cross the broken line. `share` is their share of all requests,
    * `theory` the share of the sets that are broken (null for a line). Null for faults of other parts.

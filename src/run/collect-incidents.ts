@@ -1,3 +1,4 @@
+import { transpose } from "d3-array";
 import { nextFaultMs } from "../model/assembly/incidents.ts";
 import type { TimelineEntry, TimelineKind } from "../model/control/timeline.ts";
 import {
@@ -19,13 +20,13 @@ import { queuesByName } from "../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../scenario/windows.ts";
 import { WindowedCounts } from "../stats/time-series.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
-import { harmOfFault } from "./fault-harm.ts";
+import { harmOfFault, isOutage } from "./fault-harm.ts";
 
 type Incidents = NonNullable<Result["incidents"]>;
 type Parts = Result["series"]["parts"];
 
-/** A second counts as affected if the unanswered share inside the blast radius exceeds that outside by more than this. */
-const HURT_SHARE = 0.02;
+/** A route has recovered after this many seconds without an outage. */
+const CALM_WINDOWS = 10;
 
 /**
  * The effect of each fault: when it was detected and avoided, when users had recovered, the affected requests, and which parts took over.
@@ -57,12 +58,13 @@ export function collectIncidents(
       const warmMs = scenario.services?.[incident.service ?? ""]?.start.for ?? 0;
       const endMs =
         untilMs ?? (update.updatedAfterMs == null ? undefined : atMs + update.updatedAfterMs + warmMs);
-      const harm = harmOfFault(
+      const own = avoidedAfterMs === null ? windows.length : windowsUntilRerouted(world, incident, windows);
+      const harms = harmOfFault(
         world,
         { ...incident, ...(endMs !== undefined && { untilMs: endMs }) },
         series,
         {
-          rows: windows,
+          rows: windows.slice(0, own),
           missed,
           late,
           latencies,
@@ -79,8 +81,8 @@ export function collectIncidents(
         ...moments,
         recoveredAfterMs:
           incident.counts.length === 0
-            ? endOfHarm(harm, atMs, world.params)
-            : recovery(windows, Math.max(0, startMs - atMs)),
+            ? endOfHarm(harms.unanswered ?? harms.harm, atMs, world.params)
+            : recovery(windows, own, Math.max(0, startMs - atMs)),
         touched: {
           requests: k * sum(INSIDE + FIRST_CALL_FAILED),
           membersUnseen: k * sum(UNSEEN),
@@ -90,7 +92,7 @@ export function collectIncidents(
             ? { creditsLate: k * sumOf(late.find(({ queue }) => queue === part)?.counts) }
             : {}),
         },
-        harm,
+        ...harms,
         blast: incident.counts.length === 0 ? null : blastOf(world, incident, windows),
         survivors: collectSurvivors(
           world,
@@ -149,11 +151,40 @@ function unanswered(window: readonly number[], side: number): number {
   return all > 0 ? 1 - (window[side + END_ANSWERED] as number) / all : 0;
 }
 
-/** End of the last affected second, without time before the traffic; 0 if there is none, null if the last second is affected. */
-function recovery(windows: readonly (readonly number[])[], quietMs: number): number | null {
-  const last = windows.findLastIndex(
-    (window) => unanswered(window, INSIDE) - unanswered(window, OUTSIDE) > HURT_SHARE,
-  );
+/** Whether clearly more requests went unanswered inside the blast radius than outside. */
+const isAffected = (window: readonly number[]): boolean =>
+  isOutage(unanswered(window, INSIDE), unanswered(window, OUTSIDE));
+
+/**
+ * The number of seconds that belong to the fault of a line: until the backup route has ended the outage. A later outage belongs to the
+ * fault, too, as the backup may be too small, unless another fault came in between. Faults of other parts keep all seconds.
+ */
+function windowsUntilRerouted(
+  world: WorldSnapshot,
+  incident: IncidentSnapshot,
+  windows: readonly (readonly number[])[],
+): number {
+  const { lines, atMs } = incident;
+  const switchedMs = lines && latestEventMs(world, incident, ["switch"], [lines.route], "last");
+  if (switchedMs == null) return windows.length;
+  const windowOf = (ms: number) => Math.ceil((ms - atMs) / BLAST_WINDOW_MS);
+  const starts = world.incidents.filter((other) => other.atMs > atMs).map((other) => windowOf(other.atMs));
+  let end = windowOf(switchedMs) + CALM_WINDOWS;
+  for (let from = end; from < windows.length; from += CALM_WINDOWS) {
+    const to = from + CALM_WINDOWS;
+    if (end < from && starts.some((start) => start < to)) break;
+    if (isAffected(transpose<number>(windows.slice(from, to)).map((column) => sumOf(column)))) end = to;
+  }
+  return end;
+}
+
+/**
+ * End of the last affected second, without time before the traffic; 0 if there is none, null if the last second is affected.
+ *
+ * @param own number of the seconds that belong to the fault
+ */
+function recovery(windows: readonly (readonly number[])[], own: number, quietMs: number): number | null {
+  const last = windows.slice(0, own).findLastIndex(isAffected);
   const lastSeen = windows.findLastIndex((window) => endedRequests(window, INSIDE) > 0);
   return last >= 0 && last === lastSeen ? null : Math.max(0, (last + 1) * BLAST_WINDOW_MS - quietMs);
 }

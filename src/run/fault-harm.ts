@@ -1,4 +1,4 @@
-import { range } from "d3-array";
+import { median, range } from "d3-array";
 import {
   BLAST_WINDOW_MS,
   END_ANSWERED,
@@ -10,7 +10,7 @@ import {
 } from "../model/measure/blast-counts.ts";
 import type { Latencies, LatencyWindows } from "../model/measure/latencies.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
-import type { FaultHarm, Result, Step } from "../result/result.ts";
+import type { FaultHarm, Incident, Result, Step } from "../result/result.ts";
 import { unansweredForChart } from "../result/unanswered.ts";
 import { inPartWindows } from "./collect-steps.ts";
 
@@ -42,7 +42,8 @@ const SLOWER_MS = [60, 30, 20, 15, 10, 7, 5, 3, 2].map((seconds) => 1000 * secon
 const NEARLY_ALL = 0.9;
 
 /**
- * The harm of a fault: the largest of its effects on users; slow answers only if it had no other effect.
+ * The harm of a fault: the largest of its effects on users; slow answers only if it had no other effect. Unanswered requests are kept beside a
+ * larger effect.
  *
  * The gala counts the requests that met a broken set or line. For other faults, all requests count that went unanswered until ten seconds
  * after the end of the fault, if they were more than usual. Two such faults at the same time count the same requests.
@@ -52,7 +53,7 @@ export function harmOfFault(
   { atMs, untilMs = nowMs, counts }: IncidentSnapshot,
   series: Series,
   { rows, missed, late, latencies }: FaultCounts,
-): FaultHarm {
+): { harm: FaultHarm } & Pick<Incident, "unanswered"> {
   const span: Span = [Math.max(atMs, series.fromMs), Math.min(untilMs + AFTERMATH_MS, nowMs)];
   const real = (counts: Counts): Counts => counts.map((count) => params.k * count);
   const isFaulty = (ms: number) =>
@@ -61,12 +62,13 @@ export function harmOfFault(
   const isMet = params.scenario.requests === undefined && rows.some((row) => ended(row, OUTSIDE) > 0);
   const met = isMet ? hurtInside(rows.slice(0, Math.ceil((span[1] - atMs) / BLAST_WINDOW_MS))) : [];
   const putOff = sum(rows.map((row) => row[INSIDE + END_LATER] ?? 0));
+  const run = { series, clock: { ...params, start: "", endedMs: nowMs } };
   const lost: Harm = isMet
     ? {
         kind: 2 * putOff > sum(met) ? "putOff" : "unanswered",
         ...{ fromMs: atMs, windowMs: BLAST_WINDOW_MS, counts: real(met) },
       }
-    : unanswered({ series, clock: { ...params, start: "", endedMs: nowMs } }, span, isFaulty);
+    : unanswered(run, span, isFaulty, hasGrown);
   // An attempt that found no server may have been the last one of its request.
   const again = params.k * missed > 2 * sum(lost.counts) ? missed : 0;
   const all: Harm[] = [
@@ -82,7 +84,10 @@ export function harmOfFault(
     { kind: "stale", ...inParts, counts: counts.length > 0 ? oldReads(series, span) : [] },
   ];
   const worst = all.reduce((most, harm) => (sum(harm.counts) > sum(most.counts) ? harm : most));
-  if (sum(worst.counts) > 0) return withTotal(worst);
+  if (sum(worst.counts) > 0) {
+    const beside = withTotal(isMet ? lost : unanswered(run, span, isFaulty, isOutage));
+    return { harm: withTotal(worst), ...(worst !== lost && beside.count > 0 && { unanswered: beside }) };
+  }
   const slow = params.steps.map((step, at) => {
     const windows = inPartWindows(latencies.clientWindows[at] as LatencyWindows);
     return { step, windows, counts: real(slowAnswers(windows, series, span)) };
@@ -92,7 +97,7 @@ export function harmOfFault(
   const countOver = (ms: number) =>
     sum(named.flatMap(({ windows, counts }) => counts.map((count, w) => count && windows.count(w, ms))));
   const mostOverMs = SLOWER_MS.find((ms) => 2 * params.k * countOver(ms) > sum(main.counts));
-  return withTotal({ kind: "slow", ...inParts, ...main, ...(mostOverMs && { mostOverMs }) });
+  return { harm: withTotal({ kind: "slow", ...inParts, ...main, ...(mostOverMs && { mostOverMs }) }) };
 }
 
 const sum = (counts: Counts): number => counts.reduce((total, count) => total + count, 0);
@@ -107,8 +112,12 @@ function withTotal({ fromMs, windowMs, counts, ...harm }: Harm): FaultHarm {
   return { ...harm, count: sum(some), fromMs: fromMs + first * windowMs, windowMs, counts: some };
 }
 
-/** Whether a share is clearly larger than usual: by half, or by 2 percentage points. */
-const hasGrown = (share: number, usual: number): boolean => share - usual > Math.min(0.02, usual / 2);
+/** Whether a share of unanswered requests is 2 percentage points larger than usual. */
+export const isOutage = (share: number, usual: number): boolean => share - usual > 0.02;
+
+/** Whether a share is clearly larger than usual, however small both are. */
+const hasGrown = (share: number, usual: number): boolean =>
+  isOutage(share, usual) || share - usual > usual / 2;
 
 const ended = (row: Counts, side: number): number => sum(ENDS.map((_, end) => row[side + end] ?? 0));
 
@@ -136,6 +145,7 @@ function unanswered(
   result: Pick<Result, "series" | "clock">,
   [fromMs, toMs]: Span,
   isFaulty: (ms: number) => boolean,
+  isLarger: (share: number, usual: number) => boolean,
 ): Harm {
   const { series, clock } = result;
   const { stepWindowMs: windowMs } = series;
@@ -147,10 +157,10 @@ function unanswered(
       return bad / Math.max(1, bad + sum(good));
     };
     const usual = share(fromMs - AFTERMATH_MS, fromMs);
-    if (!hasGrown(share(fromMs, toMs), usual)) return [];
+    if (!isLarger(share(fromMs, toMs), usual)) return [];
     // An overload may outlast its fault, unless another fault explains it.
     let endMs = toMs;
-    while (endMs < clock.endedMs && !isFaulty(endMs) && share(endMs, endMs + AFTERMATH_MS) > usual + 0.02)
+    while (endMs < clock.endedMs && !isFaulty(endMs) && isOutage(share(endMs, endMs + AFTERMATH_MS), usual))
       endMs += AFTERMATH_MS;
     return [{ step, counts: lost.slice(...windowsIn(series, windowMs, [fromMs, endMs])) }];
   });
@@ -184,7 +194,10 @@ const USUAL_WINDOWS = 6;
 function slowAnswers(latencies: LatencyWindows, series: Series, span: Span): Counts {
   const [first, end] = windowsIn(series, series.partWindowMs, span);
   const shareIn = (w: number) => latencies.count(w, SLOW_MS) / Math.max(1, latencies.count(w));
-  const usual = Math.max(...range(first - USUAL_WINDOWS, first).map(shareIn));
+  const after = range(end, end + USUAL_WINDOWS).filter((w) => latencies.count(w) > 0);
+  // If the run begins with the fault, only the time after the fault shows what is usual.
+  const usual =
+    first > 0 ? Math.max(...range(first - USUAL_WINDOWS, first).map(shareIn)) : (median(after, shareIn) ?? 0);
   // A share above a half cannot double.
   const least = Math.max(SLOW_SHARE_MIN, Math.min(2 * usual, (1 + usual) / 2));
   return Array.from({ length: end }, (_, w) =>

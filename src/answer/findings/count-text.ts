@@ -1,11 +1,11 @@
 import { LOSS_SHARES } from "../../result/losses.ts";
 import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/message.ts";
 import { countText, wholeText } from "../../result/number-text.ts";
-import { countWithDigits, magnitudeText, roundedCountText } from "../../result/people-text.ts";
+import { countWithDigits, roundedCountText } from "../../result/people-text.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { isRough } from "../../result/significance.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { requestNoun } from "../first/words.ts";
+import { countIn } from "../form/cells.ts";
 
 /** Maximum number of kinds of requests that a sentence names. */
 export const NAMED_MAX = 3;
@@ -97,21 +97,18 @@ interface Part {
   readonly of: SourcedNumber;
 }
 
-/** "11,000", or its order of magnitude if a coarse scale tells no more. */
-const roughCount = ({ scale: { k } }: Result, { count: part, of }: Part) =>
-  isRough(part.value, of.value, k) ? withText(part, magnitudeText) : count(part);
-
 /** "21,700 of 22,400" */
 function exactPartOf(part: Part): Sentence {
   const [some, all] = pairOf(part.count, part.of);
   return msg`${some} of ${all}`;
 }
 
-/** "11,000 of 66,000", "hundreds of thousands out of 3 billion" */
+/** "11,300 of 66,000" */
 export function partOf(result: Result, part: Part): Sentence {
-  const some = roughCount(result, part);
-  if (some.text === count(part.of).text) return exactPartOf(part);
-  return msg`${some}${/\d/.test(some.text) ? "" : " out"} of ${count(part.of)}`;
+  const [some, all] = [countIn(result, part.count), countIn(result, part.of)];
+  return some.text === all.text && part.count.value < part.of.value
+    ? exactPartOf(part)
+    : msg`${some} of ${all}`;
 }
 
 /** A number of requests a second, which may be small. */

@@ -15,17 +15,15 @@ import type { FaultHarm, Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import type { FaultGroup } from "../first/fault-groups.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
-import { count, inNumber, lateWords } from "./count-text.ts";
+import { inNumber, lateWords } from "./count-text.ts";
 import { requests, windowAt } from "./moments/moment.ts";
 
 /** What users suffered while a group of faults lasted, as the run counted it. */
 export interface HarmAtTime {
   readonly count: SourcedNumber;
   readonly harm: FaultHarm;
-  /** The counts over time, of each fault that is part of `count`. */
-  readonly over: readonly FaultHarm[];
-  /** Whether a notable part of `count` came after the end of the faults. */
-  readonly hasAftermath: boolean;
+  /** The index of the incident with `harm`. */
+  readonly place: number;
   /** Requests that went unanswered at the same time, of kinds that `count` leaves out; absent if they are few. */
   readonly others?: SourcedNumber;
 }
@@ -42,7 +40,7 @@ export function endOfFault(result: Result, place: number): SourcedNumber | undef
 const NOTABLE = 0.1;
 
 /** Undefined if nobody suffered, and in results of earlier versions. */
-export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGroup): HarmAtTime | undefined {
+export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): HarmAtTime | undefined {
   const all = places.flatMap((place) => {
     const { harm, part } = result.incidents?.[place] ?? {};
     // Nobody waits for the messages of a queue, so slow answers at the time of its fault have another cause.
@@ -63,17 +61,13 @@ export function harmAtTimeOf(result: Result, { places, atMs, untilMs }: FaultGro
   // At a coarse scale, a few simulated requests may be chance, and so may a few slow answers.
   const isFew = (result.scale.k > 1 || kind === "slow") && count.value < REPORTED_MIN * result.scale.k;
   if (isFew) return undefined;
-  const over = some.map(({ harm }) => harm);
-  const after = sum(over, ({ fromMs, windowMs, counts }) =>
-    sum(counts.filter((_, w) => untilMs !== null && fromMs + w * windowMs >= untilMs)),
-  );
   const others =
     kind === "unanswered" && !hasPackets(result) ? minus(lostDuring(result, worst.harm), count) : undefined;
   // In the midst of another outage, a rare kind of requests may fare a little worse by chance.
   if (others !== undefined && count.value < REPORTED_MIN && count.value < NOTABLE * others.value)
     return undefined;
   return {
-    ...{ count, harm: worst.harm, over, hasAftermath: after > NOTABLE * count.value },
+    ...{ count, harm: worst.harm, place: worst.place },
     ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
   };
 }
@@ -89,7 +83,7 @@ function isOfLaterFault(
     !hasPackets(result) &&
     (result.incidents ?? []).some(
       ({ atMs, harm }) =>
-        atMs > sinceMs + WINDOW_MS &&
+        atMs >= sinceMs + WINDOW_MS &&
         harm?.kind === kind &&
         harm.of === of &&
         harm.count >= (1 - 2 * NOTABLE) * count &&
@@ -104,26 +98,8 @@ function lostDuring(result: Result, { fromMs, windowMs, counts }: FaultHarm): So
   return requests(result, span, "refused", "failed");
 }
 
-/** Whether most requests were lost anyway while faults lasted, so that their own harm cannot be counted. */
-export function isHiddenByOutage(result: Result, { atMs, untilMs }: FaultGroup): boolean {
-  const span = [windowAt(result, atMs), windowAt(result, untilMs ?? result.clock.toMs)] as const;
-  const [lost, answered] = [
-    requests(result, span, "refused", "failed"),
-    requests(result, span, "full", "degraded"),
-  ];
-  return lost.value > answered.value;
-}
-
 export const messagesOf = (result: Result, queue: string): Sentence =>
   hasPackets(result) ? ["payments"] : msg`messages in “${{ name: partLabel(result, queue) }}”`;
-
-/** Follows the time of a fault, if its harm went on. */
-export const aftermathText = ({ hasAftermath }: Pick<HarmAtTime, "hasAftermath">): string =>
-  hasAftermath ? " and after it" : "";
-
-/** Follows the harm of a fault, if requests of other kinds failed, too. */
-export const othersText = ({ others }: Pick<HarmAtTime, "others">): Sentence =>
-  others === undefined ? [] : msg`, besides ${count(others)} other ${inNumber(others, ["requests"])}`;
 
 /** The limit of a slow answer in the harm of a fault [ms]. */
 export const SLOW_MS = 1000;

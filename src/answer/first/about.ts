@@ -3,14 +3,14 @@ import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 
 const ABOUT_MAX = 160;
+const GAME = "Viewers of a television show shake their phones to win money.";
 
-/** Introduces a run to a new reader: the gala's game, the short part of the scenario's description, and what the command changed. */
+/** Introduces a run to a new reader: the gala's game or the short part of the scenario's description, and what the command changed. */
 export function aboutOf(result: Result): string {
-  const game = hasPackets(result) ? ["Viewers of a television show shake their phones to win money."] : [];
-  const description = describedIn(result, ABOUT_MAX);
+  const about = hasPackets(result) ? [GAME] : describedIn(result, ABOUT_MAX);
   const overrides = setsOf(result.command);
   const changed = overrides.length === 0 ? [] : [`Changed: ${overrides.join(", ")}.`];
-  return [...game, ...description, ...changed].join(" ");
+  return [...about, ...changed].join(" ");
 }
 
 /** The first sentences of the scenario's description, up to `lengthMax` characters. */

@@ -1,23 +1,12 @@
-import { greatest } from "d3-array";
-import { withFacts } from "../../result/event-facts.ts";
-import {
-  constant,
-  type FormattedNumber,
-  maxAt,
-  minus,
-  msg,
-  type Sentence,
-  type SourcedNumber,
-  sumAt,
-  withTimeText,
-} from "../../result/message.ts";
-import { scenarioValue } from "../../result/resolved.ts";
-import type { Incident, Result } from "../../result/result.ts";
-import { harmAtTimeOf, harmText, othersText } from "../findings/harm-at-time.ts";
-import { eventAt } from "../findings/moments/moment.ts";
+import { constant, maxAt, msg, type Sentence, sumAt } from "../../result/message.ts";
+import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import type { Result } from "../../result/result.ts";
+import { harmAtTimeOf } from "../findings/harm-at-time.ts";
+import { failoverText } from "../first/failover-text.ts";
 import type { FaultGroup } from "../first/fault-groups.ts";
-import { failoverText } from "../first/reactions.ts";
 import { countIn, lasting } from "./cells.ts";
+import { faultHarmsOf } from "./fault-harms.ts";
+import { hasReplicaFault, hits, maskingOf, queueLagOf, reroutingOf } from "./reactions.ts";
 
 /** What the system did about a fault, or what the fault did to it. */
 interface Effect {
@@ -32,67 +21,21 @@ const SOURCES: readonly Source[] = [routes, maskedSets, healthChecks, failovers,
 
 export const effectsOf: Source = (result, fault) => SOURCES.flatMap((source) => source(result, fault));
 
-const incidentsOf = ({ incidents = [] }: Result, { places }: FaultGroup): Incident[] =>
-  places.flatMap((place) => incidents[place] ?? []);
-
-/** Whether a part is another one, or lies within it: a replica within its set, a set within its data centre. */
-function isPartOf({ topology }: Result, part: string, whole: string): boolean {
-  // A set, because ids of different kinds may be equal: a line may have the name of its route.
-  const places = new Set([part]);
-  for (const place of places) places.add(topology.nodes.find(({ id }) => id === place)?.in || place);
-  return places.has(whole);
-}
-
-const hits = (result: Result, fault: FaultGroup, part: string): boolean =>
-  incidentsOf(result, fault).some(
-    (one) =>
-      one.maskedSets?.includes(part) || isPartOf(result, part, one.part) || isPartOf(result, one.part, part),
-  );
-
-const isDuring = ({ atMs, untilMs }: FaultGroup, ms: number): boolean => atMs <= ms && ms <= (untilMs ?? ms);
-
-const after = ({ atMs }: FaultGroup, at: SourcedNumber): FormattedNumber =>
-  lasting(minus(at, constant(atMs)), 2);
-
-/** Each end of a route switches by itself, and the detour works once the last one has. */
 function routes(result: Result, fault: FaultGroup): Effect[] {
-  const switches = (result.network?.routes ?? []).flatMap(({ switches }, route) => {
-    const place = switches.findIndex(({ from, atMs }) => hits(result, fault, from) && isDuring(fault, atMs));
-    const to = switches[place]?.to;
-    return to === undefined
-      ? []
-      : { to, route, at: sumAt(result, "network", "routes", route, "switches", place, "atMs") };
-  });
-  const last = greatest(switches, ({ at }) => at.value);
-  if (last === undefined) return [];
-  const isCutOff = result.timeline.some(
-    (event) =>
-      event.kind === "switch" &&
-      result.network?.routes[last.route]?.id.startsWith(`${event.part}:`) &&
-      event.atMs === last.at.value &&
-      withFacts(event).to === null,
-  );
-  const text = isCutOff
-    ? ["none: the route has no working line left"]
-    : msg`${{ name: last.to }} takes over after ${after(fault, last.at)}`;
+  const found = reroutingOf(result, fault);
+  if (found === undefined) return [];
+  const text =
+    found.to === null
+      ? ["none: the route has no working line left"]
+      : msg`${{ name: found.to }} takes over after ${found.after}`;
   return [{ event: "route", text }];
 }
 
 function maskedSets(result: Result, fault: FaultGroup): Effect[] {
-  const masks = result.timeline.flatMap(({ kind, part, atMs, untilMs }, place) =>
-    kind === "mask" && result.series.parts.sets?.[part] && isDuring(fault, atMs) && hits(result, fault, part)
-      ? { place, untilMs: untilMs ?? Number.POSITIVE_INFINITY }
-      : [],
-  );
-  const [first, last] = [masks[0], greatest(masks, ({ untilMs }) => untilMs)];
-  // An only set has no other one that could take its work.
-  if (first === undefined || last === undefined || scenarioValue(result, "sets", "count") === 1) return [];
-  const until = Number.isFinite(last.untilMs)
-    ? withTimeText(result, sumAt(result, "timeline", last.place, "untilMs"))
-    : "the end";
-  return [
-    { event: "masking", text: msg`after ${after(fault, eventAt(result, first.place))}, until ${until}` },
-  ];
+  const found = maskingOf(result, fault);
+  return found
+    ? [{ event: "masking", text: msg`after ${found.after}, until ${found.until ?? "the end"}` }]
+    : [];
 }
 
 function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
@@ -116,10 +59,8 @@ function failovers(result: Result, fault: FaultGroup): Effect[] {
   return place < 0 ? [] : [{ event: "failover", text: failoverText(result, place) }];
 }
 
-const OF_REPLICAS = ["slowReplicas", "partitionReplicas"];
-
 function replicaLag(result: Result, fault: FaultGroup): Effect[] {
-  if (!incidentsOf(result, fault).some(({ kind }) => OF_REPLICAS.includes(kind))) return [];
+  if (!hasReplicaFault(result, fault)) return [];
   const { fromMs, partWindowMs } = result.series;
   const windowOf = (ms: number) => Math.max(0, Math.floor((ms - fromMs) / partWindowMs));
   // The last writes of a fault arrive in the window after it.
@@ -135,20 +76,17 @@ function queueLag(result: Result, fault: FaultGroup): Effect[] {
     ({ harm }, place) => harm?.of === of && harm.count > 0 && !fault.places.includes(place),
   );
   if (kind !== "late" || !result.books?.[of]?.late || isShared) return [];
-  return [{ event: "queueLag", text: msg`up to ${lasting(sumAt(result, "books", of, "lagMs", "max"), 2)}` }];
+  const lag = queueLagOf(result, of);
+  return lag.value > allowedLagMs(result, of).value ? [{ event: "queueLag", text: msg`up to ${lag}` }] : [];
 }
 
-/** The harm at the time of a fault. Only a run without the fault proves it to be the cause. */
+/** A harm that several faults share follows the last of them. */
 function users(result: Result, fault: FaultGroup): Effect[] {
-  const found = harmAtTimeOf(result, fault);
-  if (found === undefined) return [];
-  const { harm, count } = found;
-  const most =
-    harm.mostOverMs === undefined ? [] : msg`, most of them over ${lasting(constant(harm.mostOverMs))}`;
-  return [
-    {
-      event: "users",
-      text: msg`${countIn(result, count)} ${harmText(result, harm, count)}${most}${othersText(found)}`,
-    },
-  ];
+  return faultHarmsOf(result)
+    .filter(({ faults }) => faults.at(-1)?.places[0] === fault.places[0])
+    .map(({ faults, count, what }) => {
+      const shared =
+        faults.length > 1 ? msg`, during ${countIn(result, constant(faults.length))} overlapping faults` : [];
+      return { event: "users", text: msg`${count} ${what}${shared}` };
+    });
 }

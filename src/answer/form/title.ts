@@ -1,7 +1,10 @@
 import { greatest } from "d3-array";
+import { isLatenessWithinGoals } from "../../result/late-messages.ts";
 import { capitaliseSentence, msg, type Sentence } from "../../result/message.ts";
+import { numberWord } from "../../result/people-text.ts";
 import type { Result } from "../../result/result.ts";
 import { SLOW_WEIGHT } from "../findings/slow-answers.ts";
+import { faultGroupsOf } from "../first/fault-groups.ts";
 import { judgementOf } from "../judgement.ts";
 import { countIn } from "./cells.ts";
 import { type Harm, harmCount, harmsOf } from "./harm.ts";
@@ -19,11 +22,19 @@ export function titleOf(result: Result): Sentence {
       // Goals may be too lax for a harm, or expect it.
       return judgementOf(result).tone === "bad"
         ? msg`${goalCount(result, verdict)}, but ${mainHarm(result)}`
-        : msg`${goalCount(result, verdict)} at ${peakText(result)}`;
+        : msg`${goalCount(result, verdict)} ${trialText(result)}`;
     case "missed":
     case "undecided":
       return msg`${goalCount(result, verdict)}, with ${mainHarm(result)}`;
   }
+}
+
+/** What the goals had to withstand. A fault that acts on no part proves nothing. */
+function trialText(result: Result): Sentence {
+  const { length } = faultGroupsOf(result);
+  return length === 0 || (result.untested ?? []).length > 0
+    ? msg`at ${peakText(result)}`
+    : msg`despite ${{ name: numberWord(length) }} fault${length === 1 ? "" : "s"}`;
 }
 
 /** What a harm weighs beside an unanswered request; default 1. */
@@ -35,7 +46,10 @@ const WEIGHTS: Partial<Record<Harm["kind"], number>> = {
 };
 
 function mainHarm(result: Result): Sentence {
-  const main = greatest(harmsOf(result), ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
+  // Beside a missed goal, a harm that the goals allow would be taken for the reason.
+  const isLateAllowed = verdictOf(result) === "missed" && isLatenessWithinGoals(result);
+  const harms = harmsOf(result).filter(({ kind }) => kind !== "late" || !isLateAllowed);
+  const main = greatest(harms, ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
   if (main === undefined || main.kind === "answered") return ["all requests answered"];
   return msg`${harmCount(result, main.count)}${main.count.value === 1 && main.of ? msg` of ${countIn(result, main.of)}` : []} ${main.what}`;
 }

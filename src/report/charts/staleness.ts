@@ -1,3 +1,4 @@
+import { durationText } from "../../result/number-text.ts";
 import type { Chart, Drawing, Series } from "../drawing/chart.ts";
 import { timeChart } from "../drawing/time-chart.ts";
 import { seriesInk } from "../drawing/tokens.ts";
@@ -116,7 +117,7 @@ export const replicaLag: Chart = {
     if (series.length === 0) return "No replica reported its lag.";
     const top = worst === undefined ? undefined : peakOf(worst);
     return timeChart(view, {
-      lead: `${Math.max(mean.length, most.length)} replicas, including the primaries. Longest lag ${duration(top?.value ?? null)}${top === undefined ? "" : ` at ${view.clock.second(top.atMs)}`}.`,
+      lead: `${Math.max(mean.length, most.length)} replicas, including the primaries. Replica lag of up to ${top === undefined ? "no data" : durationText(top.value, 2)}${top === undefined ? "" : `, between ${view.clock.second(top.atMs)} and ${view.clock.second(top.atMs + view.result.series.partWindowMs)}`}.`,
       series,
       unit: "ms",
       axis: "age of the oldest acknowledged write missing (logarithmic)",

@@ -103,6 +103,40 @@ export function drawSvgs(
   ];
 }
 
+/** Width of a stretched chart in its own units. */
+const STRETCHED = 1000;
+
+/**
+ * Prepares a chart without text, which takes the width of its container. The specification is compiled once, on first use.
+ *
+ * @returns a function that draws the chart as static SVG, from the rows of its named data sets
+ */
+export function stretchedChart(
+  spec: object,
+): (height: number, data: Readonly<Record<string, readonly object[]>>) => string {
+  let runtime: vega.Runtime | undefined;
+  return (height, data) => {
+    const whole = {
+      ...spec,
+      width: STRETCHED,
+      height: 1,
+      autosize: { type: "none" },
+      config: { ...CONFIG, aria: false },
+    };
+    runtime ??= vega.parse(compile(whole as unknown as TopLevelSpec).spec);
+    const view = new vega.View(runtime, { renderer: "none" }).height(height);
+    for (const [name, rows] of Object.entries(data)) view.data(name, rows);
+    const svg = svgOf(
+      view.run(),
+      { name: "wide", width: STRETCHED, height, left: 0, right: 0, top: 0, bottom: 0 },
+      "",
+    );
+    view.finalize();
+    const opening = `<svg width="100%" height="${height}" viewBox="0 0 ${STRETCHED} ${height}" preserveAspectRatio="none" aria-hidden="true">`;
+    return svg.replace(/^<svg[^>]*>/, opening).replace(/ class="[^"]*"/g, "");
+  };
+}
+
 /** A group of marks and the marks in it. */
 const GROUP =
   /<g class="(mark-[^"]*)"([^>]*)>((?:<(?:line|path|rect|text)\b[^>]*(?:\/>|>[^<]*<\/text>))+)<\/g>/g;

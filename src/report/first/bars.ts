@@ -1,18 +1,20 @@
-import { html, type Markup } from "../markup.ts";
-import { percent } from "./time-row.ts";
+import { html, type Markup, percent } from "../markup.ts";
+
+const rect = (look: string, from: number, to: number): Markup =>
+  html`<rect class="bar ${look}" x="${percent(from)}" y="2" width="${percent(to - from)}" height="6" rx="3"/>`;
+
+const frame = (content: Markup): Markup =>
+  html`<svg class="gauge" width="100%" height="10" aria-hidden="true">${content}</svg>`;
 
 /** A bar that fills a share of the width. The track shows the full width, if that is a limit. */
 export const barOf = (share: number, look: string, hasTrack = false): Markup =>
-  html`<svg class="gauge" width="100%" height="14" aria-hidden="true">${hasTrack ? html`<rect class="bar others" x="0" y="0.5" width="100%" height="13" rx="2"/>` : null}<rect class="bar ${look}" x="0" y="0.5" width="${percent(share)}" height="13" rx="2"/></svg>`;
+  frame(html`${hasTrack && rect("others", 0, 1)}${rect(look, 0, share)}`);
 
-/** A bar of the used share of a limit. The mark is the limit; the part beyond it has the look of harm. */
+/** A bar of the used share of a limit. A bar beyond its limit has a mark at the limit, and from there on the look of harm. */
 export function gauge(used: number, harm: "cost" | "late"): Markup {
-  const limit = used > 1 ? 1 / used : 1;
-  const inside = html`<rect class="bar ${used > 1 ? "until" : "did"}" x="0" y="1" width="${percent(Math.min(used, limit))}" height="10"/>`;
-  const beyond =
-    used > 1
-      ? html`<rect class="bar ${harm}" x="${percent(limit)}" y="1" width="${percent(1 - limit)}" height="10"/>`
-      : null;
-  const free = used > 1 ? null : html`<rect class="bar others" x="0" y="1" width="100%" height="10"/>`;
-  return html`<svg class="gauge" width="100%" height="12" aria-hidden="true">${free}${inside}${beyond}<line class="limit" x1="${percent(limit)}" x2="${percent(limit)}" y1="0" y2="12"/></svg>`;
+  if (used <= 1) return barOf(used, "did", true);
+  const limit = 1 / used;
+  return frame(
+    html`${rect("until", 0, limit)}${rect(harm, limit, 1)}<line class="limit" x1="${percent(limit)}" x2="${percent(limit)}" y2="10"/>`,
+  );
 }

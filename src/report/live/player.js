@@ -1,10 +1,9 @@
-// Playback: moves the map and the cursor of all charts through the run.
+// Playback: the time axis of the strips moves the map and the cursor of all charts through the run.
 import { data, pointAll } from "./charts.js";
 import { showMap } from "./map.js";
 import { listeners, startPointer, zoomTo } from "./pointer.js";
 import { clock } from "./words.js";
 
-const EVENT_MS = 20_000;
 /** Time for which playback shows each step of the map, and for the whole run [ms]. */
 const STEP_MS = 400;
 const RUN_MS = [8000, 24_000];
@@ -13,33 +12,37 @@ const byId = (id) => document.getElementById(id);
 const slider = byId("slider");
 const play = byId("play");
 const reset = byId("reset");
+const strips = document.querySelector(".strips");
+const cursorTime = byId("cursor-time");
+const [axisFromMs, axisToMs] = [strips.dataset.from, strips.dataset.to].map(Number);
 const runMs = Math.max(RUN_MS[0], Math.min(RUN_MS[1], data.map.steps * STEP_MS));
 
 let now = data.map.stillMs;
 let playing = false;
 let moved = false;
 
-/** The events at the current moment, from the timeline. */
-function happening(ms) {
-  const told = data.events
-    .filter(([atMs, untilMs]) => atMs <= ms && ms < (untilMs ?? atMs + EVENT_MS))
-    .map(([, , text]) => text);
-  return told.join(" · ");
+/** Hides the times of the axis that the time of the cursor would partly cover. */
+function hideCoveredTicks() {
+  const { left, right } = cursorTime.getBoundingClientRect();
+  for (const tick of strips.querySelectorAll(".strip-axis .tick")) {
+    const box = tick.getBoundingClientRect();
+    tick.classList.toggle("covered", box.left < right && left < box.right);
+  }
 }
 
 function showClock() {
   const text = clock(now, data.startOfDayMs, false);
   slider.value = String(Math.floor(now));
   slider.setAttribute("aria-valuetext", text);
-  byId("now").textContent = text;
+  cursorTime.textContent = text;
+  strips.style.setProperty("--now", String((now - axisFromMs) / (axisToMs - axisFromMs)));
+  hideCoveredTicks();
 }
 
 function moveTo(ms) {
   moved = true;
-  now = Math.min(data.toMs - 1, Math.max(data.fromMs, ms));
+  now = Math.min(Math.max(axisToMs, data.toMs) - 1, Math.max(axisFromMs, ms));
   showClock();
-  byId("said").textContent = happening(now);
-  byId("said").parentNode.classList.add("moving");
   pointAll(now);
   showMap(now);
 }
@@ -49,20 +52,21 @@ function setPlaying(value) {
   play.textContent = value ? "Pause" : "Play";
   if (!value) return;
   // The map begins at the worst moment. People want to see what led to it.
-  if (!moved || now >= data.toMs - 1) now = data.fromMs;
+  if (!moved || now >= axisToMs - 1) now = axisFromMs;
   let last = performance.now();
   const tick = (time) => {
-    if (!playing) return;
-    moveTo(now + ((time - last) * (data.toMs - data.fromMs)) / runMs);
+    // "What if" may have replaced the page.
+    if (!playing || !strips.isConnected) return;
+    moveTo(now + ((time - last) * (axisToMs - axisFromMs)) / runMs);
     last = time;
-    if (now >= data.toMs - 1) setPlaying(false);
+    if (now >= axisToMs - 1) setPlaying(false);
     else requestAnimationFrame(tick);
   };
   requestAnimationFrame(tick);
 }
 
-slider.min = String(data.fromMs);
-slider.max = String(data.toMs - 1);
+slider.min = String(axisFromMs);
+slider.max = String(axisToMs);
 slider.step = "1000";
 showClock();
 slider.addEventListener("input", () => {
@@ -103,4 +107,6 @@ for (const link of links)
 startPointer();
 document.body.classList.add("live");
 byId("player").hidden = false;
+slider.hidden = false;
+new ResizeObserver(hideCoveredTicks).observe(strips);
 follow(links.find((link) => link.getAttribute("href") === location.hash));

@@ -74,7 +74,6 @@ export function mapSection(view: View): MapSection {
   const markup = html`<section id="map" aria-label="The system">
 <p class="map-when"><output id="now" for="slider" aria-live="off">${clock.second(fromMs)}</output> <span id="said">The ${duration(figures.windowMs)} with the most ${what}requests</span></p>
 ${maps}
-<div class="player" id="player" role="group" aria-label="Playback of the run" hidden><button type="button" id="play">Play</button><input type="range" id="slider" min="0" step="1" aria-label="Time of day"><button type="button" id="reset" hidden>Whole run</button></div>
 </section>`;
   return { markup, playback: playbackOf(view, system, placements, fromMs) };
 }

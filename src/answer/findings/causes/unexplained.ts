@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { isLatenessAllowed, lateMessageCount } from "../../../result/late-messages.ts";
+import { isLatenessAllowed, isLatenessWithinGoals, lateMessageCount } from "../../../result/late-messages.ts";
 import { REPORTED_MIN } from "../../../result/loss-windows.ts";
 import type { Result } from "../../../result/result.ts";
 import { unansweredRequests } from "../../../result/unanswered.ts";
@@ -63,7 +63,11 @@ export function latenessUnexplained(
     ({ rerun, comparison }) =>
       comparison.measure === "missing" || sum(Object.values(rerun.late)) < ALIKE * late,
   );
-  return isLargestHarm && runs.length > 0 && !isExplained && !isLatenessAllowed(result)
+  return isLargestHarm &&
+    runs.length > 0 &&
+    !isExplained &&
+    !isLatenessAllowed(result) &&
+    !isLatenessWithinGoals(result)
     ? [{ question: "why", kind: "lossesUnexplained", weight: 0, harm: "late" }]
     : [];
 }

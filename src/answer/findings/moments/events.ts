@@ -9,6 +9,7 @@ import {
   joined,
   minus,
   msg,
+  type Sentence,
   sumAt,
   withText,
   withTimeText,
@@ -18,6 +19,8 @@ import { connectionRefusers } from "../../../result/parts/bottlenecks.ts";
 import { pairText } from "../../../result/parts/kinds.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
+import { mergedSpans } from "../../../result/span.ts";
+import { countIn } from "../../form/cells.ts";
 import { keepsConnections } from "../connections-text.ts";
 import { count } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
@@ -168,11 +171,15 @@ function openings(result: Result, pair: string): Moment[] {
     });
 }
 
+/** "“avatars” off", and for a rung that flaps "“avatars” off 5 times". */
+export const rungOffText = (rung: string, times: number): Sentence =>
+  msg`“${{ name: rung }}” off${times > 1 ? msg` ${count(constant(times))} times` : []}`;
+
 /** Each feature that a ladder switched off, from its first time to its last. */
 export function givenUp(result: Result): Moment[] {
   const all = result.timeline.flatMap((event, place) => {
-    const { rung = "", state, part, untilMs } = withFacts(event);
-    return state === "up" ? { rung, place, part, untilMs: untilMs ?? Number.POSITIVE_INFINITY } : [];
+    const { rung = "", state, part, atMs, untilMs } = withFacts(event);
+    return state === "up" ? { rung, place, part, atMs, untilMs: untilMs ?? Number.POSITIVE_INFINITY } : [];
   });
   return groups(all, ({ rung }) => rung).flatMap(([rung, taken]) => {
     const [first, last] = [taken[0], greatest(taken, ({ untilMs }) => untilMs)];
@@ -180,9 +187,10 @@ export function givenUp(result: Result): Moment[] {
     const until = Number.isFinite(last.untilMs)
       ? withTimeText(result, sumAt(result, "timeline", last.place, "untilMs"))
       : "the end";
-    const text = msg`“${{ name: rung }}” off until ${until}`;
+    const { length } = mergedSpans(taken.map(({ atMs, untilMs }) => ({ fromMs: atMs, toMs: untilMs })));
+    const text = msg`${rungOffText(rung, length)} until ${until}`;
     const i = (result.ladder ?? []).findIndex((one) => one.rung === rung);
-    const many = i < 0 ? [] : msg`${count(sumAt(result, "ladder", i, "requests"))} requests`;
+    const many = i < 0 ? [] : msg`${countIn(result, sumAt(result, "ladder", i, "requests"))} requests`;
     return moment(result, eventAt(result, first.place), "degradation", text, many, first.part);
   });
 }

@@ -2,7 +2,6 @@ import { REPORTED_SHARE_MIN } from "../../../result/loss-windows.ts";
 import { msg, type Sentence } from "../../../result/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
-import { mergedSpans, type Span } from "../../../result/span.ts";
 import { partLabel } from "../../first/words.ts";
 import type { Moment } from "../finding.ts";
 import { eventAt, moment, startOf } from "./moment.ts";
@@ -24,22 +23,14 @@ export function leftOut(result: Result): Moment[] {
     const isStillOut = (result.timeline[event]?.untilMs ?? 0) > start.value;
     const called = { name: partLabel(result, name) };
     return [
-      {
-        ...moment(
-          result,
-          first.value > start.value || isStillOut ? first : start,
-          "health",
-          failedChecksText(result, name),
-          since < crowded || (isStillOut && first.value < start.value) ? [] : msg`${called} rejects requests`,
-          name,
-        ),
-        full: {
-          text: isOneOut(result, name)
-            ? msg`A server of ${called} is out of service`
-            : msg`Servers of ${called} are out of service`,
-          spans: whileOut(result, name),
-        },
-      },
+      moment(
+        result,
+        first.value > start.value || isStillOut ? first : start,
+        "health",
+        failedChecksText(result, name),
+        since < crowded || (isStillOut && first.value < start.value) ? [] : msg`${called} rejects requests`,
+        name,
+      ),
     ];
   });
 }
@@ -64,17 +55,4 @@ export function failedChecksText(result: Result, name: string): Sentence {
   return isOneOut(result, name)
     ? msg`A server of ${called} fails its health checks, and is ${then}`
     : msg`Servers of ${called} fail their health checks, and are ${then}`;
-}
-
-/** When servers of a service got no requests. A restarted server also needs its start time. */
-function whileOut(result: Result, name: string): Span[] {
-  const { fromMs, partWindowMs, parts } = result.series;
-  const takes = areRestarted(result, name) ? scenarioValue(result, "services", name, "start", "takes") : 0;
-  const startsMs = typeof takes === "number" ? takes : 0;
-  return mergedSpans(
-    (parts.services?.[name]?.serversLeftOut ?? []).flatMap((servers, window) => {
-      const atMs = fromMs + window * partWindowMs;
-      return (servers ?? 0) > 0 ? [{ fromMs: atMs, toMs: atMs + partWindowMs + startsMs }] : [];
-    }),
-  );
 }

@@ -1,0 +1,94 @@
+import { sort } from "d3-array";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { constant, type FormattedNumber, msg, plus, type Sentence, sumAt } from "../../result/message.ts";
+import type { FaultHarm, Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { inNumber } from "../findings/count-text.ts";
+import { type HarmAtTime, harmAtTimeOf, harmText } from "../findings/harm-at-time.ts";
+import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
+import { countIn, lasting } from "./cells.ts";
+
+/** What users suffered from the start of a fault until the recovery. Only a run without the fault proves it to be the cause. */
+export interface HarmOfFaults extends Pick<FaultHarm, "kind" | "of"> {
+  /** Several faults, in order of time, if their harms overlap. A single run cannot divide such a harm. */
+  readonly faults: readonly FaultGroup[];
+  readonly count: FormattedNumber;
+  /** Follows the count: "requests unanswered". */
+  readonly what: Sentence;
+}
+
+interface Counted extends HarmAtTime {
+  readonly faults: readonly FaultGroup[];
+  /** The member of the incident that holds the harm. */
+  readonly member: "harm" | "unanswered";
+  readonly toMs: number;
+}
+
+const known = new WeakMap<Result, HarmOfFaults[]>();
+
+/** The harms of all faults. Requests that several faults have counted stand once. */
+export function faultHarmsOf(result: Result): HarmOfFaults[] {
+  const harms = known.get(result) ?? mergedHarms(result).map((one) => withWords(result, one));
+  known.set(result, harms);
+  return harms;
+}
+
+function mergedHarms(result: Result): Counted[] {
+  const all = faultGroupsOf(result).flatMap((fault) => countedFor(result, fault));
+  const merged: Counted[] = [];
+  for (const next of sort(all, ({ harm }) => harm.fromMs)) {
+    const at = merged.findIndex((earlier) => isSameHarm(result, earlier, next));
+    const earlier = merged[at];
+    if (earlier === undefined) merged.push(next);
+    else merged[at] = union(result, earlier, next);
+  }
+  return merged;
+}
+
+const endMsOf = ({ fromMs, windowMs, counts }: FaultHarm): number => fromMs + counts.length * windowMs;
+
+function countedFor(result: Result, fault: FaultGroup): Counted[] {
+  const found = harmAtTimeOf(result, fault);
+  if (found === undefined) return [];
+  const main: Counted = { ...found, faults: [fault], member: "harm", toMs: endMsOf(found.harm) };
+  const harm = result.incidents?.[found.place]?.unanswered;
+  if (harm === undefined || harm.count < REPORTED_MIN * result.scale.k) return [main];
+  const count = sumAt(result, "incidents", found.place, "unanswered", "count");
+  return [{ ...main, member: "unanswered", harm, count, toMs: endMsOf(harm) }, main];
+}
+
+function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
+  // These counts are of the requests that met the broken part. All others are taken from the totals of the run.
+  const isOwn = ({ harm: { kind }, place }: Counted) =>
+    kind === "again" ||
+    kind === "putOff" ||
+    (kind === "unanswered" && hasPackets(result) && result.incidents?.[place]?.blast !== null);
+  const [a, b] = [earlier.harm, next.harm];
+  return a.kind === b.kind && a.of === b.of && b.fromMs < earlier.toMs && !isOwn(earlier) && !isOwn(next);
+}
+
+function union(result: Result, { others: _, ...earlier }: Counted, next: Counted): Counted {
+  const { fromMs, windowMs, counts } = next.harm;
+  const rest = [Math.round((earlier.toMs - fromMs) / windowMs), counts.length] as const;
+  return {
+    ...earlier,
+    faults: sort([...earlier.faults, ...next.faults], ({ atMs }) => atMs),
+    count: plus(earlier.count, sumAt(result, "incidents", next.place, next.member, "counts", rest)),
+    toMs: Math.max(earlier.toMs, next.toMs),
+  };
+}
+
+function withWords(result: Result, { faults, harm, count, others }: Counted): HarmOfFaults {
+  const { kind, of, mostOverMs } = harm;
+  const most = mostOverMs === undefined ? [] : msg`, most of them over ${lasting(constant(mostOverMs))}`;
+  const beside = others
+    ? msg`, besides ${countIn(result, others)} other ${inNumber(others, ["requests"])}`
+    : [];
+  return {
+    faults,
+    kind,
+    of,
+    count: countIn(result, count),
+    what: msg`${harmText(result, harm, count)}${most}${beside}`,
+  };
+}

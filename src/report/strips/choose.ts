@@ -1,0 +1,143 @@
+import { max, sort, sum } from "d3-array";
+import { type FaultGroup, faultGroupsOf } from "../../answer/first/fault-groups.ts";
+import { faultId } from "../../answer/first/fault-words.ts";
+import { budgetOf, figureOfGoal } from "../../answer/first/goal-words.ts";
+import { faultHarmsOf } from "../../answer/form/fault-harms.ts";
+import { incidentsOf } from "../../answer/form/reactions.ts";
+import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { plainText } from "../../result/message.ts";
+import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+import { breakerStrips, serverStrips } from "./kinds/calls.ts";
+import { databaseStrips, leaderStrips } from "./kinds/failover.ts";
+import { lagStrips } from "./kinds/lag.ts";
+import { latencyStrips } from "./kinds/latency.ts";
+import { maskingStrips } from "./kinds/masking.ts";
+import { routeStrips } from "./kinds/routes.ts";
+import { scalingStrips } from "./kinds/scaling.ts";
+import { trafficStrips } from "./kinds/traffic.ts";
+import { type Fact, faultsIn, type Strip, type StripSource } from "./strip.ts";
+
+const SOURCES: readonly StripSource[] = [
+  routeStrips,
+  maskingStrips,
+  databaseStrips,
+  lagStrips,
+  leaderStrips,
+  serverStrips,
+  breakerStrips,
+  scalingStrips,
+];
+
+/** Maximum number of strips below that of the traffic. */
+const STRIPS_MAX = 3;
+/** Maximum number of marked faults in a lane, and of harms beside a strip. */
+const FAULTS_MAX = 4;
+
+/** The strips that show the figures of budgets. Late messages are in the strip of the lag, too. */
+const KIND_BY_FIGURE: Readonly<Record<string, Strip["kind"]>> = {
+  ...{ timeToMask: "masking", rto: "failover", rpo: "failover", lostWrites: "failover" },
+  ...{ lag: "lag", staleReads: "lag", staleAge: "lag", latency: "latency", meanLatency: "latency" },
+};
+
+/** A run on one time axis. */
+export interface RunStrips {
+  readonly axis: Span;
+  /** A fault's number is its position in this list. */
+  readonly faults: readonly FaultGroup[];
+  readonly strips: readonly Strip[];
+}
+
+interface Options {
+  /** The run before a change. */
+  readonly before?: Result | undefined;
+  /** Whether the latency is added in any case. Otherwise it needs slow answers, and a free place. */
+  readonly hasLatency?: boolean;
+}
+
+/** The traffic, and the strips that the run's events call for: chosen by missed goals, then by harm, and ordered by time. */
+export function stripsOf(result: Result, { before, hasLatency = false }: Options = {}): RunStrips {
+  const faults = faultGroupsOf(result);
+  const harms = harmFacts(result, faults);
+  const harmOf = (some: readonly FaultGroup[]) =>
+    sum(harms, (harm) => (harm.faults.some((fault) => some.includes(fault)) ? harm.value.value : 0));
+  const events = sort(
+    SOURCES.flatMap((source) => source(result, faults)),
+    (strip) => -missedGoalsIn(result, strip),
+    (strip) => -harmOf(faultsIn(strip)),
+  );
+  // A second strip of the same name tells less than the first strip of another name.
+  const chosen = sort(events, (strip) =>
+    Number(events.find(({ kind }) => kind === strip.kind) !== strip),
+  ).slice(0, STRIPS_MAX);
+  const latency = latencyStrips(result).filter(
+    (strip) =>
+      hasLatency ||
+      (chosen.length < STRIPS_MAX &&
+        (missedGoalsIn(result, strip) > 0 || harms.some(({ kind }) => kind === "slow"))),
+  );
+  const untilMs =
+    max([result.clock.toMs, ...chosen.map(({ toMs }) => toMs), ...faults.map(({ atMs }) => atMs + 1)]) ?? 0;
+  const { axis, traffic, twins } = trafficStrips(result, untilMs, before);
+  const others = faults.filter((fault) => !chosen.flatMap(faultsIn).includes(fault));
+  const annotated = {
+    ...traffic,
+    lanes: traffic.lanes.map((lane, i) => (i === 0 ? { ...lane, faults: others } : lane)),
+  };
+
+  /** Each harm stands once. Late and old data belong to the lag, if their fault is in several strips. */
+  const homeOf = ({ kind, faults: causes }: (typeof harms)[number]): Strip => {
+    const own = chosen.filter((strip) => faultsIn(strip).some((fault) => causes.includes(fault)));
+    return (
+      own.find((strip) => (strip.kind === "lag") === (kind === "late" || kind === "stale")) ??
+      own[0] ??
+      annotated
+    );
+  };
+  const strips = [annotated, ...twins, ...sort(chosen, ({ fromMs }) => fromMs), ...latency].map(
+    (strip): Strip => {
+      const own = sort(
+        harms.filter((harm) => homeOf(harm) === strip).slice(0, FAULTS_MAX),
+        (harm) => harm.faults[0]?.atMs,
+      );
+      return {
+        ...strip,
+        lanes: strip.lanes.map((lane) => ({
+          ...lane,
+          faults: sort(lane.faults ?? [], (fault) => -harmOf([fault])).slice(0, FAULTS_MAX),
+        })),
+        facts: [
+          ...strip.facts.filter((fact) => !own.some((harm) => isSame(harm, fact))),
+          ...own.filter((harm) => faults.length > 1 || !isSame(harm, strip.figure)),
+        ],
+      };
+    },
+  );
+  return { axis, faults, strips };
+}
+
+const isSame = (a: Fact, b: Fact): boolean =>
+  plainText([a.value, ...a.what]) === plainText([b.value, ...b.what]);
+
+/** The harms of all faults, the largest first. */
+function harmFacts(result: Result, all: readonly FaultGroup[]) {
+  return sort(faultHarmsOf(result), ({ count }) => -count.value).map(({ kind, count, what, faults }) => ({
+    kind,
+    value: count,
+    tone: kind === "unanswered" ? ("lost" as const) : ("late" as const),
+    what,
+    faults: all.filter(({ places }) => faults.some((fault) => fault.places[0] === places[0])),
+  }));
+}
+
+/** The number of missed goals that are about a strip's figure, or about one of its faults. */
+function missedGoalsIn(result: Result, strip: Strip): number {
+  const names: unknown[] = faultsIn(strip).flatMap((fault) =>
+    incidentsOf(result, fault).map((one) => faultId(result, one)),
+  );
+  return (result.goals ?? []).filter((goal) => {
+    const figure = figureOfGoal(result, goal);
+    const kind = budgetFigure(figure)?.ofLateness ? "lag" : KIND_BY_FIGURE[figure];
+    return goal.isKept === false && (kind === strip.kind || names.includes(budgetOf(result, goal)?.fault));
+  }).length;
+}

@@ -1,0 +1,122 @@
+import { maxIndex } from "d3-array";
+import { partLabel } from "../../../answer/first/words.ts";
+import { countIn, lasting } from "../../../answer/form/cells.ts";
+import { hits } from "../../../answer/form/reactions.ts";
+import { msg, sumAt } from "../../../result/message.ts";
+import { scenarioValue } from "../../../result/resolved.ts";
+import type { Result } from "../../../result/result.ts";
+import { mergedSpans, type Span } from "../../../result/span.ts";
+import { clippedRates, inTone, levelsOf, spanOf, summed, wholeRun } from "../columns.ts";
+import type { Fact, Lane, StripSource } from "../strip.ts";
+import { faultsAt, faultsWith, isNotable, startsOf } from "./reaction.ts";
+
+const LANE_PX = 44;
+/** A shorter time without writes is no outage [ms]. */
+const OUTAGE_MIN_MS = 1000;
+
+const NEVER: Fact = { value: "never", tone: "lost", what: ["took writes again"] };
+
+/** A strip for each named database that stopped writing. */
+export const databaseStrips: StripSource = (result, faults) =>
+  Object.entries(result.databases ?? {}).flatMap(([name, { isDown, lostWrites }]) => {
+    const failovers = result.timeline.filter(({ kind, part }) => kind === "failover" && part === name);
+    const switches = failovers.map((event) => spanOf(result, event));
+    const outages = mergedSpans([...switches, ...writeOutages(result, name)]);
+    if (outages.length === 0) return [];
+    const own = faultsAt(
+      faults,
+      (switches.length > 0 ? switches : outages).map(({ fromMs }) => fromMs + OUTAGE_MIN_MS),
+    );
+    const primaries = [
+      scenarioValue(result, "databases", name, "primary"),
+      ...failovers.map(({ instance }) => instance),
+    ];
+    const terms = primaries.map((place, i) => ({
+      ...spanOf(result, { atMs: switches[i - 1]?.toMs ?? 0, untilMs: switches[i]?.fromMs }),
+      tone: "served" as const,
+      texts:
+        typeof place === "string" ? [msg`primary in ${{ name: place }}`, [{ name: place }]] : [["primary"]],
+    }));
+    const lane = writesLane(result, summed(result, "databases", [name], "writesRps"), outages);
+    const figure = (key: string) => sumAt(result, "databases", name, key);
+    return {
+      ...startsOf(own, outages),
+      kind: "failover",
+      title: "Failover",
+      about: msg`Writes a second to ${{ name: partLabel(result, name) }}`,
+      lanes: [{ ...lane, labels: [...lane.labels, ...terms], faults: own }],
+      figure: isDown
+        ? NEVER
+        : {
+            value: lasting(figure("rtoMs"), 2),
+            tone: failovers.length > 0 ? "served" : "lost",
+            what: ["without writes (RTO)"],
+          },
+      facts: [
+        {
+          value: countIn(result, figure("lostWrites")),
+          tone: lostWrites > 0 ? "lost" : "served",
+          what: msg`acknowledged writes lost${lostWrites > 0 ? msg` (RPO ${lasting(figure("rpoMs"), 2)})` : []}`,
+        },
+      ],
+    };
+  });
+
+/** Each window has the age of its outage. So the first window of an outage tells its start, and the last window its length. */
+function writeOutages(result: Result, name: string): Span[] {
+  const ages = levelsOf(result, summed(result, "databases", [name], "outageMs"));
+  let fromMs = 0;
+  return ages.flatMap(({ toMs, value }, w) => {
+    const before = ages[w - 1]?.value ?? 0;
+    if (before < OUTAGE_MIN_MS || value <= before) fromMs = toMs - value;
+    return value < OUTAGE_MIN_MS ? [] : { fromMs, toMs: fromMs + value };
+  });
+}
+
+/** A strip for the slowest failover of a set's replicas, or for the failed database of an only set. */
+export const leaderStrips: StripSource = (result, faults) => {
+  const { failovers = [], series } = result;
+  const place = maxIndex(failovers, ({ servesAfterMs }) => servesAfterMs);
+  const sets = Object.keys(series.parts.sets ?? {});
+  const set = failovers[place]?.set ?? sets[0] ?? "";
+  const switches = failovers.flatMap((one) =>
+    one.set === set ? { fromMs: one.atMs, toMs: one.atMs + one.servesAfterMs } : [],
+  );
+  const down = faultsWith(
+    result,
+    faults,
+    ({ kind }) => kind === "setDatabaseDown" && sets.length === 1,
+  ).filter((fault) => isNotable(result, { fault, after: undefined }));
+  const outages = [...switches, ...down.map((fault) => spanOf(result, fault))];
+  const commits = summed(result, "sets", [set], "commitsRps");
+  if (outages.length === 0 || !commits.some(Boolean)) return [];
+  const own = faultsAt(
+    faults.filter((fault) => hits(result, fault, set)),
+    outages.map(({ fromMs }) => fromMs),
+  );
+  return [
+    {
+      ...startsOf(own, outages),
+      kind: "failover",
+      title: "Failover",
+      about: msg`Writes a second to ${{ name: partLabel(result, set) }}`,
+      lanes: [{ ...writesLane(result, commits, outages), faults: own }],
+      figure:
+        down.length > 0
+          ? { ...NEVER, what: ["failed over to a replica"] }
+          : {
+              value: lasting(sumAt(result, "failovers", place, "servesAfterMs"), 2),
+              tone: "served",
+              what: ["until the replicas had a leader again"],
+            },
+      facts: [],
+    },
+  ];
+};
+
+const writesLane = (result: Result, rates: readonly number[], outages: readonly Span[]): Lane => ({
+  heightPx: LANE_PX,
+  columns: inTone(clippedRates(result, rates, outages), "served"),
+  outages,
+  labels: [{ ...(outages[0] ?? wholeRun(result)), tone: "lost", texts: [["no writes"]] }],
+});

@@ -1,0 +1,184 @@
+import { greatest, groups, max, sort } from "d3-array";
+import { harmAtTimeOf } from "../../../answer/findings/harm-at-time.ts";
+import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
+import { partLabel } from "../../../answer/first/words.ts";
+import { countIn, lasting } from "../../../answer/form/cells.ts";
+import { harmsOf } from "../../../answer/form/harm.ts";
+import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../answer/form/reactions.ts";
+import { REPORTED_MIN } from "../../../result/loss-windows.ts";
+import {
+  type FormattedNumber,
+  maxAt,
+  msg,
+  type Sentence,
+  sumAt,
+  withTimeText,
+} from "../../../result/message.ts";
+import { allowedLagMs } from "../../../result/parts/part-loads.ts";
+import type { Result } from "../../../result/result.ts";
+import { hasPackets } from "../../../result/steps.ts";
+import { combined, extentOf, inTone, levelsOf, spanOf, splitAt, type Values, wholeRun } from "../columns.ts";
+import type { Fact, Label, Lane, StripSource } from "../strip.ts";
+import { faultsAt } from "./reaction.ts";
+
+/** Users notice a replica that is further behind [ms]. */
+const REPLICA_LAG_MS = 1000;
+const LANES_MAX = 3;
+/** Height of the largest lag, and the least height of a lane. */
+const [LARGEST_PX, LANE_PX] = [52, 18];
+
+/** Replicas or a queue that fell behind. */
+interface Lag {
+  readonly name: Sentence;
+  readonly values: Values;
+  /** Values up to this limit are usual. */
+  readonly limit: number;
+  readonly peak: FormattedNumber;
+  /** The lag [ms]; 0 if the values count overdue messages. */
+  readonly lagMs: number;
+  /** Follows the peak: "of replica lag". */
+  readonly what: Sentence;
+  readonly faults: readonly FaultGroup[];
+  readonly labels: readonly Label[];
+  readonly facts: readonly Fact[];
+}
+
+/** One strip for the replicas and queues that were furthest behind. */
+export const lagStrips: StripSource = (result, faults) => {
+  const all = [...replicaLags(result, faults), ...queueLags(result, faults)].filter(
+    ({ peak, limit }) => peak.value > limit,
+  );
+  const largest = sort(all, ({ lagMs }) => -lagMs).slice(0, LANES_MAX);
+  const [worst] = largest;
+  if (worst === undefined) return [];
+  const lags = all.filter((lag) => largest.includes(lag));
+  const lanes = lags.map((lag) => laneOf(result, lag, worst.lagMs === 0 ? 1 : lag.lagMs / worst.lagMs));
+  return [
+    {
+      ...extentOf(lanes.flatMap(({ columns }) => columns.filter(({ late }) => late))),
+      kind: "lag",
+      title: "Eventual-consistency lag",
+      about: ["How far the slowest replica or the oldest message is behind"],
+      lanes,
+      figure: { value: worst.peak, tone: "late", what: worst.what },
+      facts: lags.flatMap(({ facts }) => facts),
+    },
+  ];
+};
+
+/** The replicas of each named database, and those of all sets together. */
+function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
+  const { replicas = {} } = result.series.parts;
+  const databaseOf = (part: string) =>
+    Object.keys(result.databases ?? {}).find((name) => part.startsWith(`${name}/`));
+  return groups(Object.keys(replicas), databaseOf).flatMap(([database, parts]) => {
+    const peak = greatest(
+      parts.map((part) => maxAt(result, "series", "parts", "replicas", part, "lagMaxMs")),
+      ({ value }) => value,
+    );
+    if (peak === undefined || peak.value <= REPLICA_LAG_MS) return [];
+    const starts = result.timeline.filter(({ kind, part }) => kind === "lag" && part === database);
+    return {
+      name: database === undefined ? ["replicas"] : msg`replicas of ${{ name: partLabel(result, database) }}`,
+      values: combined(
+        parts.map((part) => replicas[part]?.lagMaxMs ?? []),
+        (values) => max(values),
+      ),
+      limit: REPLICA_LAG_MS,
+      peak: lasting(peak, 2),
+      lagMs: peak.value,
+      what: ["of replica lag"],
+      faults:
+        database === undefined
+          ? faults.filter((fault) => hasReplicaFault(result, fault))
+          : faultsAt(
+              faults,
+              starts.map(({ atMs }) => atMs),
+            ),
+      labels: [],
+      facts: [],
+    };
+  });
+}
+
+/** Of the gala's queues, only that of payments affects users. */
+function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
+  const harms = harmsOf(result).filter(({ kind }) => kind === "late" || kind === "missing");
+  return (hasPackets(result) ? ["wallet"] : Object.keys(result.books ?? {})).map((queue) => {
+    const name = { name: partLabel(result, queue) };
+    const isDelayedBy = (fault: FaultGroup) => {
+      const { kind, of } = harmAtTimeOf(result, fault)?.harm ?? {};
+      return kind === "late" && of === queue;
+    };
+    const caughtUp = sumAt(result, "books", queue, "rightAgainAtMs");
+    const time = withTimeText(result, caughtUp);
+    const common = {
+      faults: faults.filter((fault) => hits(result, fault, queue) || isDelayedBy(fault)),
+      labels:
+        caughtUp.value > 0
+          ? [{ fromMs: time.value, toMs: time.value, texts: [msg`caught up at ${time}`] }]
+          : [],
+      facts: harms
+        .filter(
+          ({ kind, about }) => about?.includes(queue) && (kind === "missing" || !faults.some(isDelayedBy)),
+        )
+        .map(
+          ({ kind, count, what }): Fact => ({
+            value: countIn(result, count),
+            tone: kind === "late" ? "late" : "lost",
+            what,
+          }),
+        ),
+    };
+    const [peak, limit] = [queueLagOf(result, queue), allowedLagMs(result, queue).value];
+    const { queues, books } = result.series.parts;
+    if (peak.value > limit) {
+      const values = queues?.[queue]?.[queueLagMetric(result, queue)] ?? [];
+      return {
+        ...common,
+        name: [name],
+        values,
+        limit,
+        peak,
+        lagMs: peak.value,
+        what: msg`of queue lag in ${name}`,
+      };
+    }
+    // Lost messages are in no queue, but their records are overdue until reconciliation finds them.
+    return {
+      ...common,
+      name: msg`${name}: overdue messages`,
+      values: books?.[queue]?.overdueCount ?? [],
+      limit: REPORTED_MIN * result.scale.k,
+      peak: countIn(result, maxAt(result, "series", "parts", "books", queue, "overdueCount")),
+      lagMs: 0,
+      what: msg`messages of ${name} overdue at once`,
+    };
+  });
+}
+
+/** @param share the lag as a share of the largest lag */
+function laneOf(result: Result, { name, values, limit, peak, faults, labels }: Lag, share: number): Lane {
+  const starts = faults.map(({ atMs }) => spanOf(result, { atMs }));
+  const columns = levelsOf(result, values)
+    .flatMap((level, w) => {
+      // A window has its highest lag. The lag that a fault begins is not drawn before the fault.
+      const before = values[w - 1] ?? 0;
+      const pieces = before <= limit ? splitAt(level, starts) : [level];
+      return pieces.map((piece, i) => (i === 0 && pieces.length > 1 ? { ...piece, value: before } : piece));
+    })
+    .flatMap((level) => inTone([level], level.value > limit ? "late" : "context"));
+  const { fromMs, toMs } = greatest(columns, ({ late = 0 }) => late) ?? wholeRun(result);
+  const start = wholeRun(result).fromMs;
+  return {
+    heightPx: Math.max(LANE_PX, Math.round(share * LARGEST_PX)),
+    columns,
+    momentsMs: labels.map((label) => label.fromMs),
+    labels: [
+      { fromMs: start, toMs: start, tone: "context", texts: [name] },
+      { fromMs, toMs, tone: "late", texts: [[peak]] },
+      ...labels,
+    ],
+    faults,
+  };
+}

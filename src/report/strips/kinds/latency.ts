@@ -1,0 +1,66 @@
+import { greatest, median, quantile, sort } from "d3-array";
+import { requestNoun } from "../../../answer/first/words.ts";
+import { lasting } from "../../../answer/form/cells.ts";
+import { msg, sumAt } from "../../../result/message.ts";
+import type { Result, Step } from "../../../result/result.ts";
+import { usedSteps } from "../../../result/steps.ts";
+import { inTone, levelsOf, wholeRun } from "../columns.ts";
+import type { EventStrip, Fact, Lane } from "../strip.ts";
+
+const LANES_MAX = 3;
+const LANE_PX = 30;
+/** A window is slow from this multiple of the fastest quarter of the windows on. */
+const SLOW = 3;
+
+/** A quantile is shown only if five simulated answers of a usual window are beyond it. */
+const QUANTILES = [
+  { name: "p99", metric: "clientP99Ms", answersMin: 500 },
+  { name: "p90", metric: "clientP90Ms", answersMin: 50 },
+  { name: "p50", metric: "clientP50Ms", answersMin: 0 },
+] as const;
+
+/** The latency at the users, for the slowest kinds of requests. */
+export function latencyStrips(result: Result): EventStrip[] {
+  const answered = usedSteps(result).filter((step) => result.latencyMs[step].client.count > 0);
+  const p99Of = (step: Step) => sumAt(result, "latencyMs", step, "client", "p99");
+  const steps = sort(answered, (step) => -p99Of(step).value).slice(0, LANES_MAX);
+  const [figure, ...facts] = steps.map(
+    (step): Fact => ({
+      value: lasting(p99Of(step)),
+      tone: "served",
+      what: msg`${{ name: "p99" }} of all answered ${requestNoun(result, step)}`,
+    }),
+  );
+  if (figure === undefined) return [];
+  const { fromMs } = wholeRun(result);
+  const lanes = steps.flatMap((step) => laneOf(result, step) ?? []);
+  return [
+    {
+      fromMs,
+      toMs: fromMs,
+      kind: "latency",
+      title: "Latency",
+      about: ["Time until users had their answer"],
+      lanes,
+      figure,
+      facts,
+    },
+  ];
+}
+
+function laneOf(result: Result, step: Step): Lane | undefined {
+  const { answered = [], ...series } = result.series.latency[step];
+  const usualCount = (median(answered.filter(Boolean)) ?? 0) / result.scale.k;
+  const { name, metric } = QUANTILES.find(({ answersMin }) => usualCount >= answersMin) ?? QUANTILES[2];
+  const levels = levelsOf(result, series[metric] ?? []).filter(({ fromMs }) => fromMs < result.clock.toMs);
+  const peak = greatest(levels, ({ value }) => value);
+  if (peak === undefined) return undefined;
+  const usual = quantile(levels, 0.25, ({ value }) => value || undefined) ?? 0;
+  const toneOf = (ms: number) => (ms > SLOW * usual ? "late" : "served");
+  const highest = lasting(sumAt(result, "series", "latency", step, metric, levels.indexOf(peak)), 2);
+  return {
+    heightPx: LANE_PX,
+    columns: levels.flatMap((level) => inTone([level], toneOf(level.value))),
+    labels: [{ ...peak, texts: [msg`${requestNoun(result, step)}: ${{ name }} up to ${highest}`] }],
+  };
+}

@@ -1,0 +1,66 @@
+import { greatest } from "d3-array";
+import { harmAtTimeOf } from "../../../answer/findings/harm-at-time.ts";
+import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
+import { countIn } from "../../../answer/form/cells.ts";
+import { incidentsOf, isDuring } from "../../../answer/form/reactions.ts";
+import { constant, type FormattedNumber, type Sentence } from "../../../result/message.ts";
+import type { Incident, Result } from "../../../result/result.ts";
+import type { Span } from "../../../result/span.ts";
+import { extentOf } from "../columns.ts";
+import type { Fact } from "../strip.ts";
+
+/** A fault, and the time until the system reacted to it. */
+export interface Reaction {
+  readonly fault: FaultGroup;
+  readonly after: FormattedNumber | undefined;
+}
+
+export const faultsWith = (
+  result: Result,
+  faults: readonly FaultGroup[],
+  isHit: (incident: Incident) => boolean,
+): FaultGroup[] => faults.filter((fault) => incidentsOf(result, fault).some(isHit));
+
+/** The newest fault that was in effect at each of some times. */
+export const faultsAt = (faults: readonly FaultGroup[], timesMs: readonly number[]): FaultGroup[] => [
+  ...new Set(timesMs.flatMap((ms) => faults.findLast((fault) => isDuring(fault, ms)) ?? [])),
+];
+
+/** A fault that hurt nobody needed no reaction. */
+export const isNotable = (result: Result, { fault, after }: Reaction): boolean =>
+  after !== undefined || harmAtTimeOf(result, fault) !== undefined;
+
+/** The time of the slowest reaction, or a red "never". Undefined without faults. */
+export function slowestOf(
+  reactions: readonly Reaction[],
+  words: { until: Sentence; never: Sentence },
+): Fact | undefined {
+  const slowest = greatest(reactions, ({ after }) => after?.value ?? Number.POSITIVE_INFINITY);
+  if (slowest === undefined) return undefined;
+  const faults = reactions.length > 1 ? [slowest.fault] : [];
+  return slowest.after === undefined
+    ? { value: "never", tone: "lost", what: words.never, faults }
+    : { value: slowest.after, tone: "served", what: words.until, faults };
+}
+
+/** The figure of a mechanism that acted without a fault: "3 times". */
+export const timesFact = (result: Result, times: number, what: string): Fact => ({
+  value: countIn(result, constant(times)),
+  tone: "late",
+  what: [`${times === 1 ? "time" : "times"} ${what}`],
+});
+
+/** The periods from each fault until its reaction. */
+export const gapsOf = (reactions: readonly Reaction[]): Span[] =>
+  reactions.flatMap(({ fault: { atMs }, after }) =>
+    after ? { fromMs: atMs, toMs: atMs + after.value } : [],
+  );
+
+/** From the first to the last start of some faults and periods. */
+export const startsOf = (faults: readonly FaultGroup[], periods: readonly Span[]): Span =>
+  extentOf(
+    [...faults.map(({ atMs }) => atMs), ...periods.map(({ fromMs }) => fromMs)].map((ms) => ({
+      fromMs: ms,
+      toMs: ms,
+    })),
+  );

@@ -1,0 +1,154 @@
+import { greatest, groups } from "d3-array";
+import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
+import { partLabel, regionName } from "../../../answer/first/words.ts";
+import { percent } from "../../../answer/form/cells.ts";
+import { reroutingOf } from "../../../answer/form/reactions.ts";
+import { maxAt, msg } from "../../../result/message.ts";
+import { scenarioList, textMember } from "../../../result/resolved.ts";
+import type { Incident, Result } from "../../../result/result.ts";
+import type { Span } from "../../../result/span.ts";
+import { clippedRates, extentOf, highestOf, inTone, overlaps, spanOf, wholeRun } from "../columns.ts";
+import type { EventStrip, Lane, StripSource } from "../strip.ts";
+import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
+
+type Route = NonNullable<Result["network"]>["routes"][number];
+
+/** A line of a route, or a detour through another region. */
+interface Path {
+  /** As the switches of the route call it. */
+  readonly name: string;
+  /** The series of its first line. */
+  readonly part: string;
+}
+
+const LANE_PX = 27;
+/** A backup that is less busy needs no label for it. */
+const BUSY_MIN = 0.01;
+
+/** "sz-sh:sz>sh" has the name "sz-sh", and leads from "sz" to "sh". */
+function endsOf({ id }: Route) {
+  const [, name = id, from = "", to = ""] = /^(.+):([^:>]+)>([^:>]+)$/.exec(id) ?? [];
+  return { name, from, to };
+}
+
+/** A strip for each route on which a line in use failed, or that switched to a backup. It shows one direction. */
+export const routeStrips: StripSource = (result, faults) =>
+  groups(result.network?.routes ?? [], (route) => endsOf(route).name).flatMap(([, directions]) => {
+    const route = greatest(directions, ({ switches }) => switches.length);
+    return (route && routeStrip(result, faults, route)) ?? [];
+  });
+
+function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route): EventStrip | undefined {
+  const { from, to } = endsOf(route);
+  const paths = pathsOf(result, route);
+  const uses = [{ atMs: 0, to: paths[0]?.name }, ...route.switches].map(({ atMs, to: path }, i, all) => ({
+    ...spanOf(result, { atMs, untilMs: all[i + 1]?.atMs }),
+    path,
+  }));
+  const isSplit = ({ kind, part }: Incident) =>
+    kind === "partitionRegions" && [`${from}-${to}`, `${to}-${from}`].includes(part);
+  const hitsPath = (incident: Incident, path = "") =>
+    incident.part === path || (isSplit(incident) && linesOf(result, route).includes(path));
+  const reactions = faultsWith(result, faults, (incident) =>
+    uses.some((use) => hitsPath(incident, use.path) && overlaps(use, spanOf(result, incident))),
+  )
+    .map((fault) => ({ fault, rerouting: reroutingOf(result, fault) }))
+    .map(({ fault, rerouting }) => ({
+      fault,
+      isCutOff: rerouting?.to === null,
+      after: rerouting?.to ? rerouting.after : undefined,
+    }))
+    .filter((reaction) => reaction.isCutOff || isNotable(result, reaction));
+  const detours = uses.filter(({ path }) => paths.slice(1).some(({ name }) => name === path));
+  if (reactions.length + detours.length === 0) return undefined;
+
+  const lanes = paths.map((path, i): Lane => {
+    const isHit = (incident: Incident) => hitsPath(incident, path.name);
+    const own = faultsWith(result, faults, (incident) => isHit(incident) && (i === 0 || !isSplit(incident)));
+    const cuts = (result.incidents ?? []).filter(
+      (one) => isHit(one) && (one.kind === "cutLine" || isSplit(one)),
+    );
+    return {
+      ...pathLane(
+        result,
+        path,
+        i > 0,
+        uses,
+        cuts.map((cut) => spanOf(result, cut)),
+      ),
+      gaps: gapsOf(reactions.filter(({ fault }: Reaction) => own.includes(fault))),
+      faults: own,
+    };
+  });
+  const max = highestOf(lanes.flatMap(({ columns }) => columns));
+  return {
+    ...startsOf(
+      reactions.map(({ fault }) => fault),
+      detours,
+    ),
+    kind: "routes",
+    title: "Backup routes",
+    about: msg`Traffic from ${{ name: regionName(result, from) }} to ${{ name: regionName(result, to) }}, by line`,
+    lanes: lanes.map((lane) => ({ ...lane, max })),
+    figure:
+      slowestOf(reactions, {
+        until: ["until the backup route took over"],
+        never: ["switched to a backup route"],
+      }) ?? timesFact(result, detours.length, "switched to a backup route"),
+    facts: [],
+  };
+}
+
+function linesOf(result: Result, route: Route): string[] {
+  const { lines } = scenarioList(result, "routes").find(({ id }) => id === endsOf(route).name) ?? {};
+  return Array.isArray(lines) ? lines.map(String) : [];
+}
+
+/** The lines of a route, and the detours that it took. */
+function pathsOf(result: Result, route: Route): Path[] {
+  const { from, to } = endsOf(route);
+  const recorded = Object.keys(result.series.parts.lines ?? {});
+  const detours = scenarioList(result, "regions")
+    .map((region) => textMember(region, "id"))
+    .map((id) => ({
+      name: `via ${id}`,
+      part: recorded.find((part) => part.endsWith(`:${from}>${id}`)) ?? "",
+    }));
+  return [
+    ...linesOf(result, route).map((name) => ({ name, part: `${name}:${from}>${to}` })),
+    ...detours.filter(({ name }) => route.switches.some((one) => one.to === name)),
+  ];
+}
+
+function pathLane(
+  result: Result,
+  { name, part }: Path,
+  isBackup: boolean,
+  uses: readonly (Span & { path: string | undefined })[],
+  cuts: readonly Span[],
+): Lane {
+  const used = uses.filter(({ path }) => path === name);
+  const idle = [...cuts, ...uses.filter(({ path }) => path !== name)];
+  const span = used.length === 0 ? wholeRun(result) : extentOf(used);
+  const busy = maxAt(result, "series", "parts", "lines", part, "utilisation");
+  const called = msg`${{ name: partLabel(result, name) }}`;
+  return {
+    heightPx: LANE_PX,
+    // The line of a detour carries the traffic of its own route, too.
+    columns: clippedRates(result, result.series.parts.lines?.[part]?.bytesPerS ?? [], idle).flatMap((level) =>
+      inTone([level], used.some((use) => overlaps(use, level)) ? "served" : "context"),
+    ),
+    outages: cuts,
+    labels: [
+      {
+        ...span,
+        tone: "served",
+        texts:
+          isBackup && busy.value >= BUSY_MIN
+            ? [msg`${called}, up to ${percent(busy)} busy`, called]
+            : [called],
+      },
+      ...cuts.slice(0, 1).map((cut) => ({ ...cut, tone: "lost" as const, texts: [["cut"]] })),
+    ],
+  };
+}

@@ -1,0 +1,113 @@
+import { greatest, groups, least, pairs, sort, sum } from "d3-array";
+import { inNumber } from "../../../answer/findings/count-text.ts";
+import { partLabel } from "../../../answer/first/words.ts";
+import { lasting } from "../../../answer/form/cells.ts";
+import { withFacts } from "../../../result/event-facts.ts";
+import { constant, msg, sumAt, withText } from "../../../result/message.ts";
+import { wholeText } from "../../../result/number-text.ts";
+import { isJsonRecord, scenarioList, scenarioValue } from "../../../result/resolved.ts";
+import type { Result } from "../../../result/result.ts";
+import type { Fact, Label, StripSource } from "../strip.ts";
+import { calleeOf } from "./calls.ts";
+
+const LANE_PX = 52;
+
+/** The number of servers from a moment on, with those that are still starting. */
+interface Size {
+  readonly atMs: number;
+  readonly count: number;
+}
+
+/** A strip for each service whose number of servers a rule or an operator changed. */
+export const scalingStrips: StripSource = (result) =>
+  Object.keys(result.services ?? {}).flatMap((name) => {
+    const sizes = sizesOf(result, name);
+    const [, firstChange] = sizes;
+    if (firstChange === undefined) return [];
+    const start = sumAt(result, "scenario", "resolved", "services", name, "start", "takes");
+    const columns = columnsOf(sizes, start.value, result.clock.endedMs);
+    const [fewest, most] = [
+      least(columns, ({ served }) => served),
+      greatest(columns, ({ served }) => served),
+    ];
+    if (fewest === undefined || most === undefined) return [];
+    const count = (servers: number) => withText(constant(servers), wholeText);
+    const noun = (servers: number) => inNumber(constant(servers), ["servers"]);
+    const starting = columns.filter(({ degraded }) => degraded > 0);
+    const range: Fact = {
+      value: count(most.served),
+      tone: "served",
+      what: msg`${noun(most.served)} at most, ${count(fewest.served)} at least`,
+    };
+    const labels = [
+      ...[...new Set([fewest, most])].map(
+        ({ fromMs, toMs, served }): Label => ({
+          fromMs,
+          toMs,
+          tone: "served",
+          texts: [msg`${count(served)} ${noun(served)}`],
+        }),
+      ),
+      ...starting
+        .slice(0, 1)
+        .map(({ fromMs, toMs }): Label => ({ fromMs, toMs, tone: "degraded", texts: [["starting"]] })),
+    ];
+    return {
+      fromMs: firstChange.atMs,
+      toMs: firstChange.atMs,
+      kind: "scaling",
+      title: "Scaling",
+      about: msg`Servers of ${{ name: partLabel(result, name) }}`,
+      lanes: [{ heightPx: LANE_PX, columns, labels }],
+      figure:
+        starting.length > 0
+          ? { value: lasting(start, 2), tone: "served", what: ["until a new server was serving"] }
+          : range,
+      facts: starting.length > 0 ? [range] : [],
+    };
+  });
+
+/** A number of servers, which a scenario may give by region. */
+const totalOf = (servers: unknown): number =>
+  isJsonRecord(servers) ? sum(Object.values(servers), Number) : Number(servers);
+
+function sizesOf(result: Result, name: string): Size[] {
+  const initial = totalOf(scenarioValue(result, "services", name, "servers") ?? 1);
+  const byRule = result.timeline
+    .filter(({ kind, part }) => kind === "scale" && calleeOf(part) === name)
+    .map((event) => ({
+      atMs: event.atMs,
+      resize: (count: number) => count + (withFacts(event).servers ?? 0),
+    }));
+  const byHand = scenarioList(result, "actions")
+    .filter(({ set, off }) => off !== true && set === `services.${name}.servers`)
+    .flatMap(({ at, for: lasts, to }) => [
+      { atMs: Number(at), resize: () => totalOf(to) },
+      ...(typeof lasts === "number" ? [{ atMs: Number(at) + lasts, resize: () => initial }] : []),
+    ]);
+  const changes = sort(
+    [...byRule, ...byHand].filter(({ atMs }) => atMs < result.clock.toMs),
+    ({ atMs }) => atMs,
+  );
+  let count = initial;
+  const sizes = [{ atMs: 0, count }];
+  for (const [atMs, together] of groups(changes, (change) => change.atMs)) {
+    for (const { resize } of together) count = resize(count);
+    sizes.push({ atMs, count });
+  }
+  return sizes;
+}
+
+/** The servers that serve are those that have existed for the whole time that a start takes. */
+function columnsOf(sizes: readonly Size[], startMs: number, endMs: number) {
+  const edges = sizes.flatMap(({ atMs, count }, i) =>
+    count > (sizes[i - 1]?.count ?? count) ? [atMs, atMs + startMs] : atMs,
+  );
+  return pairs([...sort(new Set(edges.filter((ms) => ms < endMs))), endMs], (fromMs, toMs) => {
+    const recent = sizes.filter(
+      ({ atMs }, i) => atMs <= fromMs && (sizes[i + 1]?.atMs ?? endMs) + startMs > fromMs,
+    );
+    const served = Math.min(...recent.map(({ count }) => count));
+    return { fromMs, toMs, served, degraded: (recent.at(-1)?.count ?? served) - served };
+  });
+}

@@ -1,0 +1,281 @@
+import { greatest, groups, max, sum } from "d3-array";
+import { kinds, perSecond } from "../../../answer/findings/count-text.ts";
+import { momentsOf } from "../../../answer/findings/findings.ts";
+import { rungOffText } from "../../../answer/findings/moments/events.ts";
+import { type Columns, columnsLike, columnsOf } from "../../../answer/first/columns.ts";
+import { degradedAnswers, missingFeatureText, mostReduced } from "../../../answer/first/left-out.ts";
+import { peakOf } from "../../../answer/first/peak.ts";
+import { countIn, lasting, percent, present } from "../../../answer/form/cells.ts";
+import { judgementOf } from "../../../answer/judgement.ts";
+import { REPORTED_SHARE_MIN } from "../../../result/loss-windows.ts";
+import {
+  capitaliseSentence,
+  constant,
+  dividedBy,
+  msg,
+  plus,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+} from "../../../result/message.ts";
+import type { Result, Step } from "../../../result/result.ts";
+import { mergedSpans, type Span } from "../../../result/span.ts";
+import { coreStepsOf, hasPackets, usedSteps } from "../../../result/steps.ts";
+import { unansweredForChart, unansweredRequests } from "../../../result/unanswered.ts";
+import { intervals, rungSpans } from "../../spans.ts";
+import { type Bars, barLanes, combined, highestOf, lengthMs, totalOf } from "../columns.ts";
+import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";
+
+const LANE_PX = 84;
+/** A thinner area is hardly visible. */
+const VISIBLE_PX = 3;
+/** Height of the lane that enlarges such losses. */
+const LOSSES_PX = 20;
+/** Maximum number of bars for rungs, for overloaded parts, and for operators' actions. */
+const BARS_MAX = 3;
+
+type Counts = Pick<Columns, "whole" | "reduced" | "lost">;
+
+/** Another run of the same hours. */
+interface Twin extends Pick<Strip, "title" | "about" | "facts"> {
+  readonly counts: readonly Counts[];
+  readonly lost: Fact["value"];
+}
+
+/**
+ * The requests of a run by their answers, and those of other runs on the same scale. Their time axis is that of all strips.
+ *
+ * @param untilMs the axis reaches at least this far
+ * @param before the run before a change
+ */
+export function trafficStrips(
+  result: Result,
+  untilMs: number,
+  before?: Result,
+): { axis: Span; traffic: Strip; twins: Strip[] } {
+  const steps = shownSteps(result);
+  const grid = columnsOf(result, steps[0], untilMs);
+  const columnsIn = (counts: readonly Counts[]) => columnsFrom(grid, result.series.stepWindowMs, counts);
+  const own = columnsIn(countsOf(result, steps));
+  const others = [...besides(result, steps), ...beforeChange(result, steps, before)].map((twin) => ({
+    ...twin,
+    columns: columnsIn(twin.counts),
+  }));
+  const peak = perSecond(peakOf(result, ...steps).rate);
+  const highest = Math.max(peak.value, highestOf([...own, ...others.flatMap(({ columns }) => columns)]));
+  const noun = kinds(result, steps);
+  const lacking = missingFeatureText(
+    result,
+    greatest(steps, (step) => degradedAnswers(result, step).value) ?? steps[0],
+  );
+  const lane = laneOf(own, highest, lacking);
+  const rungs = rungBars(result);
+  const [figure, ...facts] = factsOf(result, steps, lacking);
+  return {
+    axis: { fromMs: grid.fromMs, toMs: grid.toMs },
+    traffic: {
+      kind: "traffic",
+      title:
+        rungs.length > 0 || steps.some((step) => degradedAnswers(result, step).value > 0)
+          ? "Degradation"
+          : "Answers",
+      about: capitaliseSentence(
+        msg`${noun} a second, by the answer that they got${before ? ". B, after the change" : ""}`,
+      ),
+      lanes: [
+        { ...lane, level: { value: peak.value, texts: [msg`peak: ${peak} a second`, msg`peak: ${peak}/s`] } },
+        ...enlargedLosses(own, highest),
+        ...barLanes(
+          [rungs, overloadBars(result), actionBars(result)].flatMap((bars) => bars.slice(0, BARS_MAX)),
+        ),
+      ],
+      figure,
+      facts,
+    },
+    twins: others.map(({ title, about, facts, columns, lost }) => ({
+      ...{ kind: "beside", title, about, facts },
+      lanes: [laneOf(columns, highest, ["degraded"])],
+      figure: {
+        value: lost,
+        tone: columns.some((one) => one.lost) ? "lost" : "served",
+        what: msg`${noun} unanswered`,
+      },
+    })),
+  };
+}
+
+/** All requests, the most frequent first. The gala's shakes would hide its other requests, so it shows the one kind that suffered most. */
+function shownSteps(result: Result): [Step, ...Step[]] {
+  const { who } = judgementOf(result);
+  if (!hasPackets(result)) {
+    const [most = who.step, ...others] = usedSteps(result).sort(
+      (a, b) => result.totals[b].offered - result.totals[a].offered,
+    );
+    return [most, ...others];
+  }
+  const hurt = who.steps.filter((step) => step === who.step || coreStepsOf(result).includes(step));
+  return [
+    mostReduced(result)?.step ?? greatest(hurt, (step) => unansweredRequests(result, step).value) ?? who.step,
+  ];
+}
+
+const countsOf = (result: Result, steps: readonly Step[]): Counts[] =>
+  steps.map((step) => {
+    const { full, degraded } = result.series.steps[step];
+    return { whole: full, reduced: degraded, lost: unansweredForChart(result, step) };
+  });
+
+function columnsFrom(grid: Columns, windowMs: number, counts: readonly Counts[]): Column[] {
+  const total = (name: keyof Counts) =>
+    combined(
+      counts.map((one) => one[name]),
+      sum,
+    );
+  const { whole, reduced, lost } = columnsLike(grid, windowMs, {
+    whole: total("whole"),
+    reduced: total("reduced"),
+    lost: total("lost"),
+  });
+  return whole.map((served, i) => {
+    const fromMs = grid.fromMs + i * grid.columnMs;
+    return { fromMs, toMs: fromMs + grid.columnMs, served, degraded: reduced[i] ?? 0, lost: lost[i] ?? 0 };
+  });
+}
+
+/** The longest period in which an area is visible. */
+const visibleSpan = (columns: readonly Column[], tone: Tone, highest: number): Span | undefined =>
+  greatest(
+    mergedSpans(columns.filter((column) => (column[tone] ?? 0) * LANE_PX > VISIBLE_PX * highest)),
+    lengthMs,
+  );
+
+function laneOf(columns: readonly Column[], highest: number, lacking: Sentence): Lane {
+  const label = (tone: Tone, ...texts: Sentence[]): Label | undefined => {
+    const span = visibleSpan(columns, tone, highest);
+    return span && { ...span, tone, texts };
+  };
+  const degraded = label("degraded", lacking, ["degraded"]);
+  const labels = [
+    label("lost", ["unanswered"]),
+    degraded,
+    degraded ? label("served", ["whole answers"], ["whole"]) : label("served", ["answered"]),
+  ];
+  return { heightPx: LANE_PX, max: highest, columns, labels: present(labels) };
+}
+
+/** Losses that matter may be too few to be visible among all requests. */
+function enlargedLosses(all: readonly Column[], highest: number): Lane[] {
+  const columns = all.map(({ fromMs, toMs, lost = 0 }) => ({ fromMs, toMs, lost }));
+  const span = visibleSpan(columns, "lost", max(columns, totalOf) ?? 0);
+  if (
+    span === undefined ||
+    visibleSpan(all, "lost", highest) ||
+    sum(columns, totalOf) < REPORTED_SHARE_MIN * sum(all, totalOf)
+  )
+    return [];
+  return [
+    {
+      heightPx: LOSSES_PX,
+      columns,
+      labels: [{ ...span, tone: "lost", texts: [["unanswered, on a larger scale"]] }],
+    },
+  ];
+}
+
+const totalFor = (steps: readonly Step[], countOf: (step: Step) => SourcedNumber) =>
+  steps.map(countOf).reduce(plus);
+
+/** The larger harm comes first. */
+function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fact, ...Fact[]] {
+  const noun = kinds(result, steps);
+  const offered = totalFor(steps, (step) => sumAt(result, "totals", step, "offered"));
+  const reduced = totalFor(steps, (step) => degradedAnswers(result, step));
+  const count = totalFor(steps, (step) => unansweredRequests(result, step));
+  const lost: Fact = {
+    value: countIn(result, count),
+    tone: count.value > 0 ? "lost" : "served",
+    what: msg`${noun} unanswered`,
+  };
+  if (reduced.value <= 0)
+    return [
+      count.value > 0
+        ? lost
+        : { value: countIn(result, offered), tone: "served", what: msg`${noun}, none unanswered` },
+    ];
+  const degraded: Fact = {
+    value: percent(dividedBy(reduced, offered)),
+    tone: "served",
+    what: msg`of the ${noun} were answered ${lacking}`,
+  };
+  return reduced.value > count.value ? [degraded, lost] : [lost, degraded];
+}
+
+function rungBars(result: Result): Bars[] {
+  return groups(rungSpans(result.timeline, result.clock.endedMs), ({ rung }) => rung).map(([rung, taken]) => {
+    const spans = mergedSpans(taken);
+    const text = rungOffText(rung, spans.length);
+    const total = lasting(constant(sum(spans, lengthMs)), 2);
+    return {
+      spans,
+      tone: "degraded",
+      texts: [spans.length > 1 ? msg`${text}, ${total} in all` : msg`${text} for ${total}`, text],
+    };
+  });
+}
+
+/** Overloaded parts in order of time, which shows how the overload spread. */
+const overloadBars = (result: Result): Bars[] =>
+  judgementOf(result).tone === "bad"
+    ? momentsOf(result).flatMap(({ full }) =>
+        full?.spans.length ? { spans: full.spans, tone: "context", texts: [full.text] } : [],
+      )
+    : [];
+
+const actionBars = (result: Result): Bars[] =>
+  intervals(result, "action", result.clock.endedMs).map(({ part, text, ...span }) => ({
+    spans: [span],
+    tone: "context",
+    texts: [msg`operator: ${{ name: part }}, ${{ name: text }}`],
+  }));
+
+/** Runs of other scenarios (`--beside`). */
+function besides(result: Result, shown: readonly Step[]): Twin[] {
+  return (result.reruns ?? []).flatMap(({ series = {}, what = "", description = "", missed }, place) => {
+    const steps = shown.filter((step) => series[step] !== undefined);
+    if (steps.length === 0) return [];
+    const goals: Fact = {
+      value: countIn(result, constant(missed.length)),
+      tone: missed.length > 0 ? "lost" : "served",
+      what: [missed.length === 1 ? "goal missed" : "goals missed"],
+    };
+    return {
+      title: what,
+      about: [{ name: description }],
+      counts: steps
+        .flatMap((step) => series[step] ?? [])
+        .map(({ answered, degraded = [], unanswered }) => ({
+          whole: answered.map((count, w) => count - (degraded[w] ?? 0)),
+          reduced: degraded,
+          lost: unanswered,
+        })),
+      lost: countIn(
+        result,
+        totalFor(steps, (step) => sumAt(result, "reruns", place, "series", step, "unanswered")),
+      ),
+      facts: [goals],
+    };
+  });
+}
+
+/** The figure of the run before a change is plain text, because it is not in this result. */
+function beforeChange({ series }: Result, shown: readonly Step[], before: Result | undefined): Twin[] {
+  if (before?.series.fromMs !== series.fromMs || before.series.stepWindowMs !== series.stepWindowMs)
+    return [];
+  const steps = shown.filter((step) => before.series.steps[step] !== undefined);
+  if (steps.length === 0) return [];
+  const lost = countIn(
+    before,
+    totalFor(steps, (step) => unansweredRequests(before, step)),
+  ).text;
+  return [{ title: "A, before the change", about: [], counts: countsOf(before, steps), lost, facts: [] }];
+}

@@ -1,0 +1,80 @@
+import type { FaultGroup } from "../../answer/first/fault-groups.ts";
+import type { FormattedNumber, Sentence } from "../../result/message.ts";
+import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+
+/** What a colour means, in the order in which areas are stacked. */
+export const TONES = ["context", "served", "degraded", "late", "lost"] as const;
+export type Tone = (typeof TONES)[number];
+
+/** The stacked values of a period. */
+export type Column = Span & { readonly [tone in Tone]?: number };
+
+/** Words about a period of a lane. */
+export interface Label extends Span {
+  /** The first text that has room is shown. */
+  readonly texts: readonly Sentence[];
+  /** The area that the label names. The label stands in this area if it fits, otherwise next to it. */
+  readonly tone?: Tone;
+  /** Its best place in the period. Default: the middle. */
+  readonly prefers?: "start" | "end";
+}
+
+/** A chart of one quantity over time. It has labels instead of a legend and a value axis. */
+export interface Lane {
+  readonly columns: readonly Column[];
+  /** The height of `max`. */
+  readonly heightPx: number;
+  /** Default: the highest column. */
+  readonly max?: number;
+  /** Bars have no space for labels above them, and no base line. */
+  readonly isBar?: boolean;
+  /** Periods in which the part had failed, and the system had not yet reacted. */
+  readonly gaps?: readonly Span[];
+  /** Periods in which the part was out of use. */
+  readonly outages?: readonly Span[];
+  /** A dashed line at a value, which gives the lane its scale. */
+  readonly level?: { readonly value: number } & Pick<Label, "texts">;
+  /** Moments that a label names. Each has a vertical line. */
+  readonly momentsMs?: readonly number[];
+  readonly labels: readonly Label[];
+  /** The faults that are marked in this lane. */
+  readonly faults?: readonly FaultGroup[];
+}
+
+/** A figure and the words that follow it. */
+export interface Fact {
+  readonly value: FormattedNumber | string;
+  readonly tone: Tone;
+  readonly what: Sentence;
+  /** The faults whose harm it is. */
+  readonly faults?: readonly FaultGroup[];
+}
+
+/** One mechanism of the system over time: a name, a chart, one large figure, and the harm. */
+export interface Strip {
+  readonly kind:
+    | "traffic"
+    | "beside"
+    | "routes"
+    | "masking"
+    | "failover"
+    | "breaker"
+    | "lag"
+    | "scaling"
+    | "latency";
+  readonly title: string;
+  /** What the chart shows. */
+  readonly about: Sentence;
+  readonly lanes: readonly Lane[];
+  readonly figure: Fact;
+  readonly facts: readonly Fact[];
+}
+
+/** A strip that a run has only if something happened. Its span reaches from the first event to the last one that must be visible. */
+export type EventStrip = Strip & Span;
+
+/** Finds the strips of one kind in the events of a run. */
+export type StripSource = (result: Result, faults: readonly FaultGroup[]) => EventStrip[];
+
+export const faultsIn = ({ lanes }: Strip): FaultGroup[] => lanes.flatMap(({ faults = [] }) => faults);
