@@ -1,5 +1,6 @@
 import { formOf } from "../answer/form/form.ts";
 import { titleOf } from "../answer/form/title.ts";
+import { windowOf } from "../ask/base-run.ts";
 import { searchedEvents } from "../ask/event-budget.ts";
 import { explain, type Wanted } from "../ask/explain.ts";
 import { withGoals } from "../ask/goals.ts";
@@ -12,16 +13,17 @@ import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
 import { encodeResult } from "../result/encode.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
-import { unansweredRequests } from "../result/unanswered.ts";
+import { overloadMessage } from "../run/settling/overload.ts";
 import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import type { FilesRead } from "../scenario/files-read.ts";
 import { InputError } from "../scenario/input-error.ts";
 import { loadAny, type ScenarioSource } from "../scenario/load.ts";
-import { notesOfResult } from "../scenario/notes/notes.ts";
+import { notesOfResult, notesOn } from "../scenario/notes/notes.ts";
 import { formatProblem, type Problem } from "../scenario/problem.ts";
-import { finerScale } from "../scenario/scale-notes.ts";
+import { withoutPartsGivenUp } from "../scenario/rungs.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
-import type { AnswerPart, Findings, TextProblem } from "./messages.ts";
+import type { AnswerPart, Findings, SystemTask, TextProblem } from "./messages.ts";
+import { pageScale } from "./page-scale.ts";
 import { possibleActions } from "./possible-actions.ts";
 import { timelineBars } from "./timeline.ts";
 
@@ -32,11 +34,8 @@ const FILE = "system.yaml";
 const STEPS = 20;
 
 /** A system, and how to answer questions about it. */
-interface Question {
-  readonly text: string;
+interface Question extends SystemTask {
   readonly filesRead: FilesRead;
-  /** Whether only the run is wanted, without a search for causes and fixes. */
-  readonly isRunOnly?: boolean;
   readonly signal: AbortSignal;
   /** Called with each part of the answer. */
   readonly tell: (part: AnswerPart) => void;
@@ -44,8 +43,8 @@ interface Question {
 
 /** Simulates the system that a text describes, and looks for causes and fixes, as `hongbao run` does. */
 export async function answer(question: Question): Promise<void> {
-  const { text, filesRead, tell } = question;
-  const loaded = loadAny({ text, name: FILE, filesRead });
+  const { text, filesRead, set = [], tell } = question;
+  const loaded = loadAny({ text, name: FILE, filesRead }, { set });
   if (!loaded.ok) return tell({ kind: "problems", problems: loaded.problems.map(textProblem) });
   await byKind<AnyScenario, Promise<void>>(loaded.scenario, {
     architecture: (scenario) => answerSystem(scenario, loaded.source, question),
@@ -53,34 +52,38 @@ export async function answer(question: Question): Promise<void> {
   });
 }
 
-async function answerSystem(
-  scenario: Scenario,
-  source: ScenarioSource,
-  { text, filesRead, isRunOnly = false, signal, tell }: Question,
-): Promise<void> {
-  const { run } = scenario;
+async function answerSystem(scenario: Scenario, source: ScenarioSource, question: Question): Promise<void> {
+  const { wanted = "fixes", signal, tell } = question;
+  const scale = pageScale(scenario);
+  const window = windowOf(scenario, { k: scale.k, ...question.window });
+  const { k, fromMs, toMs } = window;
+  const ofResult = notesOfResult(scenario, source);
+  const notes = [
+    overloadMessage(withoutPartsGivenUp(scenario), window) ?? [],
+    notesOn(scenario, source),
+  ].flat();
   tell({
     kind: "read",
-    clock: { start: run.from, fromMs: run.begin, toMs: run.to },
+    clock: { start: scenario.run.from, fromMs, toMs },
     bars: timelineBars(scenario),
-    ...(isRunOnly ? { actions: possibleActions(scenario) } : {}),
+    scale: { ...scale, k },
+    notes: notes.filter((note) => !ofResult.notes?.some(({ text }) => text === note)),
+    ...(wanted === "rehearsal" && { actions: possibleActions(scenario) }),
   });
-  const finerK = finerScale(scenario);
   const options = {
-    ...(finerK === undefined ? {} : { k: finerK }),
-    ...{ progressEveryMs: (run.to - run.begin) / STEPS, shouldStop: () => signal.aborted },
+    ...window,
+    ...{ progressEveryMs: (toMs - fromMs) / STEPS, shouldStop: () => signal.aborted },
     onProgress: ({ share }: { share: number }) => tell({ kind: "progress", step: "run", share }),
   };
-  const simulated = { ...(await runWithWorkRange(scenario, options)), ...notesOfResult(scenario, source) };
+  const simulated = { ...(await runWithWorkRange(scenario, options)), ...ofResult };
   if (signal.aborted) return;
   const plain = asWritten(simulated);
   tell({ kind: "result", result: plain, findings: findingsIn(plain) });
-  if (isRunOnly) return;
+  if (wanted !== "fixes") return;
 
-  const window = finerK === undefined ? {} : { k: finerK };
   const search = {
-    read,
-    window,
+    read: (set: readonly string[]) => withGoals(set.length === 0 ? scenario : scenarioWith(set, question)),
+    window: k === scenario.run.scale ? {} : { k },
     executor: withProgress(inProcess(), searchedEvents(simulated), tell),
     signal,
   };
@@ -90,14 +93,14 @@ async function answerSystem(
   const explained = await explain(simulated, search, { hasCauses: true, fixes: "some", onStep });
   if (signal.aborted) return;
   tell({ kind: "fixes", findings: findingsIn(asWritten(explained)) });
+}
 
-  function read(set: readonly string[]): Scenario {
-    if (set.length === 0) return withGoals(scenario);
-    const loaded = loadAny({ text, name: FILE, filesRead }, { set });
-    const changed = loaded.ok ? architectureOf(loaded.scenario) : undefined;
-    if (changed === undefined) throw new InputError(set.join(", "));
-    return withGoals(changed);
-  }
+/** @throws InputError if the system refuses the overrides */
+function scenarioWith(more: readonly string[], { text, filesRead, set = [] }: Question): Scenario {
+  const loaded = loadAny({ text, name: FILE, filesRead }, { set: [...set, ...more] });
+  const scenario = loaded.ok ? architectureOf(loaded.scenario) : undefined;
+  if (scenario !== undefined) return scenario;
+  throw new InputError((loaded.ok ? more : loaded.problems.map(formatProblem)).join(", "));
 }
 
 /** A result with the digits of its `result.json`. */
@@ -121,7 +124,6 @@ function findingsIn(result: Result): Findings {
       isByChance: result.missedByChance?.goals.includes(id) === true,
     })),
     form: formOf(result),
-    unanswered: unansweredRequests(result).value,
   };
 }
 

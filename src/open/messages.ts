@@ -1,4 +1,5 @@
 import type { Form } from "../answer/form/form.ts";
+import type { Window } from "../execute/task.ts";
 import type { Answer as Verdict } from "../result/answer.ts";
 import type { Goal, Result } from "../result/result.ts";
 import type { Problem } from "../scenario/problem.ts";
@@ -10,16 +11,27 @@ export type GivenFiles = Readonly<Record<string, FileContent | { readonly why: s
 /** The folder of given files that come from the gallery. */
 export const GIVEN_GALLERY = "(gallery)";
 
-/** A system to simulate. Work on an older one stops at once. */
-export interface SystemToSimulate {
-  /** Number of this request. Each answer repeats it. */
-  readonly id: number;
+/** What the engine should do with a system. */
+export interface SystemTask {
   /** Text of the scenario file. */
   readonly text: string;
-  /** By default the files of the system before. */
-  readonly files?: GivenFiles;
-  /** Whether only the run is wanted, without a search for causes and fixes. The answer ends with `result`. */
-  readonly isRunOnly?: boolean;
+  /**
+   * "fixes", the default, is a run with its strips and the search for causes and fixes. "run" leaves out the search. "rehearsal" leaves
+   * out the strips, too, and lists the possible actions. "survey" breaks each part in turn.
+   */
+  readonly wanted?: "fixes" | "run" | "rehearsal" | "survey";
+  /** Overrides, as `--set` takes them. */
+  readonly set?: readonly string[];
+  readonly window?: Window;
+}
+
+/** A message from the page to the worker. Each stops the work on the task before. Answers repeat the `id`. */
+export type EngineTask = "stop" | (SystemTask & { readonly id: number; readonly files?: GivenFiles });
+
+/** The page simulates at scale 1/k, and `hongbao run` at 1/ownK. */
+export interface PageScale {
+  readonly k: number;
+  readonly ownK: number;
 }
 
 /** What the players of a rehearsal can do. */
@@ -64,8 +76,6 @@ export interface Findings {
   /** The verdict on each goal, and whether other seeds miss a goal that this run does not miss. */
   readonly goals: readonly (Pick<Goal, "id" | "isKept"> & { readonly isByChance: boolean })[];
   readonly form: Form;
-  /** Number of requests that were not answered. */
-  readonly unanswered: number;
 }
 
 /** A part of the answer. They arrive in this order; `problems`, `lab` or `failed` end it, else `fixes`. */
@@ -75,7 +85,10 @@ export type AnswerPart =
       readonly kind: "read";
       readonly clock: Clock;
       readonly bars: readonly TimelineBar[];
-      /** For a system whose run only is wanted. */
+      readonly scale: PageScale;
+      /** The notes of `hongbao validate`, without those that the result has. */
+      readonly notes: readonly string[];
+      /** For a rehearsal. */
       readonly actions?: readonly PossibleAction[];
     }
   /** Completed share of the run, or of the search for causes and fixes, 0 to 1. */
@@ -83,6 +96,8 @@ export type AnswerPart =
   /** A lab has no map and no fixes: its answer ends here. */
   | { readonly kind: "lab"; readonly answer: Verdict }
   | { readonly kind: "result"; readonly result: Result; readonly findings: Findings }
+  /** The strips of the report, as HTML. */
+  | { readonly kind: "strips"; readonly markup: string }
   /** The findings once causes are proven. */
   | { readonly kind: "causes"; readonly findings: Findings }
   | { readonly kind: "fixes"; readonly findings: Findings }

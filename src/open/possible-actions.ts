@@ -20,7 +20,7 @@ const times = (factors: readonly number[]) => (usual: number) =>
 
 /** The values that a team would try for a setting, by its usual value. */
 const CHOICES: Readonly<Record<string, (usual: number) => readonly number[]>> = {
-  "services.*.servers": times([1.5, 2]),
+  "services.*.servers": times([1.5, 2, 4, 10]),
   "queues.*.consumers": times([0.5, 2, 4]),
   "services.*.calls.*.pool": times([0.5, 2]),
   "services.*.calls.*.timeout": (usual) => TIMEOUTS.filter((ms) => ms < usual).slice(-2),

@@ -5,19 +5,18 @@ import { answer as answerWhatIf, type WorkerMessage } from "../what-if/answer.ts
 import type { WorkerRequest } from "../what-if/worker-request.ts";
 import { answer } from "./answer.ts";
 import { givenFiles } from "./given-files.ts";
-import type { Answer, AnswerPart, SystemToSimulate } from "./messages.ts";
+import type { Answer, AnswerPart, EngineTask } from "./messages.ts";
 
 /** The global scope of a browser's worker, which the types of Node.js lack. */
 interface WorkerScope {
-  onmessage: (event: { data: WorkerRequest | SystemToSimulate }) => void;
+  onmessage: (event: { data: WorkerRequest | EngineTask }) => void;
   postMessage(message: WorkerMessage | Answer): void;
 }
 
 const scope = globalThis as unknown as WorkerScope;
-/** The work for the newest system, and the files that it reads. */
-const newest: { work?: AbortController; filesRead: FilesRead } = { filesRead: new FilesRead() };
+const newest: { work?: AbortController } = {};
 
-scope.onmessage = ({ data }) => ("ask" in data ? whatIf(data) : simulateSystem(data));
+scope.onmessage = ({ data }) => (data !== "stop" && "ask" in data ? whatIf(data) : perform(data));
 
 /** Answers a question of a report's "What if". */
 async function whatIf(request: WorkerRequest): Promise<void> {
@@ -29,18 +28,15 @@ async function whatIf(request: WorkerRequest): Promise<void> {
   }
 }
 
-/** Simulates a system, and stops the work for older ones. */
-async function simulateSystem({ id, text, files, isRunOnly = false }: SystemToSimulate): Promise<void> {
+/** Performs a task of the page, and stops the work on older ones. */
+async function perform(task: EngineTask): Promise<void> {
   newest.work?.abort();
-  const work = new AbortController();
-  newest.work = work;
-  if (files !== undefined) newest.filesRead = new FilesRead(givenFiles(files));
-  const { signal } = work;
-  const tell = (part: AnswerPart): void => {
-    if (!signal.aborted) scope.postMessage({ ...part, id });
-  };
+  if (task === "stop") return;
+  newest.work = new AbortController();
+  const { id, files = {} } = task;
+  const tell = (part: AnswerPart): void => scope.postMessage({ ...part, id });
   try {
-    await answer({ text, filesRead: newest.filesRead, isRunOnly, signal, tell });
+    await answer({ ...task, filesRead: new FilesRead(givenFiles(files)), signal: newest.work.signal, tell });
   } catch (error) {
     tell({ kind: "failed", message: messageOf(error) });
   }

@@ -32,7 +32,7 @@ async function simulate(text: string): Promise<Played> {
   const parts: AnswerPart[] = [];
   const tell = (part: AnswerPart) => void parts.push(part);
   const { signal } = new AbortController();
-  await answer({ text, filesRead: new FilesRead(), isRunOnly: true, signal, tell });
+  await answer({ text, filesRead: new FilesRead(), wanted: "rehearsal", signal, tell });
   const read = parts.find((part) => part.kind === "read");
   const ran = parts.find((part) => part.kind === "result");
   if (read === undefined || ran === undefined) throw new Error(JSON.stringify(parts));

@@ -1,12 +1,11 @@
 import "../../what-if/without-eval.ts";
-import { EditedText } from "../../scenario/edit/edited-text.ts";
 import { fetchAlerts } from "../server/protocol.ts";
-import { inheritedValue } from "./changes/inherited.ts";
 import { systemInFiles } from "./chosen-files.ts";
 import { byId } from "./dom.ts";
 import { ownText } from "./downloads.ts";
 import { Engine } from "./engine.ts";
 import { Rehearsal } from "./rehearsal/rehearsal.ts";
+import { withoutFaults } from "./rehearsal/secret.ts";
 import { Session } from "./session.ts";
 import { readLink } from "./share-link.ts";
 import { saveEvening, startShareMenu } from "./share-menu.ts";
@@ -18,7 +17,7 @@ import { SystemPage } from "./system-page.ts";
 /** The page as it came, before any script has changed it. */
 const source = `<!doctype html>\n${document.documentElement.outerHTML}\n`;
 
-const engine = new Engine((part) => page.show(part));
+const engine = new Engine();
 const page = new SystemPage(engine, () => {
   byId<HTMLButtonElement>("undo").disabled = !page.editor.canUndo;
   byId<HTMLButtonElement>("redo").disabled = !page.editor.canRedo;
@@ -55,9 +54,7 @@ const rehearse = (): void =>
 byId("rehearse").addEventListener("click", rehearse);
 /** Behind the rehearsal, the page shows the system without its faults. */
 function rehearseSent({ text, files, othersLost }: SharedSystem): void {
-  const file = new EditedText(text, inheritedValue(text, files));
-  file.remove(["faults"]);
-  if (!session.open({ text: file.text, files })) return;
+  if (!session.open({ text: withoutFaults(text, files), files })) return;
   void rehearsal.begin(page.name, { text, files, othersLost, hasSecret: true });
 }
 

@@ -1,196 +1,119 @@
-import { greatest } from "d3-array";
-import { textWidth } from "../../report/first/text-width.ts";
+import { max } from "d3-array";
+import { guard } from "lit-html/directives/guard.js";
+import { live } from "lit-html/directives/live.js";
 import type { MapFigures } from "../../report/map/figures.ts";
-import { html, raw } from "../../report/markup.ts";
+import { raw } from "../../report/markup.ts";
 import { rateText } from "../../result/number-text.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { unansweredForChart } from "../../result/unanswered.ts";
-import type { TimelineBar } from "../messages.ts";
-import { byId, fill } from "./dom.ts";
-import { lengthText, type RunClock } from "./run-clock.ts";
+import { byId, fromReport, html, render, styled, svg, type TemplateResult } from "./dom.ts";
+import { type BarActs, FaultBars, type Timeline } from "./fault-bars.ts";
+import { type Notice, noticeLine } from "./notices.ts";
 
-/** What people do on the timeline. */
-interface RunActs {
-  readonly seek: (window: number) => void;
-  readonly chooseBar: (place: number, isByKey: boolean) => void;
-  readonly moveBar: (place: number, at: string, length: string, to: string) => void;
-  readonly removeBar: (place: number) => void;
+interface Shown {
+  readonly timeline?: Timeline | undefined;
+  readonly figures?: MapFigures | undefined;
+  /** The window that the map shows. */
+  readonly window: number;
+  /** The strips of the report, as HTML. */
+  readonly strips?: string | undefined;
+  /** How this run differs from `hongbao run` of the file, by topic. */
+  readonly notices?: Readonly<Record<string, Notice | undefined>>;
 }
 
-interface Run {
-  readonly figures: MapFigures;
-  readonly clock: RunClock;
-  readonly bars: readonly TimelineBar[];
-  readonly chosen?: number | undefined;
-}
-
-/** Faults move in whole steps, so that the file has round numbers. */
-const STEPS = 60;
-/** Font size of the text of a bar, and the space around it [px]. */
-const BAR_TEXT = { size: 12, space: 14 };
-/** Places for the text of a bar, the best one first. */
-const SIDES = ["inside", "after", "before"] as const;
-const LANE_PX = 24;
-const CHART = { width: 1000, height: 60 };
 const PLAY_MS = 12_000;
 
-/** The run over time: answered and unanswered requests, a bar for each fault, and the moment that the map shows. */
+/** The run over time: the player, a bar for each fault, and the strips of the report. */
 export class RunView {
-  private readonly acts: RunActs;
-  private readonly bars = byId("faults");
-  private readonly slider = byId<HTMLInputElement>("slider");
-  private run: Run | undefined;
-  private playing: number | undefined;
+  private readonly bars: FaultBars;
+  private readonly seek: (window: number) => void;
+  private shown: Shown = { window: 0 };
+  private playing: ReturnType<typeof setInterval> | undefined;
+  private isTall = false;
 
-  constructor(acts: RunActs) {
-    this.acts = acts;
-    this.slider.addEventListener("input", () => acts.seek(this.slider.valueAsNumber));
-    byId("play").addEventListener("click", () => this.play());
-    this.bars.addEventListener("pointerdown", (event) => this.drag(event));
-    this.bars.addEventListener("keydown", (event) => this.key(event));
-    addEventListener("resize", () => this.run && this.drawBars(this.run));
+  constructor(acts: BarActs, seek: (window: number) => void) {
+    this.bars = new FaultBars(acts);
+    this.seek = seek;
+    this.draw();
   }
 
-  draw(run: Run): void {
-    this.run = run;
-    const { figures, clock } = run;
-    const counts = countsOf(figures).slice(0, this.count);
-    const most = Math.max(1, ...counts.map(({ all }) => all));
-    const each = CHART.width / counts.length;
-    const columns = counts.map(({ all, lost }, i) => {
-      const [top, bad] = [(CHART.height * all) / most, (CHART.height * lost) / most];
-      const at = `x="${(i * each).toFixed(1)}" width="${each.toFixed(1)}"`;
-      return `<rect class="answered" ${at} y="${(CHART.height - top).toFixed(1)}" height="${(top - bad).toFixed(1)}"/><rect class="lost" ${at} y="${(CHART.height - bad).toFixed(1)}" height="${bad.toFixed(1)}"/>`;
-    });
-    fill(byId("chart"), raw(columns.join("")));
-    this.slider.max = String(this.count - 1);
-    byId("most").textContent = rateText((1000 * most) / figures.windowMs, 2);
-    byId("from").textContent = clock.text(clock.fromMs);
-    byId("to").textContent = clock.text(clock.toMs);
-    this.drawBars(run);
+  draw(shown = this.shown): void {
+    this.shown = shown;
+    const { timeline, figures, window, strips = "", notices = {} } = shown;
+    const { clock } = timeline ?? {};
+    const count = windowCount(figures);
+    const nowMs = figures?.startMs(window);
+    const time = nowMs === undefined ? "" : clock?.text(nowMs);
+    const resize = () => {
+      this.isTall = !this.isTall;
+      this.draw();
+    };
+    render(
+      html`${Object.entries(notices).map(([topic, notice]) => notice && noticeLine(notice, topic))}
+        <div class="player">
+          <div class="controls">
+            <button type="button" id="play" @click=${() => this.play()}>${this.playing === undefined ? "Play" : "Pause"}</button>
+            <output id="clock">${time}</output>
+          </div>
+          <div class="track">
+            ${this.bars.element}
+            <div class="chart">${guard([figures], () => figures && chart(figures))}<i id="now" ${styled({ left: `${(100 * (window + 0.5)) / count}%` })}></i></div>
+            <input id="slider" type="range" min="0" max=${count - 1} .value=${live(String(window))} aria-label="Time that the map shows" aria-valuetext=${time}
+              @input=${({ target }: Event) => this.seek((target as HTMLInputElement).valueAsNumber)}>
+            <div class="hours"><span>${clock?.text(clock.fromMs)}</span><span class="key"><i class="answered"></i>answered <i class="lost"></i>unanswered</span><span>${clock?.text(clock.toMs)}</span></div>
+          </div>
+          <div class="controls">
+            <button type="button" id="rehearse" title="Something breaks, and you are not told what">Rehearse</button>
+            <button type="button" id="more-charts" aria-expanded=${this.isTall} @click=${resize}>Charts ${this.isTall ? "▾" : "▴"}</button>
+          </div>
+        </div>
+        <div id="strips">${fromReport(raw(strips))}</div>`,
+      byId("run"),
+    );
+    this.bars.draw(timeline);
+    const root = byId("strips").querySelector<HTMLElement>(".strips");
+    if (root === null || figures === undefined) return;
+    const [fromMs, toMs] = [Number(root.dataset.from), Number(root.dataset.to)];
+    const middleMs = figures.startMs(window) + figures.windowMs / 2;
+    root.style.setProperty("--now", String((middleMs - fromMs) / (toMs - fromMs)));
   }
 
-  show(window: number): void {
-    if (this.run === undefined) return;
-    const { figures, clock } = this.run;
-    const time = clock.text(figures.startMs(window));
-    this.slider.value = String(window);
-    this.slider.setAttribute("aria-valuetext", time);
-    byId("now").style.left = `${(100 * (window + 0.5)) / this.count}%`;
-    byId("clock").textContent = time;
-  }
-
+  /** Plays the run, or pauses it. */
   play(): void {
-    const isPlaying = this.playing === undefined && this.run !== undefined;
+    const wasPlaying = this.playing !== undefined;
+    const isAtEnd = () => this.shown.window >= windowCount(this.shown.figures) - 1;
+    this.pause();
+    if (wasPlaying || this.shown.figures === undefined) return;
+    this.playing = setInterval(
+      () => (isAtEnd() ? this.pause() : this.seek(this.shown.window + 1)),
+      Math.max(80, PLAY_MS / windowCount(this.shown.figures)),
+    );
+    this.seek(isAtEnd() ? 0 : this.shown.window);
+  }
+
+  pause(): void {
     clearInterval(this.playing);
     this.playing = undefined;
-    const { count } = this;
-    if (isPlaying) {
-      if (this.slider.valueAsNumber >= count - 1) this.acts.seek(0);
-      this.playing = setInterval(
-        () => {
-          if (this.slider.valueAsNumber >= count - 1) this.play();
-          else this.acts.seek(this.slider.valueAsNumber + 1);
-        },
-        Math.max(80, PLAY_MS / count),
-      );
-    }
-    byId("play").textContent = isPlaying ? "Pause" : "Play";
+    this.draw();
   }
+}
 
-  clear(): void {
-    if (this.playing !== undefined) this.play();
-    this.run = undefined;
-    for (const id of ["faults", "chart"]) byId(id).replaceChildren();
-  }
+/** The windows until the end of the traffic. Later ones only wait for answers. */
+function windowCount(figures: MapFigures | undefined): number {
+  if (figures === undefined) return 1;
+  const windows = Math.ceil((figures.result.clock.toMs - figures.startMs(0)) / figures.windowMs);
+  return Math.max(1, Math.min(figures.count, windows));
+}
 
-  /** The windows until the end of the traffic. Later ones only wait for answers. */
-  private get count(): number {
-    if (this.run === undefined) return 1;
-    const { figures, clock } = this.run;
-    return Math.max(
-      1,
-      Math.min(figures.count, Math.ceil((clock.toMs - figures.startMs(0)) / figures.windowMs)),
-    );
-  }
-
-  private drawBars({ clock, bars, chosen }: Run): void {
-    const share = (ms: number) => (100 * (clock.within(ms) - clock.fromMs)) / clock.lengthMs;
-    const roomPx = Math.max(1, this.bars.clientWidth);
-    const focused = (document.activeElement as HTMLElement | null)?.dataset.bar;
-    const lanes: number[] = [];
-    const drawn = bars.map(({ fromMs, toMs, text }, place) => {
-      const [left, right] = [share(fromMs), share(toMs)];
-      const textShare = (100 * (textWidth(text, BAR_TEXT.size) + BAR_TEXT.space)) / roomPx;
-      // A short bar has its text beside it. Bars share a lane if their texts have room.
-      const rooms = { inside: right - left, after: 100 - right, before: left };
-      const side = greatest(SIDES, (one) => Math.min(textShare, rooms[one])) ?? "inside";
-      const textPx = rooms[side] < textShare ? (roomPx * rooms[side]) / 100 - BAR_TEXT.space : roomPx;
-      const begin = side === "before" ? left - textShare : left;
-      const free = lanes.findIndex((taken) => taken <= begin);
-      const lane = free < 0 ? lanes.length : free;
-      lanes[lane] = side === "after" ? right + textShare : right;
-      const says = `${text}, ${clock.text(fromMs)} to ${clock.text(toMs)}`;
-      const markup = html`<button class="bar ${side}" data-bar="${place}" aria-pressed="${String(place === chosen)}" aria-label="${says}" title="${says}. Click to change it, drag to move it."><span>${text}</span><i></i></button>`;
-      return { markup, left, width: Math.max(1, right - left), lane, textPx };
-    });
-    fill(this.bars, html`${drawn.map(({ markup }) => markup)}`);
-    this.bars.style.height = `${lanes.length * LANE_PX}px`;
-    [...this.bars.querySelectorAll<HTMLElement>(".bar")].forEach(({ style }, i) => {
-      const { left = 0, width = 0, lane = 0, textPx = 0 } = drawn[i] ?? {};
-      style.setProperty("--text-width", `${textPx}px`);
-      Object.assign(style, { left: `${left}%`, width: `${width}%`, top: `${lane * LANE_PX}px` });
-    });
-    if (focused !== undefined) this.bars.querySelector<HTMLElement>(`[data-bar="${focused}"]`)?.focus();
-  }
-
-  private place(place: number, fromMs: number, toMs: number): void {
-    const { clock } = this.run ?? {};
-    if (clock === undefined) return;
-    const step = Math.max(1000, Math.round(clock.lengthMs / STEPS / 1000) * 1000);
-    const snap = (ms: number) => Math.round(ms / step) * step;
-    const from = clock.within(snap(fromMs), step);
-    const length = Math.max(step, snap(toMs) - snap(fromMs));
-    this.acts.moveBar(place, clock.text(from), lengthText(length), clock.text(clock.within(from + length)));
-  }
-
-  private drag(event: PointerEvent): void {
-    const bar = (event.target as Element).closest<HTMLElement>("[data-bar]");
-    const place = Number(bar?.dataset.bar);
-    const { clock, bars } = this.run ?? {};
-    const shown = bars?.[place];
-    if (bar === null || shown === undefined || clock === undefined) return;
-    const isEnd = (event.target as Element).tagName === "I";
-    const msPerPixel = clock.lengthMs / this.bars.clientWidth;
-    const [left, width] = [bar.offsetLeft, bar.offsetWidth];
-    bar.setPointerCapture(event.pointerId);
-    bar.onpointermove = ({ clientX }) => {
-      const by = clientX - event.clientX;
-      if (isEnd) bar.style.width = `${Math.max(8, width + by)}px`;
-      else bar.style.left = `${Math.max(0, left + by)}px`;
-    };
-    bar.onpointerup = ({ clientX }) => {
-      bar.onpointermove = null;
-      bar.onpointerup = null;
-      const by = clientX - event.clientX;
-      if (Math.abs(by) <= 2) this.acts.chooseBar(place, false);
-      else this.place(place, shown.fromMs + (isEnd ? 0 : by * msPerPixel), shown.toMs + by * msPerPixel);
-    };
-  }
-
-  private key(event: KeyboardEvent): void {
-    const place = Number((event.target as HTMLElement).dataset.bar);
-    const { clock, bars } = this.run ?? {};
-    const bar = bars?.[place];
-    if (bar === undefined || clock === undefined) return;
-    const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    const ms = ((by ?? 0) * clock.lengthMs) / STEPS;
-    if (event.key === "Delete" || event.key === "Backspace") this.acts.removeBar(place);
-    else if (event.key === "Enter" || event.key === " ") this.acts.chooseBar(place, true);
-    else if (by !== undefined) this.place(place, bar.fromMs + (event.shiftKey ? 0 : ms), bar.toMs + ms);
-    else return;
-    event.preventDefault();
-  }
+function chart(figures: MapFigures): TemplateResult {
+  const counts = countsOf(figures).slice(0, windowCount(figures));
+  const most = max(counts, ({ all }) => all) || 1;
+  const column = (kind: string, x: number, count: number) =>
+    svg`<rect class=${kind} x=${x} width="1" y=${1 - count / most} height=${count / most}></rect>`;
+  return html`<svg id="chart" viewBox="0 0 ${counts.length} 1" preserveAspectRatio="none" aria-hidden="true">
+      ${counts.map(({ all, lost }, i) => [column("answered", i, all), column("lost", i, lost)])}
+    </svg>
+    <span id="most">${rateText((1000 * most) / figures.windowMs, 2)}</span>`;
 }
 
 /** Requests of all kinds in each window of the map, and those that went unanswered. */

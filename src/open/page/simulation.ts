@@ -1,17 +1,23 @@
 import { optionalCalls } from "../../answer/first/gone-without.ts";
 import { MapFigures } from "../../report/map/figures.ts";
+import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { EditedText } from "../../scenario/edit/edited-text.ts";
-import type { AnswerPart, TextProblem, TimelineBar } from "../messages.ts";
+import type { AnswerPart, PageScale, SystemTask, TextProblem, TimelineBar } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
-import { type Answer, AnswerView } from "./answer-view.ts";
+import { type Answer, drawAnswer } from "./answer-view.ts";
 import { applySets, collectLater } from "./changes/fixes.ts";
+import { byId } from "./dom.ts";
 import type { Draft } from "./draft.ts";
 import type { Engine } from "./engine.ts";
+import type { Timeline } from "./fault-bars.ts";
+import type { Notice } from "./notices.ts";
 import { RunClock } from "./run-clock.ts";
 import { RunView } from "./run-view.ts";
+import { drawVerdict, type Headline } from "./verdict-view.ts";
 
 const TYPING_MS = 250;
+const SEARCHING = "Looking for causes and fixes …";
 
 /** The newest run, and what is known about it. */
 interface Run extends Answer {
@@ -36,6 +42,26 @@ export interface EditingPage {
   showMoment(cause: "run" | "seek"): void;
 }
 
+/** A failure that the page shows in the place of the file's faults. The file stays as it is. */
+export interface Preview extends Required<Pick<SystemTask, "set" | "window">> {
+  readonly id: string;
+  readonly label: string;
+  /** Writes the failure into the file, beside its faults. */
+  readonly add: () => void;
+}
+
+/** What the page shows beside the run. */
+interface Shown {
+  readonly timeline?: Timeline;
+  readonly strips?: string;
+  readonly notes?: readonly string[];
+  readonly scale?: PageScale;
+  /** Takes the place of the verdict. */
+  readonly message?: (Headline & { readonly details?: readonly string[] }) | undefined;
+  /** What the engine is doing, or a hint. */
+  readonly activity?: string;
+}
+
 /** Simulates each state of the file, and shows the answer and the timeline. */
 export class Simulation {
   run: Run | undefined;
@@ -45,103 +71,192 @@ export class Simulation {
   bars: readonly TimelineBar[] = [];
   private readonly engine: Engine;
   private readonly page: EditingPage;
-  private readonly timeline: RunView;
-  private readonly answer: AnswerView;
+  private readonly runView: RunView;
+  private shown: Shown = {};
+  private preview: Preview | undefined;
+  /** The newest results of the file and of each preview, by the preview's id. The next result is compared with its own kind. */
+  private readonly results = new Map<string | undefined, Result>();
   private typing: ReturnType<typeof setTimeout> | undefined;
 
   constructor(engine: Engine, page: EditingPage) {
     this.engine = engine;
     this.page = page;
-    this.timeline = new RunView({
-      seek: (window) => this.seek(window),
-      chooseBar: (place) => page.chooseBar(place),
-      moveBar: (place, at, length, to) => page.moveBar(place, at, length, to),
-      removeBar: (place) => page.removeBar(place),
-    });
-    this.answer = new AnswerView({
-      tryFix: ({ set }) => page.change((file) => applySets(file, set)),
-      doLater: (service, partner) => page.change((file) => collectLater(file, service, partner)),
-      goWithout: (part) => page.goWithout(part),
-      addGoal: () => page.chooseGoal(),
-      seek: (ms) => this.run !== undefined && this.seek(this.run.figures.windowAt(ms)),
-    });
+    this.runView = new RunView(page, (window) => this.seek(window));
   }
 
   /** Forgets the run of the system before. */
   begin(): void {
-    this.engine.forget();
     this.run = undefined;
     this.clock = undefined;
     this.bars = [];
-    this.timeline.clear();
-    this.answer.clear();
+    this.shown = {};
+    this.results.clear();
+    this.runView.pause();
   }
 
   /** Called after each change of the file. The bars follow at once, so that a click never meets a fault that is gone. */
   draftChanged(): void {
-    const { text, files, file, scenario } = this.page.draft;
-    this.answer.showAbout(String(file.value(["description"]) ?? ""));
+    const { scenario } = this.page.draft;
     if (scenario !== undefined) {
       const { from, begin, to } = scenario.run;
       this.clock = new RunClock({ start: from, fromMs: begin, toMs: to });
       this.bars = timelineBars(scenario);
-      this.drawTimeline();
+      this.shown = { ...this.shown, timeline: { clock: this.clock, bars: this.bars } };
     }
-    if (!this.engine.isReserved) this.engine.forget();
-    this.answer.wait();
-    clearTimeout(this.typing);
-    this.typing = setTimeout(() => this.engine.simulate(text, files), TYPING_MS);
+    // A preview would hide a fault that the change has added.
+    this.simulate(undefined);
   }
 
   play(): void {
-    this.timeline.play();
+    this.runView.play();
+  }
+
+  /** The old picture stays, paler, until the new one comes. @param k replaces the scale that the engine would choose */
+  private simulate(preview: Preview | undefined, k?: number): void {
+    const { engine } = this;
+    const { text, files } = this.page.draft;
+    const window = { ...preview?.window, ...(k !== undefined && { k }) };
+    const task = { text, files, window, set: preview?.set ?? [], wanted: preview ? "run" : "fixes" } as const;
+    this.preview = preview;
+    if (!engine.isReserved) engine.forget();
+    clearTimeout(this.typing);
+    this.typing = setTimeout(
+      () => engine.isReserved || engine.ask(task, (part) => this.show(part)),
+      TYPING_MS,
+    );
+    document.body.classList.add("old");
+    this.draw({ activity: "Simulating …" });
   }
 
   /** Shows a part of the engine's answer. */
   show(part: AnswerPart): void {
     switch (part.kind) {
       case "problems":
-        this.page.showProblems(part.problems);
-        this.answer.showProblems(part.problems);
+        this.showProblems(part.problems);
         break;
-      case "read":
-        this.page.showProblems([]);
+      case "read": {
+        const { clock, bars, notes, scale } = part;
+        this.showProblems([]);
+        this.draw({
+          notes,
+          scale,
+          timeline: { clock: new RunClock(clock), bars, isFixed: this.preview !== undefined },
+        });
         break;
+      }
+      case "progress": {
+        const activity = `${part.step === "run" ? "Simulating …" : SEARCHING} ${Math.round(100 * part.share)} %`;
+        if (activity !== this.shown.activity) this.draw({ activity });
+        break;
+      }
       case "result":
         this.showResult(part.result, part.findings);
         break;
+      case "strips":
+        this.draw({ strips: part.markup });
+        break;
       case "causes":
       case "fixes":
-        if (this.run === undefined) break;
-        this.run = { ...this.run, findings: part.findings, isExplained: part.kind === "fixes" };
-        this.answer.draw(this.run);
+        this.run &&= { ...this.run, findings: part.findings, isExplained: part.kind === "fixes" };
+        this.draw(part.kind === "fixes" ? { activity: hintOf(part.findings) } : {});
         break;
-      default:
-        this.answer.tell(part);
+      case "lab":
+        this.showProblems([]);
+        document.body.classList.remove("old");
+        this.run = undefined;
+        this.shown = {};
+        this.draw({ message: part.answer });
+        break;
+      case "failed":
+        this.draw({ message: { headline: "The simulation failed.", tone: "bad" }, activity: part.message });
     }
   }
 
+  private showProblems(problems: readonly TextProblem[]): void {
+    const [first, ...others] = problems;
+    if (first !== undefined && this.preview !== undefined) {
+      this.page.say("This failure does not fit the changed system. Break every part again.");
+      this.simulate(undefined);
+      return;
+    }
+    this.page.showProblems(problems);
+    const where = first?.line === undefined ? "" : `Line ${first.line}: `;
+    byId("status").textContent =
+      `${where}${first?.message ?? ""}${others.length === 0 ? "" : ` (and ${others.length} more)`}`;
+    if (first === undefined) return;
+    const activity = this.run === undefined ? "" : "The picture shows the last file without one.";
+    this.draw({ message: { headline: "The file has a problem.", tone: "bad" }, activity });
+  }
+
   private showResult(result: Result, findings: Answer["findings"]): void {
+    const { preview } = this;
     const figures = new MapFigures(result);
     const { file } = this.page.draft;
     const skipped = optionalCalls(result).filter(({ to }) => file.value(["partners", to]) !== undefined);
-    this.run = { result, findings, before: this.run?.findings.unanswered, skipped, figures };
-    this.answer.draw(this.run);
+    this.run = { result, findings, earlier: this.results.get(preview?.id), skipped, figures };
+    this.results.set(preview?.id, result);
     // The picture agrees with the headline: it shows the moment at which most requests go unanswered.
     this.window = figures.worstWindow() ?? figures.busiestWindow();
-    this.drawTimeline();
+    document.body.classList.remove("old");
+    this.draw({ message: undefined, activity: preview === undefined ? SEARCHING : "" });
     this.page.showMoment("run");
   }
 
-  private drawTimeline(): void {
-    if (this.run === undefined || this.clock === undefined) return;
-    this.timeline.draw({ figures: this.run.figures, clock: this.clock, bars: this.bars });
-    this.timeline.show(this.window);
+  private draw(changes: Shown): void {
+    this.shown = { ...this.shown, ...changes };
+    const { page, run } = this;
+    const { message, notes = [], activity = "" } = this.shown;
+    const paragraphs = [String(page.draft.file.value(["description"]) ?? ""), ...(message?.details ?? [])];
+    drawVerdict(run, message, activity);
+    drawAnswer(
+      { answer: run, paragraphs, notes },
+      {
+        tryFix: (set) => page.change((file) => applySets(file, set)),
+        doLater: (service, partner) => page.change((file) => collectLater(file, service, partner)),
+        goWithout: (part) => page.goWithout(part),
+        chooseGoal: (id) => page.chooseGoal(id),
+        seek: (ms) => run && this.seek(run.figures.windowAt(ms)),
+      },
+    );
+    this.drawRun();
+  }
+
+  private drawRun(): void {
+    const notices = { preview: this.previewNotice(), scale: this.scaleNotice() };
+    this.runView.draw({ ...this.shown, figures: this.run?.figures, window: this.window, notices });
+  }
+
+  private previewNotice(): Notice | undefined {
+    const { preview } = this;
+    return (
+      preview && {
+        text: `${preview.label}. This failure is played alone, and your file is unchanged.`,
+        actions: { "Add it to the file": preview.add, Back: () => this.simulate(undefined) },
+      }
+    );
+  }
+
+  private scaleNotice(): Notice | undefined {
+    const { k = 1, ownK = 1 } = this.shown.scale ?? {};
+    if (k <= ownK) return undefined;
+    return {
+      text: `This traffic is large, so it is scaled down: one simulated request stands for ${wholeText(k)}.`,
+      actions: {
+        [`Simulate ${wholeText(Math.ceil(k / ownK))} times as many`]: () => this.simulate(this.preview, ownK),
+      },
+    };
   }
 
   private seek(window: number): void {
     this.window = window;
-    this.timeline.show(window);
+    this.drawRun();
     this.page.showMoment("seek");
   }
+}
+
+function hintOf({ form: { tone, notes } }: Answer["findings"]): string {
+  // The page has no command line.
+  if (notes.some(({ code }) => code === "chance"))
+    return "To use another seed, set “seed” under “run” in the file.";
+  return tone === "good" ? "Click a part or an arrow to break it, or to change it." : "";
 }

@@ -68,7 +68,7 @@ export function failuresNamed(all: readonly Failure[], pattern: string, modes = 
   );
 }
 
-const firstOfLike = (failures: readonly Failure[]): Failure[] =>
+export const firstOfLike = (failures: readonly Failure[]): Failure[] =>
   groups(failures, ({ group, like, mode }) => `${group}/${like[0]}/${mode}`).flatMap(([, alike]) =>
     alike.slice(0, 1),
   );

@@ -1,8 +1,8 @@
-import { html, type Markup, raw } from "../../../report/markup.ts";
 import { windowsOf } from "../../../result/loss-windows.ts";
 import { roundedCountText } from "../../../result/people-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { groupTotals } from "../../../result/steps.ts";
+import { html, svg, type TemplateResult } from "../dom.ts";
 import type { BestPlan, Effect } from "./debrief.ts";
 import { type Evening, unanswered } from "./evening.ts";
 import { takenText } from "./play-view.ts";
@@ -14,6 +14,16 @@ export interface Debrief {
   readonly best?: BestPlan;
   /** Number of runs that looked for the best plan so far. */
   readonly tried?: number;
+  /** Why the search has failed. */
+  readonly problem?: string;
+}
+
+interface DebriefActs {
+  readonly close: () => void;
+  readonly repeat: () => void;
+  readonly playOther: () => void;
+  readonly open: () => void;
+  readonly save: () => void;
 }
 
 /** A difference below this share of the losses may be chance. */
@@ -21,7 +31,7 @@ const CHANCE = 0.01;
 
 const CHART = { width: 1000, height: 90 };
 
-export function debriefMarkup(debrief: Debrief): Markup {
+export function debriefScreen(debrief: Debrief, acts: DebriefActs): TemplateResult {
   const { evening, effects, best } = debrief;
   const { clock, taken, result, untouched } = evening;
   const rows = [
@@ -34,10 +44,10 @@ export function debriefMarkup(debrief: Debrief): Markup {
   ] as const;
   const most = Math.max(1, ...rows.map(([, lost = 0]) => lost));
   return html`
-<header><b class="brand">Rehearsal</b> <button type="button" data-act="close">Close</button></header>
+<header><b class="brand">Rehearsal</b> <button type="button" class="close" @click=${acts.close}>Close</button></header>
 <article>
 <h1>${headline(debrief)}</h1>
-<p class="broke">What broke: ${evening.secrets.map(({ text, fromMs, toMs }, i) => html`${i > 0 && "; "}<b>${text}</b>, from ${clock.text(fromMs)} to ${clock.text(toMs)}`)}.</p>
+<p class="broke">What broke: ${evening.secrets.map(({ text, fromMs, toMs }, i) => html`${i > 0 ? "; " : ""}<b>${text}</b>, from ${clock.text(fromMs)} to ${clock.text(toMs)}`)}.</p>
 <h2>Unanswered requests, of ${roundedCountText(groupTotals(result, "whole").offered)}</h2>
 <ul class="compared">${rows.map(
     ([name, lost]) =>
@@ -47,8 +57,11 @@ ${chart(evening)}
 <h2>What you did</h2>
 ${taken.length === 0 ? html`<p>You watched.</p>` : html`<ol class="done">${taken.map((one, i) => html`<li>${takenText(one, clock)}. ${effectText(effects?.[i], unanswered(untouched))}</li>`)}</ol>`}
 <h2>What would have helped most</h2>
-${bestMarkup(debrief)}
-<p class="row"><button type="button" data-act="again">Play it again</button><button type="button" data-act="other">Another evening</button><button type="button" data-act="open">Open this evening as a file</button><button type="button" data-act="save">Save this evening for others to play</button></p>
+${bestPlanText(debrief)}
+<p class="row"><button type="button" @click=${acts.repeat}>Play it again</button>
+<button type="button" @click=${acts.playOther}>Another evening</button>
+<button type="button" @click=${acts.open}>Open this evening as a file</button>
+<button type="button" @click=${acts.save}>Save this evening for others to play</button></p>
 </article>`;
 }
 
@@ -63,7 +76,7 @@ function headline({ evening: { untouched, result, taken } }: Debrief): string {
     : `This time ${count} more requests were lost than without you.`;
 }
 
-function effectText(effect: Effect | undefined, lost: number): Markup {
+function effectText(effect: Effect | undefined, lost: number): TemplateResult {
   if (effect === undefined) return html`<span class="wait">…</span>`;
   const count = roundedCountText(Math.abs(effect.saved));
   if (Math.abs(effect.saved) <= CHANCE * lost) return html`It changed next to nothing.`;
@@ -72,7 +85,13 @@ function effectText(effect: Effect | undefined, lost: number): Markup {
   return html`<b class="bad">It cost ${count} requests</b>${why}. Now you know before the real evening.`;
 }
 
-function bestMarkup({ evening: { clock, taken, untouched }, best, tried = 0 }: Debrief): Markup {
+function bestPlanText({
+  evening: { clock, taken, untouched },
+  best,
+  tried = 0,
+  problem,
+}: Debrief): TemplateResult {
+  if (problem !== undefined) return html`<p role="alert">${problem}</p>`;
   if (best === undefined)
     return html`<p class="wait" role="status">Trying what you could have done: ${tried} runs …</p>`;
   if (best.unanswered >= (1 - CHANCE) * unanswered(untouched))
@@ -83,7 +102,7 @@ function bestMarkup({ evening: { clock, taken, untouched }, best, tried = 0 }: D
 }
 
 /** Unanswered requests over time: without the players, and with them. */
-function chart({ untouched, result, clock }: Evening): Markup {
+function chart({ untouched, result, clock }: Evening): TemplateResult {
   const lostIn = (run: Result) =>
     windowsOf(run).flatMap(({ atMs, lost }) => (atMs < clock.toMs ? [{ atMs, lost }] : []));
   const [without, now] = [lostIn(untouched), lostIn(result)];
@@ -93,7 +112,7 @@ function chart({ untouched, result, clock }: Evening): Markup {
       const x = (CHART.width * (atMs - clock.fromMs)) / clock.lengthMs;
       return `${x.toFixed(1)},${(CHART.height * (1 - lost / most)).toFixed(1)}`;
     });
-    return `<polyline class="plot ${name}" points="${points.join(" ")}"/>`;
+    return svg`<polyline class="plot ${name}" points="${points.join(" ")}"/>`;
   };
-  return html`<figure><svg viewBox="0 -2 ${CHART.width} ${CHART.height + 4}" preserveAspectRatio="none" role="img" aria-label="Unanswered requests over time">${raw(line("without", without) + line("now", now))}</svg><figcaption><span>${clock.text(clock.fromMs)}</span><span class="key"><i class="without"></i>without you <i class="now"></i>with you</span><span>${clock.text(clock.toMs)}</span></figcaption></figure>`;
+  return html`<figure><svg viewBox="0 -2 ${CHART.width} ${CHART.height + 4}" preserveAspectRatio="none" role="img" aria-label="Unanswered requests over time">${line("without", without)}${line("now", now)}</svg><figcaption><span>${clock.text(clock.fromMs)}</span><span class="key"><i class="without"></i>without you <i class="now"></i>with you</span><span>${clock.text(clock.toMs)}</span></figcaption></figure>`;
 }

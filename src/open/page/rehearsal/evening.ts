@@ -6,9 +6,10 @@ import { unansweredRequests } from "../../../result/unanswered.ts";
 import { EditedText } from "../../../scenario/edit/edited-text.ts";
 import type { GivenFiles, PossibleAction, TimelineBar } from "../../messages.ts";
 import { inheritedValue } from "../changes/inherited.ts";
+import { Draft } from "../draft.ts";
 import { lengthText, type RunClock } from "../run-clock.ts";
 import { shownSystem } from "../shown-system.ts";
-import { addCallEntries, possibleSecrets } from "./secret.ts";
+import { addCallEntries, possibleSecrets, withoutFaults } from "./secret.ts";
 
 /** A run of a text. */
 export interface Played {
@@ -22,8 +23,8 @@ export interface Played {
 /** Thrown when the players leave while the engine still works for them. */
 export class PlayersLeft extends Error {}
 
-/** Simulates a text. Rejects if the file has a problem. */
-type Simulate = (text: string) => Promise<Played>;
+/** Simulates a text, by default at the scale that suits it. Rejects if the file has a problem. */
+type Simulate = (text: string, k?: number) => Promise<Played>;
 
 /** Something that the players did. */
 export interface Taken {
@@ -83,31 +84,31 @@ export class Evening {
     const { text, files } = plan;
     // A second try has the same fault.
     this.plan = { ...plan, hasSecret: true };
-    this.healthy = textWith(text, files, (file) => file.remove(["faults"]));
     this.clock = clock;
     this.choices = actions;
     this.untouched = result;
     this.result = result;
     const known = new Set(usual.map(({ path }) => path.join()));
     this.secrets = bars.filter(({ path }) => !known.has(path.join()));
+    const rushes = this.secrets.filter(({ path }) => path[0] !== "faults");
+    this.healthy = textWith(withoutFaults(text, files), files, (file) => {
+      for (const { path } of rushes.toReversed()) file.remove(path);
+    });
     this.simulate = simulate;
     this.system = systemOf(new EditedText(text, inheritedValue(text, files)), result);
   }
 
   /** @param random returns a number from 0 to 1 */
   static async prepare(plan: Plan, simulate: Simulate, random: () => number): Promise<Evening> {
-    const file = new EditedText(plan.text, inheritedValue(plan.text, plan.files));
-    const own = shownSystem(file.value());
-    if (!plan.hasSecret) file.remove(["faults"]);
-    addCallEntries(file, own);
-    const { text } = file;
+    const base = plan.hasSecret ? plan.text : withoutFaults(plan.text, plan.files);
+    const text = textWith(base, plan.files, (file) => addCallEntries(file, shownSystem(file.value())));
     const first = await simulate(text);
     // A rush belongs to the evening, unless nothing else breaks it.
     const rushes = first.bars.filter(({ path }) => path[0] !== "faults");
     const usual = rushes.length < first.bars.length || !plan.hasSecret ? rushes : [];
     if (plan.hasSecret) return new Evening({ ...plan, text }, first, usual, simulate);
 
-    const secrets = shuffled(possibleSecrets(systemOf(file, first.result)), random);
+    const secrets = possibleSecrets(new Draft(text, plan.files), random);
     const { clock } = first;
     const share = BEGINS.from + random() * (BEGINS.to - BEGINS.from);
     const atMs = clock.fromMs + 1000 * Math.round((share * clock.lengthMs) / 1000);
@@ -115,7 +116,7 @@ export class Evening {
     const time = { at: clock.text(atMs), length: lengthText(lengthMs), to: clock.text(atMs + lengthMs) };
     let hopeless: Evening | undefined;
     for (const secret of secrets.slice(0, TRIES)) {
-      const broken = textWith(text, plan.files, (edited) => secret.apply(edited, time));
+      const broken = textWith(text, plan.files, (edited) => secret(edited, time));
       const played = await simulate(broken).catch((error: unknown) => {
         if (error instanceof PlayersLeft) throw error;
         // This fault does not fit the system.
@@ -161,7 +162,8 @@ export class Evening {
   }
 
   async resultWith(taken: readonly Taken[]): Promise<Result> {
-    return (await this.simulate(this.textWith(taken))).result;
+    // At another scale, the past would change.
+    return (await this.simulate(this.textWith(taken), this.untouched.scale.k)).result;
   }
 }
 
@@ -184,9 +186,4 @@ function textWith(text: string, files: GivenFiles, change: (file: EditedText) =>
   const file = new EditedText(text, inheritedValue(text, files));
   change(file);
   return file.text;
-}
-
-function shuffled<Item>(items: readonly Item[], random: () => number): Item[] {
-  const keyed = items.map((item) => ({ item, key: random() }));
-  return keyed.sort((a, b) => a.key - b.key).map(({ item }) => item);
 }

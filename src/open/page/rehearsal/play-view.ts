@@ -1,104 +1,107 @@
+import { groups, max } from "d3-array";
+import { guard } from "lit-html/directives/guard.js";
 import type { FiringAlert } from "../../../ask/alerts/firing.ts";
-import { mapSvg } from "../../../report/map/draw-map.ts";
-import { MapFigures, type PartState } from "../../../report/map/figures.ts";
-import type { MapPart } from "../../../report/map/parts.ts";
-import { placementOf } from "../../../report/map/placement.ts";
-import { html, type Markup, raw } from "../../../report/markup.ts";
-import type { Result } from "../../../result/result.ts";
 import type { PossibleAction } from "../../messages.ts";
-import { isPhone } from "../dom.ts";
+import { fromReport, html, nothing, type TemplateResult } from "../dom.ts";
 import type { RunClock } from "../run-clock.ts";
 import { type Curve, dashboardsAt } from "./dashboards.ts";
 import type { Evening, Taken } from "./evening.ts";
+import { seenMap } from "./seen-map.ts";
 
 const CURVE = { width: 110, height: 22 };
-/** Widths of the map, at which its letters can be read [px]. */
-const MAP_ROOM = { desk: 900, phone: 350 };
+const SPEEDS = [1, 3, 10, 30];
 
-/** Figures of the map that do not tell what broke. People at work do not see that either. */
-class SeenFigures extends MapFigures {
-  override part(part: MapPart, window: number): PartState {
-    return { ...super.part(part, window), conditions: [] };
-  }
+export interface Play {
+  readonly name: string;
+  /** Undefined while it is prepared. */
+  readonly evening: Evening | undefined;
+  readonly alerts: readonly FiringAlert[];
+  readonly nowMs: number;
+  readonly speed: number;
+  readonly isPaused: boolean;
+  /** Whether the engine simulates an action. A clock that went on would show a future that the action changes. */
+  readonly isBusy: boolean;
+  readonly status: string;
+}
+
+interface PlayActs {
+  readonly change: (values: Partial<Pick<Play, "speed" | "isPaused">>) => void;
+  readonly take: (action: PossibleAction) => void;
+  readonly end: () => void;
 }
 
 /** The screen while the clock runs: what a team sees, and what it can do. */
-export const playScreen = (name: string, speeds: readonly number[], speed: number): Markup => html`
-<header>
-  <b class="brand">Rehearsal</b> <span>${name}</span>
-  <output class="clock" aria-label="Time of the rehearsal"></output>
-  <button type="button" data-act="pause">Pause</button>
-  <label>Speed <select data-act="speed">${speeds.map(
-    (times) => html`<option value="${times}"${raw(times === speed ? " selected" : "")}>${times} ×</option>`,
-  )}</select></label>
-  <button type="button" data-act="end">End</button>
-</header>
-<p class="say" role="status"></p>
-<section class="seen" aria-label="What you see"><ul class="alerts" aria-label="Alerts"></ul><svg class="system-map" aria-label="Map of the system"></svg><div class="dashboards"></div></section>
-<section class="actions" aria-label="What you can do"></section>`;
-
-/** The map at the last time that was measured as a whole. */
-export function mapAt(evening: Evening, nowMs: number): { markup: Markup; width: number; height: number } {
-  const { system, result } = evening;
-  const figures = new SeenFigures(result);
-  const placement = placementOf(system, {
-    room: isPhone() ? MAP_ROOM.phone : MAP_ROOM.desk,
-    isTall: isPhone(),
-  });
-  const window = Math.floor((nowMs - figures.startMs(0)) / figures.windowMs) - 1;
-  const options = window < 0 ? {} : { figures, window: Math.min(window, figures.count - 1) };
-  const { width, height } = placement;
-  return { markup: raw(mapSvg(system, placement, options)), width, height };
+export function playScreen(play: Play, { change, take, end }: PlayActs): TemplateResult {
+  const { name, evening, alerts, nowMs, speed, isPaused, isBusy, status } = play;
+  const chooseSpeed = ({ target }: Event) => change({ speed: Number((target as HTMLSelectElement).value) });
+  return html`<header>
+      <b class="brand">Rehearsal</b> <span>${name}</span>
+      <output class="clock" aria-label="Time of the rehearsal">${evening?.clock.text(1000 * Math.floor(nowMs / 1000))}</output>
+      <button type="button" @click=${() => change({ isPaused: !isPaused })}>${isPaused ? "Go on" : "Pause"}</button>
+      <label>Speed <select @change=${chooseSpeed}>${SPEEDS.map(
+        (times) => html`<option value=${times} ?selected=${times === speed}>${times} ×</option>`,
+      )}</select></label>
+      <button type="button" ?disabled=${isBusy} @click=${end}>End</button>
+    </header>
+    <p class="say" role="status">${status}</p>
+    <section class="seen" aria-label="What you see" tabindex="0">
+      <ul class="alerts" aria-label="Alerts">${evening && firingAlerts(alerts, nowMs, evening.clock)}</ul>
+      ${evening && measurements(evening, nowMs)}
+    </section>
+    <section class="actions" aria-label="What you can do">${evening && actions(evening, isBusy, take)}</section>`;
 }
 
-/** The alerts that fire now. */
-export function alertsMarkup(
-  alerts: readonly FiringAlert[] | undefined,
-  nowMs: number,
-  clock: RunClock,
-): Markup {
-  const firing = (alerts ?? []).flatMap(({ name, firing }) => {
+const firingAlerts = (alerts: readonly FiringAlert[], nowMs: number, clock: RunClock): TemplateResult[] =>
+  alerts.flatMap(({ name, firing }) => {
     const now = firing.find(([fromMs, toMs]) => fromMs <= nowMs && nowMs <= toMs);
-    return now === undefined ? [] : [{ name, sinceMs: now[0] }];
+    return now === undefined ? [] : html`<li><b>${name}</b> fires since ${clock.text(now[0])}</li>`;
   });
-  return html`${firing.map(({ name, sinceMs }) => html`<li><b>${name}</b> fires since ${clock.text(sinceMs)}</li>`)}`;
+
+/** The map and the dashboards. They change only at the end of a window. */
+function measurements(evening: Evening, nowMs: number): unknown {
+  const { result, system } = evening;
+  const window = Math.floor((nowMs - result.series.fromMs) / result.series.partWindowMs);
+  return guard(
+    [result, window],
+    () => html`<div class="seen-map ${system.regions === undefined ? "" : "large"}">${fromReport(seenMap(evening, nowMs))}</div>
+      <div class="dashboards">${dashboardsAt(result, nowMs).map(
+        ({ name, curves }) =>
+          html`<div class="dashboard"><b class="dashboard-name">${name}</b>${curves.map(curve)}</div>`,
+      )}</div>`,
+  );
 }
 
-export const dashboardsMarkup = (result: Result, nowMs: number): Markup =>
-  html`${dashboardsAt(result, nowMs).map(
-    ({ name, curves }) =>
-      html`<div class="dashboard"><b class="dashboard-name">${name}</b>${curves.map((curve) => curveMarkup(curve))}</div>`,
-  )}`;
-
-function curveMarkup({ label, values, text, isBad }: Curve): Markup {
-  const most = values.reduce((max, value) => Math.max(max, value), 0) || 1;
+function curve({ label, values, text, isBad }: Curve): TemplateResult {
+  const most = max(values) || 1;
   const step = CURVE.width / Math.max(1, values.length - 1);
-  const points = values.map(
-    (value, i) =>
-      `${(i * step).toFixed(1)},${(CURVE.height - 1 - (value / most) * (CURVE.height - 2)).toFixed(1)}`,
-  );
-  const line = raw(`<polyline class="plot${isBad ? " bad" : ""}" points="${points.join(" ")}"/>`);
-  return html`<span class="curve"><span>${label}</span><svg viewBox="0 0 ${CURVE.width} ${CURVE.height}" aria-hidden="true">${line}</svg><b class="value${isBad && " bad"}">${text}</b></span>`;
+  const points = values.map((value, i) => [i * step, CURVE.height - 1 - (value / most) * (CURVE.height - 2)]);
+  const tone = isBad ? "bad" : "";
+  return html`<div class="curve">
+    <span>${label}</span> <b class="value ${tone}">${text}</b>
+    <svg viewBox="0 0 ${CURVE.width} ${CURVE.height}" preserveAspectRatio="none" aria-hidden="true"><polyline class="plot ${tone}" points=${points.join(" ")}></polyline></svg>
+  </div>`;
 }
 
 /** What the players can do, by part, and what they did. */
-export function actionsMarkup({ choices, taken, clock }: Evening): Markup {
-  const parts = [...new Set(choices.map(({ part }) => part))];
+function actions(
+  { choices, taken, clock }: Evening,
+  isBusy: boolean,
+  take: PlayActs["take"],
+): TemplateResult {
   const settingOf = ({ adds }: PossibleAction) => (adds.list === "actions" ? adds.set : undefined);
   const lastOf = (setting: string) => taken.findLast(({ action }) => settingOf(action) === setting)?.action;
   const button = (action: PossibleAction) => {
     const setting = settingOf(action);
     const last = setting === undefined ? undefined : lastOf(setting);
-    // Nothing has changed yet, or this is how it is now.
-    if (last === undefined ? action.isUsual : last === action) return undefined;
-    const back = action.isUsual ? "Back to " : "";
-    return html`<button type="button" data-act="do" data-place="${choices.indexOf(action)}">${back}${action.text}</button>`;
+    const isInForce = last === undefined ? action.isUsual : last === action;
+    if (isInForce && action.isUsual) return nothing;
+    return html`<button type="button" ?disabled=${isBusy || isInForce} @click=${() => take(action)}>${action.isUsual ? "Back to " : ""}${action.text}</button>`;
   };
-  const groups = parts.map((part) => {
-    const buttons = choices.filter((action) => action.part === part).map(button);
-    return html`<div class="group"><b class="group-name">${part}</b>${buttons}</div>`;
-  });
-  return html`<h2>What you can do</h2>${groups}${taken.length > 0 && html`<h2>What you did</h2><ol>${taken.map((one) => html`<li>${takenText(one, clock)}</li>`)}</ol>`}`;
+  return html`<h2>What you can do</h2>
+    ${groups(choices, ({ part }) => part).map(
+      ([part, own]) => html`<div class="group"><b class="group-name">${part}</b>${own.map(button)}</div>`,
+    )}
+    ${taken.length === 0 ? nothing : html`<h2>What you did</h2><ol>${taken.map((one) => html`<li>${takenText(one, clock)}</li>`)}</ol>`}`;
 }
 
 /** "20:02:30 shop: 6 servers" */

@@ -1,19 +1,27 @@
 import type { FiringAlert } from "../../../ask/alerts/firing.ts";
-import type { AnswerPart } from "../../messages.ts";
+import type { AnswerPart, PossibleAction } from "../../messages.ts";
 import type { RehearsedRun } from "../../server/protocol.ts";
-import { byId, fill } from "../dom.ts";
+import { byId, render } from "../dom.ts";
 import type { Engine } from "../engine.ts";
 import { RunClock } from "../run-clock.ts";
 import type { SharedSystem } from "../shared-system.ts";
 import { bestPlan, effectsOf } from "./debrief.ts";
-import { type Debrief, debriefMarkup } from "./debrief-view.ts";
+import { type Debrief, debriefScreen } from "./debrief-view.ts";
 import { Evening, type Plan, type Played, PlayersLeft, unanswered } from "./evening.ts";
-import { actionsMarkup, alertsMarkup, dashboardsMarkup, mapAt, playScreen } from "./play-view.ts";
+import { type Play, playScreen, takenText } from "./play-view.ts";
 
-const SPEEDS = [1, 3, 10, 30];
 const TICK_MS = 200;
-/** Pictures of the run that are drawn again after this simulated time [ms]. */
-const DRAW_MS = 1000;
+
+const START: Play = {
+  name: "",
+  evening: undefined,
+  alerts: [],
+  nowMs: 0,
+  speed: 3,
+  isPaused: false,
+  isBusy: false,
+  status: "Preparing the evening: something will break, and you will not be told what …",
+};
 
 /** What the page does with an evening that is over. */
 interface RehearsalActs {
@@ -35,68 +43,58 @@ export class Rehearsal {
   private readonly dialog = byId<HTMLDialogElement>("rehearsal");
   private readonly engine: Engine;
   private readonly acts: RehearsalActs;
-  private plan: Plan | undefined;
-  private name = "";
-  private said = "";
-  private evening: Evening | undefined;
-  private isOver = false;
-  private alerts: readonly FiringAlert[] | undefined;
-  private nowMs = 0;
-  private drawnMs = Number.NEGATIVE_INFINITY;
-  private speed = 3;
+  private play = START;
   private timer: number | undefined;
   private stop: (error: Error) => void = () => undefined;
 
   constructor(engine: Engine, acts: RehearsalActs) {
     this.engine = engine;
     this.acts = acts;
-    this.dialog.addEventListener("click", ({ target }) => {
-      const { act, place } = (target as Element).closest<HTMLElement>("[data-act]")?.dataset ?? {};
-      if (act !== undefined) this.click(act, Number(place));
-    });
-    this.dialog.addEventListener("change", ({ target }) => {
-      if (target instanceof HTMLSelectElement) this.speed = Number(target.value);
-    });
+    // The event comes late: another rehearsal may have begun by then.
     this.dialog.addEventListener("close", () => !this.dialog.open && this.leave());
   }
 
   close(): void {
-    this.pause();
     this.dialog.close();
   }
 
   async begin(name: string, plan: Plan): Promise<void> {
     this.engine.isReserved = true;
-    this.plan = plan;
-    this.name = name;
-    this.evening = undefined;
-    this.alerts = undefined;
-    this.isOver = false;
-    fill(this.dialog, playScreen(name, SPEEDS, this.speed));
-    this.say("Preparing the evening: something will break, and you will not be told what …");
+    clearInterval(this.timer);
+    this.show({ ...START, name, speed: this.play.speed });
     if (!this.dialog.open) this.dialog.showModal();
     try {
-      const evening = await Evening.prepare(plan, (text) => this.simulate(text), chance);
-      this.evening = evening;
-      this.nowMs = evening.clock.fromMs;
-      this.drawnMs = Number.NEGATIVE_INFINITY;
-      this.say("Watch, and act when you see trouble.");
-      this.drawActions();
+      const evening = await Evening.prepare(plan, (text, k) => this.simulate({ ...plan, text }, k), chance);
+      this.show({ evening, nowMs: evening.clock.fromMs, status: "Watch, and act when you see trouble." });
       void this.findAlerts(evening);
-      this.run();
+      this.startClock(evening);
     } catch (error) {
-      this.fail(error);
+      unlessLeft(error, (status) => this.show({ status }));
     }
   }
 
-  /** Simulates a text, and resolves with its run. */
-  private simulate(text: string): Promise<Played> {
+  private show(changes: Partial<Play>): void {
+    this.play = { ...this.play, ...changes };
+    this.draw(this.play);
+  }
+
+  private draw(play: Play): void {
+    const { evening } = play;
+    const screen = playScreen(play, {
+      change: (values) => this.show(values),
+      take: (action) => evening && this.take(evening, action),
+      end: () => (evening === undefined ? this.close() : this.end(evening)),
+    });
+    render(screen, this.dialog);
+  }
+
+  private simulate({ text, files }: Plan, k: number | undefined): Promise<Played> {
     // The engine works on one text at a time.
     this.stop(new PlayersLeft());
     return new Promise((resolve, reject) => {
       this.stop = reject;
       let read: Extract<AnswerPart, { kind: "read" }> | undefined;
-      this.engine.run(text, this.plan?.files ?? {}, (part) => {
+      this.engine.ask({ text, files, wanted: "rehearsal", window: k === undefined ? {} : { k } }, (part) => {
         switch (part.kind) {
           case "read":
             read = part;
@@ -122,159 +120,88 @@ export class Rehearsal {
     });
   }
 
-  private run(): void {
-    clearInterval(this.timer);
+  /** Large systems take some seconds. */
+  private sayProgress(share: number): void {
+    const { evening, isBusy, status } = this.play;
+    if (evening === undefined || isBusy)
+      this.draw({ ...this.play, status: `${status} ${Math.round(100 * share)} %` });
+  }
+
+  private startClock(evening: Evening): void {
     let lastMs = performance.now();
     this.timer = setInterval(() => {
-      const realMs = performance.now();
-      this.nowMs += this.speed * (realMs - lastMs);
-      lastMs = realMs;
-      this.tick();
+      const { nowMs, speed, isPaused, isBusy } = this.play;
+      const passedMs = performance.now() - lastMs;
+      lastMs += passedMs;
+      if (isPaused || isBusy) return;
+      if (nowMs >= evening.clock.toMs) void this.end(evening);
+      else this.show({ nowMs: evening.clock.within(nowMs + speed * passedMs) });
     }, TICK_MS);
-    this.tick();
-  }
-
-  private get isRunning(): boolean {
-    return this.timer !== undefined;
-  }
-
-  private pause(): void {
-    clearInterval(this.timer);
-    this.timer = undefined;
-  }
-
-  private tick(): void {
-    const { evening } = this;
-    if (evening === undefined) return;
-    this.nowMs = evening.clock.within(this.nowMs);
-    this.find(".clock").textContent = evening.clock.text(1000 * Math.floor(this.nowMs / 1000));
-    if (this.nowMs - this.drawnMs >= DRAW_MS) this.drawSeen(evening);
-    if (this.nowMs >= evening.clock.toMs) void this.end();
   }
 
   /** The server simulates the evening, too, so alerts come some seconds later. */
   private async findAlerts(evening: Evening): Promise<void> {
     const { taken, healthy } = evening;
-    const alerts = await this.acts.alerts({ text: evening.textWith(taken), healthy }).catch(() => undefined);
-    if (evening === this.evening && taken === evening.taken) this.alerts = alerts;
-  }
-
-  private drawSeen(evening: Evening): void {
-    this.drawnMs = this.nowMs;
-    const { markup, width, height } = mapAt(evening, this.nowMs);
-    const map = this.find<SVGSVGElement>(".system-map");
-    map.setAttribute("viewBox", `-4 -4 ${width + 8} ${height + 8}`);
-    map.classList.toggle("large", evening.system.regions !== undefined);
-    fill(map, markup);
-    fill(this.find(".alerts"), alertsMarkup(this.alerts, this.nowMs, evening.clock));
-    fill(this.find(".dashboards"), dashboardsMarkup(evening.result, this.nowMs));
-  }
-
-  private drawActions(): void {
-    if (this.evening !== undefined) fill(this.find(".actions"), actionsMarkup(this.evening));
-  }
-
-  private click(act: string, place: number): void {
-    const { evening, plan } = this;
-    // Before the evening begins, there is nothing to end.
-    if (act === "close" || (act === "end" && evening === undefined)) this.dialog.close();
-    if (evening === undefined || plan === undefined) return;
-    if (act === "do") void this.act(evening, place);
-    if (act === "pause") {
-      this.isRunning ? this.pause() : this.run();
-      this.find("[data-act=pause]").textContent = this.isRunning ? "Pause" : "Go on";
-    }
-    if (act === "end") void this.end();
-    if (act === "again") void this.begin(this.name, evening.plan);
-    if (act === "other") void this.begin(this.name, { ...plan, hasSecret: false });
-    if (act === "save") {
-      const { text, files } = evening.plan;
-      this.acts.save({ text, files, othersLost: unanswered(evening.result) });
-    }
-    if (act === "open") {
-      this.dialog.close();
-      this.acts.open(evening.textWith(evening.taken));
-    }
+    const found = await this.acts.alerts({ text: evening.textWith(taken), healthy }).then(
+      (alerts = []) => ({ alerts }),
+      (error: Error) => ({ alerts: [], status: `Alerts cannot be shown: ${error.message}` }),
+    );
+    if (evening === this.play.evening && taken === evening.taken) this.play = { ...this.play, ...found };
   }
 
   /** The clock waits until the engine knows what the action does. */
-  private async act(evening: Evening, place: number): Promise<void> {
-    const action = evening.choices[place];
-    if (action === undefined) return;
-    const atMs = 1000 * Math.ceil(this.nowMs / 1000);
+  private async take(evening: Evening, action: PossibleAction): Promise<void> {
+    const atMs = 1000 * Math.ceil(this.play.nowMs / 1000);
     if (atMs >= evening.clock.toMs) return;
-    const wasRunning = this.isRunning;
-    this.pause();
-    this.setBusy(true);
-    this.say(`${evening.clock.text(atMs)} ${action.part}: ${action.text} …`);
+    const text = takenText({ atMs, action }, evening.clock);
+    this.show({ isBusy: true, status: `${text} …` });
     try {
       await evening.act(action, atMs);
       void this.findAlerts(evening);
-      this.say(`${evening.clock.text(atMs)} ${action.part}: ${action.text}.`);
-      this.drawActions();
+      this.show({ isBusy: false, status: `${text}.` });
     } catch (error) {
-      this.fail(error);
+      unlessLeft(error, (status) => this.show({ isBusy: false, status }));
     }
-    this.setBusy(false);
-    if (wasRunning && this.dialog.open) this.run();
   }
 
-  private async end(): Promise<void> {
-    const { evening } = this;
-    if (evening === undefined || this.isOver) return;
-    this.isOver = true;
-    this.pause();
+  private async end(evening: Evening): Promise<void> {
+    clearInterval(this.timer);
     this.showDebrief({ evening });
     try {
       const effects = await effectsOf(evening);
-      this.showDebrief({ evening, effects });
       const best = await bestPlan(evening, (tried) => this.showDebrief({ evening, effects, tried }));
       this.showDebrief({ evening, effects, best });
     } catch (error) {
-      this.fail(error);
+      unlessLeft(error, (problem) => this.showDebrief({ evening, problem }));
     }
   }
 
   private showDebrief(debrief: Debrief): void {
-    fill(this.dialog, debriefMarkup(debrief));
+    const { evening } = debrief;
+    const { text, files } = evening.plan;
+    const screen = debriefScreen(debrief, {
+      close: () => this.close(),
+      repeat: () => this.begin(this.play.name, evening.plan),
+      playOther: () => this.begin(this.play.name, { text: evening.healthy, files, hasSecret: false }),
+      save: () => this.acts.save({ text, files, othersLost: unanswered(evening.result) }),
+      open: () => {
+        this.close();
+        this.acts.open(evening.textWith(evening.taken));
+      },
+    });
+    render(screen, this.dialog);
   }
 
   /** The players closed the screen. */
   private leave(): void {
-    this.pause();
+    clearInterval(this.timer);
     this.stop(new PlayersLeft());
     this.engine.forget();
     this.engine.isReserved = false;
-    this.evening = undefined;
     this.acts.closed();
   }
+}
 
-  private fail(error: unknown): void {
-    if (error instanceof PlayersLeft) return;
-    this.say(error instanceof Error ? error.message : String(error));
-  }
-
-  /** A clock that went on would show a future that the action changes. */
-  private setBusy(isBusy: boolean): void {
-    for (const button of this.dialog.querySelectorAll("button")) button.disabled = isBusy;
-  }
-
-  private say(text: string): void {
-    this.said = text;
-    const place = this.dialog.querySelector(".say");
-    if (place !== null) place.textContent = text;
-  }
-
-  /** Large systems take some seconds. */
-  private sayProgress(share: number): void {
-    const place = this.dialog.querySelector(".say");
-    if (place !== null && this.said.endsWith("…"))
-      place.textContent = `${this.said} ${Math.round(100 * share)} %`;
-  }
-
-  private find<Kind extends Element = HTMLElement>(selector: string): Kind {
-    const element = this.dialog.querySelector<Kind>(selector);
-    if (element === null) throw new Error(`The rehearsal lacks ${selector}.`);
-    return element;
-  }
+function unlessLeft(error: unknown, tell: (problem: string) => void): void {
+  if (!(error instanceof PlayersLeft)) tell(error instanceof Error ? error.message : String(error));
 }

@@ -1,0 +1,59 @@
+import { greatest } from "d3-array";
+import { durationText } from "../../result/number-text.ts";
+import { countWithDigits } from "../../result/people-text.ts";
+import type { Result } from "../../result/result.ts";
+import { usedSteps } from "../../result/steps.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
+
+/** A figure that people watch while they change a system. Less is better. */
+export interface KeyFigure {
+  readonly kind: "unanswered" | "p99" | "rto" | "lostWrites";
+  readonly label: string;
+  readonly value: number;
+  readonly text: string;
+}
+
+const counted = (value: number) => ({ value, text: countWithDigits(value, 3) });
+
+function allFigures(result: Result): KeyFigure[] {
+  const latencies = usedSteps(result).flatMap((step): KeyFigure[] => {
+    const value = result.latencyMs[step].client.p99;
+    return value === null
+      ? []
+      : [{ kind: "p99", label: `p99 of ${step}`, value, text: durationText(value, 2) }];
+  });
+  const ofDatabases = Object.entries(result.databases ?? {}).flatMap(([name, database]): KeyFigure[] => {
+    const { rtoMs, lostWrites, isDown } = database;
+    const time = durationText(rtoMs ?? 0, 2);
+    const rto = isDown
+      ? { value: Number.POSITIVE_INFINITY, text: `over ${time}` }
+      : { value: rtoMs ?? 0, text: time };
+    return [
+      { kind: "rto", label: `RTO of ${name}`, ...rto },
+      { kind: "lostWrites", label: `lost writes of ${name}`, ...counted(lostWrites) },
+    ];
+  });
+  return [
+    { kind: "unanswered", label: "unanswered", ...counted(unansweredRequests(result).value) },
+    ...latencies,
+    ...ofDatabases,
+  ];
+}
+
+/** The worst figure of each kind, and its value before the last change if that differs. Databases appear once writes have stopped. */
+export function keyFigures(
+  result: Result,
+  earlier?: Result,
+): (KeyFigure & { before: KeyFigure | undefined })[] {
+  const [now, then] = [allFigures(result), earlier === undefined ? [] : allFigures(earlier)];
+  const ofDatabases = ["rto", "lostWrites"];
+  const hasOutage = [...now, ...then].some(({ kind, value }) => ofDatabases.includes(kind) && value > 0);
+  return ["unanswered", ...(hasOutage ? ofDatabases : []), "p99"].flatMap((kind) => {
+    const worst = greatest(
+      now.filter((figure) => figure.kind === kind),
+      ({ value }) => value,
+    );
+    if (worst === undefined) return [];
+    return { ...worst, before: then.find(({ label, text }) => label === worst.label && text !== worst.text) };
+  });
+}
