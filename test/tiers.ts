@@ -16,6 +16,7 @@ const WITH_PROGRAMS = [
   "open/engine",
   "open/kept-work",
   "open/page",
+  "open/run-views",
   "report/browser",
   "report/first/layout",
   "what-if/browser",

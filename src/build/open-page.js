@@ -10,7 +10,7 @@ export const STYLES = [
   "../report/style/tokens.css",
   "../report/style/system-map.css",
   "../report/style/form.css",
-  ...["base", "layout", "panel", "map", "answer", "run", "dialogs"].map(
+  ...["base", "layout", "panel", "map", "answer", "survey", "run", "dialogs"].map(
     (name) => `../open/page/style/${name}.css`,
   ),
   "../open/page/rehearsal/style.css",

@@ -3,7 +3,10 @@ import { titleOf } from "../answer/form/title.ts";
 import { windowOf } from "../ask/base-run.ts";
 import { searchedEvents } from "../ask/event-budget.ts";
 import { explain, type Wanted } from "../ask/explain.ts";
+import { surveyFailures } from "../ask/failures/survey.ts";
 import { withGoals } from "../ask/goals.ts";
+import { memoryStore } from "../ask/memory-store.ts";
+import { Trials } from "../ask/trials.ts";
 import { runWithWorkRange } from "../ask/work-range.ts";
 import type { Executor } from "../execute/executor.ts";
 import { inProcess } from "../execute/in-process.ts";
@@ -21,6 +24,7 @@ import { loadAny, type ScenarioSource } from "../scenario/load.ts";
 import { notesOfResult, notesOn } from "../scenario/notes/notes.ts";
 import { formatProblem, type Problem } from "../scenario/problem.ts";
 import { withoutPartsGivenUp } from "../scenario/rungs.ts";
+import { coarsestScale } from "../scenario/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { AnswerPart, Findings, SystemTask, TextProblem } from "./messages.ts";
 import { pageScale } from "./page-scale.ts";
@@ -47,7 +51,10 @@ export async function answer(question: Question): Promise<void> {
   const loaded = loadAny({ text, name: FILE, filesRead }, { set });
   if (!loaded.ok) return tell({ kind: "problems", problems: loaded.problems.map(textProblem) });
   await byKind<AnyScenario, Promise<void>>(loaded.scenario, {
-    architecture: (scenario) => answerSystem(scenario, loaded.source, question),
+    architecture: (scenario) =>
+      question.wanted === "survey"
+        ? answerSurvey(scenario, question)
+        : answerSystem(scenario, loaded.source, question),
     lab: (lab) => answerLab(lab, question),
   });
 }
@@ -93,6 +100,24 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
   const explained = await explain(simulated, search, { hasCauses: true, fixes: "some", onStep });
   if (signal.aborted) return;
   tell({ kind: "fixes", findings: findingsIn(asWritten(explained)) });
+}
+
+/** Breaks each part in turn, as `hongbao ask FILE failures` does. @throws InputError if that would take too long */
+async function answerSurvey(scenario: Scenario, question: Question): Promise<void> {
+  const { signal, tell } = question;
+  const { k, ownK } = pageScale(scenario);
+  const decidingK = coarsestScale(scenario);
+  if (k > ownK && k > decidingK)
+    throw new InputError(
+      `A survey needs scale 1/${decidingK}, at which this traffic is too large for the page. Lower the traffic, shorten the run, or save the file and run “hongbao ask FILE failures”.`,
+    );
+  const read = (set: readonly string[]) => scenarioWith(set, question);
+  const trials = new Trials(
+    { sets: [], read, window: windowOf(scenario, { k }), seeds: [scenario.run.seed] },
+    { version: "", store: memoryStore(), executor: inProcess(), signal },
+  );
+  const onProgress = (done: number, total: number) => tell({ kind: "surveying", done, total });
+  tell({ kind: "survey", survey: await surveyFailures(trials, { onProgress }) });
 }
 
 /** @throws InputError if the system refuses the overrides */

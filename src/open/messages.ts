@@ -1,6 +1,7 @@
 import type { Form } from "../answer/form/form.ts";
 import type { Window } from "../execute/task.ts";
 import type { Answer as Verdict } from "../result/answer.ts";
+import type { FailureSurvey } from "../result/ask/failures.ts";
 import type { Goal, Result } from "../result/result.ts";
 import type { Problem } from "../scenario/problem.ts";
 import type { FileContent } from "./file-content.ts";
@@ -101,6 +102,9 @@ export type AnswerPart =
   /** The findings once causes are proven. */
   | { readonly kind: "causes"; readonly findings: Findings }
   | { readonly kind: "fixes"; readonly findings: Findings }
+  /** A survey tells how many of its runs are done, and ends with its rows. */
+  | { readonly kind: "surveying"; readonly done: number; readonly total: number }
+  | { readonly kind: "survey"; readonly survey: FailureSurvey }
   | { readonly kind: "failed"; readonly message: string };
 
 /** A message from the worker to the page. */

@@ -25,7 +25,7 @@ export function pageScale(scenario: Scenario): PageScale {
 function requestsOf(scenario: Scenario): number {
   const { begin, to } = scenario.run;
   const moments = range(SAMPLES).map((i) => begin + ((i + 0.5) * (to - begin)) / SAMPLES);
-  const openRps = (scenario.traffic.load ?? 1) * (mean(moments, (ms) => peakRateOf(scenario, ms, ms)) ?? 0);
+  const openRps = mean(moments, (ms) => peakRateOf(scenario, ms, ms)) ?? 0;
   const { requests } = begunIn(scenario, undefined);
   const closedRps = sum(curvesOf(scenario.traffic), ([name, { closed }]) => closed && requests.get(name));
   return ((openRps + closedRps) * (to - begin)) / 1000;

@@ -126,14 +126,14 @@ const moments = ({ timeline }: Form, { seek }: AnswerActs): TemplateResult =>
   html`<h2 ?hidden=${timeline.length === 0}>What happened, step by step</h2>
     <ol id="moments">${timeline.map(
       ({ at, atMs, event, text }) =>
-        html`<li>${at ? html`<button type="button" class="plain" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${EVENT_LABELS[event]}</b> ${plainText(text)}</span></li>`,
+        html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${EVENT_LABELS[event]}</b> ${plainText(text)}</span></li>`,
     )}</ol>`;
 
 function latencies(result: Result): TemplateResult {
   const rows = usedSteps(result).map((step) => {
-    const { p50, p95, p99 } = result.latencyMs[step].client;
-    return [step, ...[p50, p95, p99].map((ms) => (ms === null ? "-" : durationText(ms, 2)))];
+    const { p50, p90, p99 } = result.latencyMs[step].client;
+    return [step, ...[p50, p90, p99].map((ms) => (ms === null ? "-" : durationText(ms)))];
   });
   return html`<h2>Latency of answered requests, at the users</h2>
-    <div id="latency" class="form-table">${fromReport(tableMarkup({ caption: "", columns: ["Request", "p50", "p95", "p99"], rows }))}</div>`;
+    <div id="latency" class="form-table">${fromReport(tableMarkup({ caption: "", columns: ["Request", "p50", "p90", "p99"], rows }))}</div>`;
 }

@@ -18,13 +18,11 @@ const counted = (value: number) => ({ value, text: countWithDigits(value, 3) });
 function allFigures(result: Result): KeyFigure[] {
   const latencies = usedSteps(result).flatMap((step): KeyFigure[] => {
     const value = result.latencyMs[step].client.p99;
-    return value === null
-      ? []
-      : [{ kind: "p99", label: `p99 of ${step}`, value, text: durationText(value, 2) }];
+    return value === null ? [] : [{ kind: "p99", label: `p99 of ${step}`, value, text: durationText(value) }];
   });
   const ofDatabases = Object.entries(result.databases ?? {}).flatMap(([name, database]): KeyFigure[] => {
     const { rtoMs, lostWrites, isDown } = database;
-    const time = durationText(rtoMs ?? 0, 2);
+    const time = durationText(rtoMs ?? 0);
     const rto = isDown
       ? { value: Number.POSITIVE_INFINITY, text: `over ${time}` }
       : { value: rtoMs ?? 0, text: time };

@@ -78,17 +78,21 @@ export class RunView {
     root.style.setProperty("--now", String((middleMs - fromMs) / (toMs - fromMs)));
   }
 
-  /** Plays the run, or pauses it. */
-  play(): void {
+  /** Plays the run, or pauses it. With `rest`, it plays from the start, and then shows that window. */
+  play(rest?: number): void {
     const wasPlaying = this.playing !== undefined;
     const isAtEnd = () => this.shown.window >= windowCount(this.shown.figures) - 1;
     this.pause();
     if (wasPlaying || this.shown.figures === undefined) return;
     this.playing = setInterval(
-      () => (isAtEnd() ? this.pause() : this.seek(this.shown.window + 1)),
+      () => {
+        if (!isAtEnd()) return this.seek(this.shown.window + 1);
+        this.pause();
+        this.seek(rest ?? this.shown.window);
+      },
       Math.max(80, PLAY_MS / windowCount(this.shown.figures)),
     );
-    this.seek(isAtEnd() ? 0 : this.shown.window);
+    this.seek(isAtEnd() || rest !== undefined ? 0 : this.shown.window);
   }
 
   pause(): void {

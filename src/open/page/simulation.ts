@@ -1,9 +1,11 @@
 import { optionalCalls } from "../../answer/first/gone-without.ts";
 import { MapFigures } from "../../report/map/figures.ts";
+import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
 import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { EditedText } from "../../scenario/edit/edited-text.ts";
-import type { AnswerPart, PageScale, SystemTask, TextProblem, TimelineBar } from "../messages.ts";
+import { allFailures, faultsAt } from "../../scenario/failures/catalogue.ts";
+import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { type Answer, drawAnswer } from "./answer-view.ts";
 import { applySets, collectLater } from "./changes/fixes.ts";
@@ -12,8 +14,9 @@ import type { Draft } from "./draft.ts";
 import type { Engine } from "./engine.ts";
 import type { Timeline } from "./fault-bars.ts";
 import type { Notice } from "./notices.ts";
-import { RunClock } from "./run-clock.ts";
+import { lengthText, RunClock } from "./run-clock.ts";
 import { RunView } from "./run-view.ts";
+import { SurveyView } from "./survey-view.ts";
 import { drawVerdict, type Headline } from "./verdict-view.ts";
 
 const TYPING_MS = 250;
@@ -43,12 +46,7 @@ export interface EditingPage {
 }
 
 /** A failure that the page shows in the place of the file's faults. The file stays as it is. */
-export interface Preview extends Required<Pick<SystemTask, "set" | "window">> {
-  readonly id: string;
-  readonly label: string;
-  /** Writes the failure into the file, beside its faults. */
-  readonly add: () => void;
-}
+type Preview = FailureRow & Pick<FailureSurvey, "atMs">;
 
 /** What the page shows beside the run. */
 interface Shown {
@@ -72,6 +70,7 @@ export class Simulation {
   private readonly engine: Engine;
   private readonly page: EditingPage;
   private readonly runView: RunView;
+  private readonly survey: SurveyView;
   private shown: Shown = {};
   private preview: Preview | undefined;
   /** The newest results of the file and of each preview, by the preview's id. The next result is compared with its own kind. */
@@ -82,6 +81,10 @@ export class Simulation {
     this.engine = engine;
     this.page = page;
     this.runView = new RunView(page, (window) => this.seek(window));
+    this.survey = new SurveyView((row, { atMs }) => {
+      this.simulate({ ...row, atMs });
+      byId("verdict").scrollIntoView({ block: "nearest" });
+    });
   }
 
   /** Forgets the run of the system before. */
@@ -91,7 +94,7 @@ export class Simulation {
     this.bars = [];
     this.shown = {};
     this.results.clear();
-    this.runView.pause();
+    this.survey.clear();
   }
 
   /** Called after each change of the file. The bars follow at once, so that a click never meets a fault that is gone. */
@@ -112,12 +115,17 @@ export class Simulation {
   }
 
   /** The old picture stays, paler, until the new one comes. @param k replaces the scale that the engine would choose */
-  private simulate(preview: Preview | undefined, k?: number): void {
+  private simulate(preview: Preview | undefined, k = preview?.k): void {
     const { engine } = this;
     const { text, files } = this.page.draft;
-    const window = { ...preview?.window, ...(k !== undefined && { k }) };
+    const window = {
+      ...(preview && { fromMs: preview.fromMs, toMs: preview.toMs }),
+      ...(k !== undefined && { k }),
+    };
     const task = { text, files, window, set: preview?.set ?? [], wanted: preview ? "run" : "fixes" } as const;
     this.preview = preview;
+    this.survey.show(this.page.draft, preview?.id);
+    this.runView.pause();
     if (!engine.isReserved) engine.forget();
     clearTimeout(this.typing);
     this.typing = setTimeout(
@@ -174,11 +182,6 @@ export class Simulation {
 
   private showProblems(problems: readonly TextProblem[]): void {
     const [first, ...others] = problems;
-    if (first !== undefined && this.preview !== undefined) {
-      this.page.say("This failure does not fit the changed system. Break every part again.");
-      this.simulate(undefined);
-      return;
-    }
     this.page.showProblems(problems);
     const where = first?.line === undefined ? "" : `Line ${first.line}: `;
     byId("status").textContent =
@@ -200,6 +203,7 @@ export class Simulation {
     document.body.classList.remove("old");
     this.draw({ message: undefined, activity: preview === undefined ? SEARCHING : "" });
     this.page.showMoment("run");
+    if (preview !== undefined) this.runView.play(this.window);
   }
 
   private draw(changes: Shown): void {
@@ -231,9 +235,22 @@ export class Simulation {
     return (
       preview && {
         text: `${preview.label}. This failure is played alone, and your file is unchanged.`,
-        actions: { "Add it to the file": preview.add, Back: () => this.simulate(undefined) },
+        actions: {
+          "Add it to the file": () => this.addToFile(preview),
+          Back: () => this.simulate(undefined),
+        },
       }
     );
+  }
+
+  private addToFile({ id, atMs, forMs }: Preview): void {
+    const { scenario } = this.page.draft;
+    const failure = scenario && allFailures(scenario).find((one) => one.id === id);
+    const at = this.shown.timeline?.clock.text(atMs);
+    if (failure === undefined || at === undefined) return;
+    this.page.change((file) => {
+      for (const fault of faultsAt(failure, at, lengthText(forMs))) file.add(["faults"], fault);
+    });
   }
 
   private scaleNotice(): Notice | undefined {

@@ -1,14 +1,11 @@
-import type { Tone } from "../../result/report-table.ts";
+import type { Answer as LabAnswer } from "../../result/answer.ts";
 import type { Answer } from "./answer-view.ts";
 import { byId, html, nothing, render, type TemplateResult } from "./dom.ts";
 import { keyFigures } from "./key-figures.ts";
 import { showTab } from "./tabs.ts";
 
 /** What stands in the place of a run's verdict: a problem, or the answer of a lab. */
-export interface Headline {
-  readonly headline: string;
-  readonly tone: Tone;
-}
+export type Headline = Pick<LabAnswer, "headline" | "tone">;
 
 /** The two lines above the map: the verdict, then the key figures and what the engine is doing. */
 export function drawVerdict(answer: Answer | undefined, other: Headline | undefined, activity: string): void {
@@ -38,5 +35,5 @@ function figures({ result, earlier, findings }: Answer): TemplateResult {
     showTab("answer");
     byId("notes").scrollIntoView({ block: "nearest" });
   };
-  return html`${shown}${length === 0 ? nothing : html`<button type="button" class="plain warn" @click=${showWarnings}>${length} warning${length === 1 ? "" : "s"}</button>`}`;
+  return html`${shown}${length === 0 ? nothing : html`<button type="button" class="text-button warn" @click=${showWarnings}>${length} warning${length === 1 ? "" : "s"}</button>`}`;
 }

@@ -1,0 +1,119 @@
+import {
+  CELL_NAMES,
+  cellsOf,
+  failureGroups,
+  failuresHeadline,
+  lostText,
+  type ShownRow,
+  surveyNotes,
+} from "../../answer/ask/failure-tables.ts";
+import { type FailureRow, type FailureSurvey, isHarmedBystander } from "../../result/ask/failures.ts";
+import { durationText } from "../../result/number-text.ts";
+import type { AnswerPart } from "../messages.ts";
+import { byId, html, nothing, render, repeat, type TemplateResult } from "./dom.ts";
+import type { Draft } from "./draft.ts";
+import { Engine } from "./engine.ts";
+
+const SHOWN_CELLS = ["requests", "end", "data", "answers", "goals", "undecided", "alike", "unused"] as const;
+
+/** The tab "Failures": the survey of `hongbao ask FILE failures`, with a button for each row. */
+export class SurveyView {
+  private readonly play: (row: FailureRow, survey: FailureSurvey) => void;
+  /** The survey has a worker of its own, so that people can go on meanwhile. */
+  private engine: Engine | undefined;
+  private draft: Draft | undefined;
+  private playedId: string | undefined;
+  /** The file that the survey is about, and the engine's newest message on it. */
+  private asked: { readonly draft: Draft; readonly part: AnswerPart } | undefined;
+
+  constructor(play: SurveyView["play"]) {
+    this.play = play;
+  }
+
+  clear(): void {
+    this.engine?.forget();
+    this.asked = undefined;
+  }
+
+  /** @param playedId the failure that the map shows */
+  show(draft: Draft, playedId: string | undefined): void {
+    this.draft = draft;
+    this.playedId = playedId;
+    this.draw();
+  }
+
+  private start(draft: Draft): void {
+    const tell = (part: AnswerPart): void => {
+      this.asked = { draft, part };
+      this.draw();
+    };
+    this.engine ??= new Engine();
+    this.engine.ask({ text: draft.text, files: draft.files, wanted: "survey" }, tell);
+    tell({ kind: "surveying", done: 0, total: 0 });
+  }
+
+  private draw(): void {
+    const { draft, asked } = this;
+    const isRunning = asked?.part.kind === "surveying";
+    const isOutdated =
+      asked !== undefined && (asked.draft.text !== draft?.text || asked.draft.files !== draft.files);
+    const toggle = () => (isRunning ? this.engine?.stop() : draft && this.start(draft));
+    render(
+      html`<button type="button" id="start-survey" class="try" ?disabled=${!isRunning && draft?.scenario === undefined} @click=${toggle}>
+          ${isRunning ? "Stop" : "Break every part in turn"}
+        </button>
+        <p class="outdated" ?hidden=${!isOutdated}>The file has changed since this survey began. Run it again to play its rows.</p>
+        ${this.content(asked?.part, isOutdated)}`,
+      byId("survey"),
+    );
+  }
+
+  private content(part: AnswerPart | undefined, isOutdated: boolean): TemplateResult {
+    switch (part?.kind) {
+      case "surveying":
+        return html`<p><label><progress max=${part.total || 1} value=${part.done}></progress> ${part.total === 0 ? "Preparing …" : `${part.done} of ${part.total} runs`}</label></p>`;
+      case "survey":
+        return this.findings(part.survey, isOutdated);
+      case "failed":
+        return html`<p role="alert">${part.message}</p>`;
+      default:
+        return html`<p class="meaning">Each server, database, partner, line and place goes down, hangs or becomes slow at the peak, one at a time. Your file stays as it is.</p>`;
+    }
+  }
+
+  private findings(survey: FailureSurvey, isOutdated: boolean): TemplateResult {
+    const { headline, tone } = failuresHeadline(survey);
+    const button = (row: ShownRow) =>
+      html`<button type="button" class="failure" data-failure=${row.id} ?disabled=${isOutdated} aria-pressed=${row.id === this.playedId} @click=${() => this.play(row, survey)}>
+        <b>${row.label}</b> ${facts(row)}
+      </button>`;
+    return html`<h2 class=${tone}>${headline}</h2>
+      <p class="meaning">Click a failure to play it. <mark>Marked</mark> requests do not use its part.</p>
+      ${repeat(
+        failureGroups(survey),
+        ({ verdict }) => verdict,
+        ({ verdict, count, meaning, isFolded, rows }) => html`<details ?open=${!isFolded}>
+          <summary><b class=${isFolded ? "" : "bad"}>${verdict}: ${count}</b> <span class="meaning">${meaning}</span></summary>
+          ${rows.map(button)}
+        </details>`,
+      )}
+      <details id="not-run" ?hidden=${survey.notRun.length === 0}>
+        <summary><b>not run: ${survey.notRun.length}</b></summary>
+        ${survey.notRun.map(({ label, why }) => html`<p>${label} <span class="meaning">(${why})</span></p>`)}
+      </details>
+      ${surveyNotes(survey).map((note) => html`<p class="meaning">${note}</p>`)}`;
+  }
+}
+
+function facts(row: ShownRow): TemplateResult {
+  const cells = cellsOf(row);
+  const fact = (name: string, value: unknown) =>
+    value === "" ? nothing : html`<span><span class="meaning">${name}:</span> ${value}</span> `;
+  const losses = row.steps
+    .filter(({ during }) => during > 0)
+    .map((step) => {
+      const text = `${lostText(step.during)} % lost`;
+      return fact(step.step, isHarmedBystander(step) ? html`<mark>${text}</mark>` : text);
+    });
+  return html`${losses}${fact("RTO", row.rtoMs ? durationText(row.rtoMs) : "")}${SHOWN_CELLS.map((key) => fact(CELL_NAMES[key], cells[key]))}`;
+}
