@@ -848,6 +848,8 @@ export const resultSchema = z.strictObject({
         in: z.string(),
       }),
     ),
+    /** By service: the campuses of its simulated servers at the end of the run. Absent without services, and in older results. */
+    servers: z.record(z.string(), z.array(z.string())).optional(),
   }),
 });
 

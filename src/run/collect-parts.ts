@@ -5,6 +5,7 @@ import type { EdgeSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../result/event-facts.ts";
 import type { Result, TimelineEvent } from "../result/result.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
+import { locationOfCampus } from "../scenario/places/locations.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../scenario/windows.ts";
 import { type CollectedDatabase, seriesOfDatabases } from "./databases/collect-databases.ts";
 
@@ -270,7 +271,14 @@ export function collectTopology(world: WorldSnapshot): Result["topology"] {
       nodes.push({ id, kind: "queue", name: id, in: name });
     }
   }
-  return { nodes };
+  const servers = Object.keys(scenario.services ?? {}).map((name, service) => {
+    const locations = new Set(world.edges.flatMap(({ services }) => services?.locations[service] ?? []));
+    return [
+      name,
+      plan.idcs.map(({ id }) => id).filter((id) => locations.has(locationOfCampus(scenario, id))),
+    ];
+  });
+  return { nodes, ...(servers.length > 0 && { servers: Object.fromEntries(servers) }) };
 }
 
 type Failovers = NonNullable<Result["failovers"]>;

@@ -245,13 +245,13 @@ describe("the report in a real Chromium", () => {
 
   test("playback moves the clock, the cursor and the map; masks show at their time only", async () => {
     const { page, wrongs } = await open(1440, true);
-    const masked = page.locator(".system-map.wide .cell.masked");
-    const notes = page.locator(".system-map.wide .campus .note");
+    const masked = page.locator(".system-map.wide .set", { hasText: "masked" });
+    const notes = page.locator(".system-map.wide .set text");
     // 20:00 + 5,880 s = 21:38, set-07 is away; 7,200 s later it is not.
     await page.locator("#slider").fill("5880000");
     expect(await page.locator("#now").textContent()).toBe("21:38:00");
     expect(await masked.count()).toBe(1);
-    expect((await notes.allTextContents()).join()).toContain("set-07 masked");
+    expect(await masked.getAttribute("data-part")).toBe("sets/set-07");
     expect(await page.locator("#said").textContent()).toContain("database of set-07 crashed");
     await page.locator("#slider").fill("13080000");
     expect(await masked.count()).toBe(0);

@@ -1,152 +1,242 @@
-import { wholeText } from "../../result/number-text.ts";
-import { isJsonRecord } from "../../result/resolved.ts";
-import { textWidth } from "../first/text-width.ts";
-import type { CellState, LinkState, PartState } from "./figures.ts";
-import type { MapLink, MapPart } from "./parts.ts";
-import { rowsOf } from "./shapes.ts";
+import { durationText, rateText } from "../../result/number-text.ts";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Span } from "../../result/span.ts";
+import { type Condition, overlaps } from "./condition.ts";
+import { isOneOfMany, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
+import { type Load, type MapFigures, shareText } from "./figures.ts";
+import { sizeText } from "./size-text.ts";
 
-/** Font sizes on the map [px]. Nothing is smaller than 11 px. */
-export const NAME_PX = 13;
-const TEXT_PX = 12;
-/** Space between a part's border and its texts [px]. */
-export const INSET = 10;
-/** Space of a part's symbol, before its name [px]. */
-export const ICON_WIDTH = 20;
-
-/** A text and its colour: losses, faults, and the size of a part, which matters least. */
-export interface ToneText {
+/** A text on a part, perhaps after the number of a fault. Its tone is a class of the style. */
+export interface Note {
   readonly text: string;
-  readonly tone: "plain" | "lost" | "fault" | "size";
+  readonly tone: "name" | "plain" | "detail" | "fault" | "lost" | "late" | "degraded" | "active";
+  readonly number?: number | undefined;
 }
 
-/** A part in one window, as it is drawn. Playback replaces the texts, the bar and the cells. */
-export interface PartLook {
-  /** The row below the name: its beginning, and its right end. */
-  readonly text: ToneText;
-  readonly right: ToneText;
-  /** The row above the bar. */
-  readonly note: ToneText;
-  /** The filled part of the bar, 0..1; null without a bar. */
-  readonly busy: number | null;
-  /** Whether it loses requests. */
-  readonly isBad: boolean;
-  readonly isFaulty: boolean;
-  /** Whether it has no capacity left. */
-  readonly isFull: boolean;
-  readonly cells: readonly CellState[];
+/** What a part or an arrow shows at a moment. */
+export interface Look {
+  readonly name: string;
+  /** How busy it is, "63 %", or else its rate. */
+  readonly figure: string;
+  /** The filled part of its bar; undefined without a bar. */
+  readonly busy?: number | undefined;
+  readonly notes: readonly Note[];
+  /** Classes of the style. */
+  readonly states: readonly string[];
 }
 
+/** A time within one window of a run. The map shows all conditions that overlap it. */
+export interface Moment extends Span {
+  readonly figures: MapFigures;
+}
+
+/** Replicas that are further behind show old data to users, and messages that wait longer are late [ms]. */
+const LAG_MIN_MS = { replica: 1000, queue: 5000 };
 /** A part that is busier than this makes requests wait. */
-const FULL_MIN = 0.9;
+export const FULL_MIN = 0.9;
+/** A backup line that is less busy carries only probes. */
+const IDLE_MAX = 0.005;
 
-const NOTHING: ToneText = { text: "", tone: "plain" };
+const TONES: Readonly<Record<Condition["kind"], Note["tone"]>> = {
+  fault: "fault",
+  down: "fault",
+  mask: "fault",
+  breaker: "fault",
+  lag: "late",
+  failover: "late",
+  warning: "late",
+  rung: "degraded",
+  route: "active",
+  role: "detail",
+};
 
-/** Cuts a bold text at a width, with an ellipsis. */
-export function fitting(text: string, width: number, sizePx = TEXT_PX): string {
-  if (textWidth(text, sizePx, true) <= width) return text;
-  const letters = [...text];
-  while (letters.length > 1 && textWidth(`${letters.join("")}…`, sizePx, true) > width) letters.pop();
-  return `${letters.join("").trimEnd()}…`;
+/** The class that an item gets from a note. */
+const STATES: Partial<Record<Note["tone"], string>> = {
+  fault: "faulty",
+  lost: "bad",
+  late: "lagging",
+  degraded: "reduced",
+};
+
+const noteOf = ({ text, kind, number }: Condition): Note => ({ text, tone: TONES[kind], number });
+const lossNotes = (share: number | undefined, how: string): Note[] =>
+  share ? [{ text: `${shareText(share)} ${how}`, tone: "lost" }] : [];
+const rateOf = ({ rate }: Load): string => (rate ? rateText(rate, rate < 100 ? 2 : 3) : "");
+const loadOf = (node: MapNode, moment: Moment | undefined): Load =>
+  moment?.figures.node(node, moment.figures.windowAt(moment.fromMs)) ?? {};
+const during = (moment: Moment | undefined, ...ids: string[]): Condition[] =>
+  ids.flatMap(
+    (id) => moment?.figures.conditionsOf(id).filter((condition) => overlaps(condition, moment)) ?? [],
+  );
+const isIn = (region: string | undefined) => (condition: Condition) =>
+  region === undefined || (condition.region ?? region) === region;
+
+/** Without a moment, an item shows only its settings. */
+export function lookOf(item: MapItem, moment?: Moment): Look {
+  const look = "link" in item ? arrowLook(item, moment) : nodeLook(item, moment);
+  // Several regions may report the same event, and a fault may have several effects.
+  const notes = look.notes
+    .filter(
+      ({ text, number }, i, all) =>
+        text !== "" && all.findIndex((other) => other.text === text && other.number === number) === i,
+    )
+    .map((note, i, all) => (all[i - 1]?.number === note.number ? { ...note, number: undefined } : note));
+  const states = [...new Set([...look.states, ...notes.flatMap(({ tone }) => STATES[tone] ?? [])])];
+  const isBrief = isOneOfMany(item);
+  return { ...look, states, notes: notes.filter(({ number }, i) => !isBrief || i === 0 || number) };
 }
 
-/** As many texts as fit, "set-07 masked, copies 15 s late". If not even the first fits, it is cut. */
-function fittingList([first = "", ...others]: readonly string[], width: number): string {
-  let text = fitting(first, width);
-  for (const other of others) {
-    const longer = `${text}, ${other}`;
-    if (textWidth(longer, TEXT_PX, true) > width) break;
-    text = longer;
+function conditionsOf({ part, region, set, instance }: MapNode, moment: Moment | undefined): Condition[] {
+  const member = instance ?? set?.name;
+  return during(moment, part.kind === "replica" ? `databases/${part.name}` : part.id, part.name)
+    .filter(isIn(region))
+    .filter(({ members }) => member === undefined || members?.includes(member) !== false)
+    .map((condition) =>
+      member && condition.memberText ? { ...condition, text: condition.memberText } : condition,
+    );
+}
+
+function nodeLook(node: MapNode, moment: Moment | undefined): Look {
+  const { part, shape, instance } = node;
+  const name = part.kind === "campus" ? `Data centre ${part.name}` : (part.label ?? part.name);
+  const load = shape === "stub" ? {} : loadOf(node, moment);
+  // A stub has the conditions of a whole database, and its instances have their own.
+  const isOfWhole = ({ kind }: Condition) => kind === "warning" || kind === "breaker";
+  const conditions = conditionsOf(node, moment).filter((condition) =>
+    shape === "stub" ? isOfWhole(condition) : instance === undefined || !isOfWhole(condition),
+  );
+  const description = descriptionOf(node, moment);
+  const lost = lostPlaces(node, load, moment);
+  if (lost.isDown || conditions.some(({ kind }) => kind === "down")) {
+    const shown = conditions.filter(({ kind }) => kind === "down" || kind === "fault" || kind === "mask");
+    const notes = [description, ...shown.map(noteOf)];
+    return { name, figure: "", notes, states: ["down"] };
   }
-  return text;
-}
-
-const counted = (count: unknown, one: string): string =>
-  typeof count === "number" ? `${wholeText(count)} ${one}${count === 1 ? "" : "s"}` : "";
-
-/** "4 servers", "9 shards", "max 97 connections": the size of a part in the scenario's file, or what it is. */
-export function sizeText({ kind, label, settings = {}, members = [] }: MapPart): string {
-  if (label !== undefined) return label;
-  if (kind === "campus") return counted(members.length, "set");
-  if (kind !== "service" && kind !== "database") return "";
-  const { shards, servers, maxConnections, scaling, replicas } = settings;
-  if (Array.isArray(replicas) && replicas.length > 0) return counted(1 + replicas.length, "instance");
-  if (isJsonRecord(scaling) && typeof scaling.max === "number")
-    return `${scaling.min ?? 1} to ${wholeText(scaling.max)} servers`;
-  if (shards === "sets") return "in each set";
-  return typeof shards === "number" && shards > 1
-    ? counted(shards, "shard")
-    : counted(servers, "server") || counted(maxConnections, "connection").replace(/.+/, "max $&");
-}
-
-/**
- * Chooses the texts of a part that fit into its box. Its faults and losses come first, then how busy it is, which the bar shows too, then
- * its size.
- *
- * @param rows the rows of text below the names of most parts
- */
-export function partLook(part: MapPart, state: PartState | undefined, width: number, rows: number): PartLook {
-  const isUsers = part.kind === "users";
-  const room = width - 2 * INSET - (isUsers ? ICON_WIDTH : 0);
-  const { text = "", lostText = "", conditions = [], busy = null, cells = [] } = state ?? {};
-  const widthOf = (shown: ToneText) => textWidth(shown.text, TEXT_PX, shown.tone !== "plain");
-  const fits = (a: ToneText, b: ToneText) => widthOf(a) + widthOf(b) + INSET <= room;
-  const plain: ToneText = { text, tone: "plain" };
-  const lost: ToneText = { text: lostText, tone: "lost" };
-  const fault: ToneText = { text: fittingList(conditions, room), tone: "fault" };
-  const size: ToneText = { text: sizeText(part), tone: "size" };
-  const look = {
-    busy: busy === null ? null : Math.min(1, busy),
-    isBad: lostText !== "",
-    isFaulty: conditions.length > 0,
-    isFull: (busy ?? 0) >= FULL_MIN,
-    cells,
-  };
-  const present = (...texts: readonly ToneText[]) => texts.filter((some) => some.text !== "");
-  if (rowsOf(part, rows) === 1) {
-    const [first = NOTHING, second = NOTHING] = present(fault, lost, plain, size);
-    return { ...look, text: first, right: fits(first, second) ? second : NOTHING, note: NOTHING };
+  if (isIdleBackup(node, load, moment)) {
+    const faults = conditions.filter(({ kind }) => kind !== "route");
+    return { name, figure: "idle", notes: faults.map(noteOf), states: ["idle"] };
   }
-  // Without a figure, the size takes its row.
-  if (text === "" && lostText === "") return { ...look, text: size, right: NOTHING, note: fault };
-  const [note = NOTHING, next = NOTHING] = present(fault, lost, size);
-  const hasRoom = fits(plain, next);
-  return {
-    ...look,
-    text: !hasRoom && next === lost ? lost : plain,
-    right: hasRoom ? next : NOTHING,
-    note,
-  };
+  const notes = [description, ...lost.notes, ...troubleNotes(node, conditions, load)];
+  if (part.kind === "users" && load.failed === 0)
+    notes.push({ text: load.rate === 0 ? "no requests" : "all answered", tone: "detail" });
+  // Neutral access servers have no limit.
+  const busy = part.kind === "access" && (load.busy ?? 0) < IDLE_MAX ? undefined : load.busy;
+  // The arrows from users, and the cells in a set, have figures of their own.
+  const hasRate = shape !== "frame" && !(part.kind === "users" && shape === "box");
+  const figure = busy !== undefined ? shareText(Math.min(1, busy)) : hasRate ? rateOf(load) : "";
+  return { name, figure, busy, notes, states: [] };
 }
 
-/** A link in one window, as it is drawn. */
-export interface LinkLook {
-  readonly text: string;
-  readonly failedText: string;
-  /** Width of the line [px]. */
-  readonly width: number;
-  /** Whether the caller is full because it waits for a part that is full or faulty. */
-  readonly isWaiting: boolean;
-}
-
-/** A rate below this share of the highest rate on the map is left out, because it would hide others. */
-const RATE_MIN = 0.01;
-
-/** How the links look, in their order. */
-export function linkLooks(
-  links: readonly MapLink[],
-  states: readonly (LinkState | undefined)[],
-  lookOf: (part: string) => PartLook | undefined,
-): LinkLook[] {
-  const highest = states.reduce((most, state) => Math.max(most, state?.rate ?? 0), 0);
-  return links.map(({ from, to }, i) => {
-    const { rate = 0, text = "", failedText = "" } = states[i] ?? {};
-    const [caller, called] = [lookOf(from), lookOf(to)];
+/** What a part is: its size, its place, or its role in a database. */
+function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
+  const { part, shape, instance, detail = "" } = node;
+  if (shape === "box") {
+    const isNamed = part.kind === "partner" || part.kind === "queue";
     return {
-      text: rate < RATE_MIN * highest ? "" : text,
-      // Users say themselves how many of their requests are unanswered.
-      failedText: from.startsWith("requests/") ? "" : failedText,
-      width: Math.round(10 * (1.5 + 4 * Math.sqrt(highest === 0 ? 0 : rate / highest))) / 10,
-      isWaiting: caller?.isFull === true && (called?.isFull === true || called?.isFaulty === true),
+      text: isNamed ? part.kind : sizeText(node, moment?.figures.result, moment?.toMs ?? 0),
+      tone: "detail",
     };
+  }
+  if (!part.id.startsWith("databases/")) return { text: detail, tone: "detail" };
+  const beforeMs = moment?.toMs ?? 0;
+  const failovers = (moment?.figures.conditionsOf(`databases/${part.name}`) ?? []).filter(
+    ({ kind, fromMs }) => kind === "failover" && fromMs < beforeMs,
+  );
+  const promoted = failovers.filter(({ toMs }) => toMs < beforeMs).flatMap(({ members = [] }) => members);
+  if (instance === undefined)
+    return promoted.length < failovers.length
+      ? { text: `failover to ${failovers.at(-1)?.members?.[0]}`, tone: "late" }
+      : { text: `primary in ${promoted.at(-1) ?? part.campus}`, tone: "detail" };
+  if (promoted.at(-1) === instance) return { text: "new primary", tone: "active" };
+  if (part.kind === "database" && promoted.length === 0) return { text: "primary", tone: "active" };
+  if (part.kind === "database" || promoted.includes(instance))
+    return { text: "former primary", tone: "detail" };
+  return { text: part.settings?.sync === true ? "sync replica" : "replica", tone: "detail" };
+}
+
+/** What the loss of a region or of campuses means for a part that stands there. */
+function lostPlaces({ part, region, set, shape }: MapNode, load: Load, moment: Moment | undefined) {
+  const lossOf = (id: string) => during(moment, id).find(({ kind }) => kind === "down");
+  const campus = shape === "stub" ? undefined : (set ?? part).campus;
+  const loss = lossOf(`regions/${region}`) ?? lossOf(`campuses/${campus}`);
+  if (moment === undefined || part.kind === "users") return { isDown: false, notes: [] };
+  if (loss !== undefined) {
+    const movedMs = loss.fromMs + Number(scenarioValue(moment.figures.result, "sets", "elsewhere"));
+    const hasMoved = part.kind === "set" && movedMs <= moment.fromMs && (load.rate ?? 0) > 0;
+    const notes: Note[] = hasMoved ? [{ text: "served elsewhere", tone: "active" }] : [];
+    return { isDown: !hasMoved, notes };
+  }
+  const notes = (shape === "box" ? (part.campuses ?? []) : []).flatMap((name): Note[] => {
+    const lost = lossOf(`campuses/${name}`);
+    return lost && isIn(region)(lost) ? [{ ...noteOf(lost), text: `lost in ${name}` }] : [];
   });
+  return { isDown: false, notes };
+}
+
+/** The figure of a window may include traffic that comes only after the switch to the line. */
+function isIdleBackup({ part }: MapNode, { busy = 0 }: Load, moment: Moment | undefined): boolean {
+  if (part.kind !== "line" || part.index === 0 || moment === undefined) return false;
+  const { figures } = moment;
+  const switches = figures.conditionsOf(part.id).filter(({ kind, text }) => kind === "route" && text === "");
+  const isSwitched = (span: Span) => switches.some((condition) => overlaps(condition, span));
+  return (
+    !isSwitched(moment) && (busy < IDLE_MAX || isSwitched(figures.span(figures.windowAt(moment.fromMs))))
+  );
+}
+
+/** Faults, reactions and losses, the most important first. A mask or a lag takes the place of the fault that explains it, and gets its number. */
+function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load: Load): Note[] {
+  const all = (...kinds: Condition["kind"][]) => conditions.filter(({ kind }) => kinds.includes(kind));
+  const inPlaceOf = (faults: readonly Condition[], effect: Note | false): Note[] =>
+    effect
+      ? [{ ...effect, number: faults[0]?.number ?? effect.number }, ...faults.slice(1).map(noteOf)]
+      : faults.map(noteOf);
+  const { lagMs = 0, leftOut = 0 } = load;
+  const [mask] = all("mask");
+  const isLate = lagMs >= LAG_MIN_MS[part.kind === "queue" ? "queue" : "replica"];
+  const lag = `${part.id.startsWith("sets") ? "replica lag" : "lag"} ${durationText(lagMs, 2)}`;
+  const features = [...new Set(all("rung").map(({ text }) => text))];
+  const without = features.length > 1 ? `${features.length} features` : features[0];
+  const servers = Math.round(leftOut);
+  const losses = [
+    ...lossNotes(
+      load.failed,
+      part.kind === "users" ? "unanswered" : part.kind === "carrier" ? "lost" : "fail",
+    ),
+    ...lossNotes(load.refused, "refused"),
+  ];
+  return [
+    ...inPlaceOf(all("fault"), mask !== undefined && noteOf(mask)),
+    ...all("breaker", "failover", "warning", "route").map(noteOf),
+    ...inPlaceOf(all("lag"), isLate && { text: lag, tone: "late" }),
+    ...losses,
+    { text: servers > 0 ? `${servers} taken out` : "", tone: "lost" },
+    { text: without === undefined ? "" : `without ${without}`, tone: "degraded" },
+    ...all("role").map(noteOf),
+  ];
+}
+
+function arrowLook(arrow: MapArrow, moment: Moment | undefined): Look {
+  const { link, from, to, shape } = arrow;
+  const request = link.from.startsWith("requests/") ? link.from.slice("requests/".length) : undefined;
+  const name = shape === "cache" ? "cache" : from.part.kind === "access" ? (request ?? "") : "";
+  if (during(moment, `regions/${from.region}`).some(({ kind }) => kind === "down"))
+    return { name, figure: "", notes: [], states: ["down"] };
+  const load = moment?.figures.arrow(arrow, moment.figures.windowAt(moment.fromMs)) ?? {};
+  const id = request !== undefined || link.kind === "place" ? `access > ${link.to}` : link.id;
+  const hits = load.hit === undefined ? "" : `${shareText(load.hit)} hits`;
+  const isFull = (node: MapNode) => (loadOf(node, moment).busy ?? 0) >= FULL_MIN;
+  // The caller is full because its threads wait for a part that is full or faulty.
+  const isWaiting = isFull(from) && (isFull(to) || conditionsOf(to, moment).some(({ number }) => number));
+  const notes = [
+    ...during(moment, id).filter(isIn(from.region)).map(noteOf),
+    // Users say themselves how many of their requests are unanswered.
+    ...(request === undefined ? lossNotes(load.failed, "fail") : []),
+  ];
+  return {
+    name,
+    figure: shape === "cache" ? hits : rateOf(load),
+    notes,
+    states: isWaiting ? ["waiting"] : [],
+  };
 }

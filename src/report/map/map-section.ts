@@ -1,79 +1,83 @@
+import { greatest } from "d3-array";
+import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { html, type Markup, raw } from "../markup.ts";
+import { html, type Markup } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import type { View } from "../view.ts";
-import { duration } from "../words.ts";
-import { mapSvg } from "./draw-map.ts";
+import { counted, duration } from "../words.ts";
+import { captionsOf } from "./captions.ts";
+import { overlaps } from "./condition.ts";
+import { drawingMarkup, drawingOf, scenesOf } from "./draw-map.ts";
+import { type Excerpt, excerptOf, WHOLE_MAX } from "./excerpt.ts";
 import { MapFigures } from "./figures.ts";
-import type { SystemParts } from "./parts.ts";
-import { placementOf } from "./placement.ts";
-import { type Playback, playbackOf } from "./playback.ts";
-import type { Placement } from "./shapes.ts";
+import type { Moment } from "./look.ts";
+import { changesOf, type Playback, stepsOfRun } from "./playback.ts";
 import { systemOfResult } from "./system.ts";
 
-/** Widths of a page's column [px]. Maps are never smaller than drawn, so that people can read them. */
-const ROOM = { wide: 1168, phone: 366, paper: 740 };
-/** A map of few parts is drawn larger. */
-const SCALE_MAX = 1.25;
+/** Widths of the map beside its caption, and on a phone [px]. */
+const ROOM = { wide: 972, phone: 358 };
+/** Maximum number of windows in a playback. Over the whole gala, a window then takes a minute. */
+const WINDOWS_MAX = 300;
 
-interface MapSection {
-  readonly markup: Markup;
-  readonly playback: Playback;
+function drawn(result: Result, moments: readonly Moment[], step: number) {
+  const excerpt = excerptOf(systemOfResult(result), moments);
+  const scenes = scenesOf(excerpt.system, moments);
+  const [wide, phone] = [drawingOf(scenes, ROOM.wide), drawingOf(scenes, ROOM.phone)];
+  const markup = html`<div class="maps">${drawingMarkup(wide, step, "wide")}${drawingMarkup(phone, step, "phone")}${othersList(excerpt)}</div>`;
+  return { markup, drawings: [wide, phone] };
 }
 
-function svgOf({ width, height }: Placement, room: number, name: string, content: string): Markup {
-  const scale = Math.min(SCALE_MAX, Math.max(1, room / width));
-  const [right, bottom] = [Math.ceil(width), Math.ceil(height)];
-  return raw(
-    `<svg class="system-map ${name}" width="${Math.floor(scale * right)}" height="${Math.ceil(scale * bottom)}" viewBox="0 0 ${right} ${bottom}" role="group" aria-label="Map of the system">${content}</svg>`,
-  );
-}
-
-/** Calls from left to right or from top to bottom, whichever leaves more of the page. */
-function onPaper(system: SystemParts): Placement {
-  const [flat, tall] = [false, true].map((isTall) => placementOf(system, { room: ROOM.paper, isTall })) as [
-    Placement,
-    Placement,
-  ];
-  return flat.height <= tall.height ? flat : tall;
-}
-
-/** The drawings of a system in a window of a run: for desktops, for phones, and for paper if the first is too wide for it. */
-function drawings(result: Result, windowOf: (figures: MapFigures) => number) {
-  const system = systemOfResult(result);
-  const figures = new MapFigures(result);
-  const window = windowOf(figures);
-  const wide = placementOf(system, { room: ROOM.wide });
-  const phone = placementOf(system, { room: ROOM.phone, isTall: true });
-  const isPaper = wide.width <= ROOM.paper;
-  const maps = [
-    { name: isPaper ? "wide paper" : "wide", room: ROOM.wide, placement: wide },
-    { name: "phone", room: ROOM.phone, placement: phone },
-    ...(isPaper ? [] : [{ name: "paper", room: ROOM.paper, placement: onPaper(system) }]),
-  ];
-  const placements = maps.map(({ placement }) => placement);
-  const markup = html`<div class="maps">${maps.map(({ name, room, placement }) => svgOf(placement, room, name, mapSvg(system, placement, { figures, window, placements })))}</div>`;
-  return { markup, system, figures, placements, fromMs: figures.startMs(window) };
+function othersList({ others, otherLinks }: Excerpt): Markup | null {
+  if (others.length + otherLinks === 0) return null;
+  const troubled = others.filter(({ isTroubled }) => isTroubled).length;
+  return html`<details class="not-drawn"><summary>Not drawn: ${counted(others.length, "part")} (${troubled || "none"} in trouble)${otherLinks > 0 && ` and ${wholeText(otherLinks)} of the calls`}</summary>
+<p class="muted">Above ${WHOLE_MAX.parts} parts, ${WHOLE_MAX.links} calls or ${WHOLE_MAX.sets} sets, the map shows the parts in the worst trouble, or else the busiest, with their neighbours.</p>
+<ul>${others.map(({ part, text }) => html`<li><b><bdi>${part.name}</bdi></b> ${text}</li>`)}</ul></details>`;
 }
 
 /** The map of a run at its busiest moment, for pages without scripts. */
-export const busiestMap = (result: Result): Markup =>
-  drawings(escapeControlsIn(result), (figures) => figures.busiestWindow()).markup;
+export function busiestMap(stored: Result): Markup {
+  const figures = new MapFigures(escapeControlsIn(stored));
+  return drawn(figures.result, [{ figures, ...figures.span(figures.busiestWindow()) }], 0).markup;
+}
 
-/** The system when most requests went unanswered, with the controls for playback. */
-export function mapSection(view: View): MapSection {
-  const { recorded, clock } = view;
-  const {
-    markup: maps,
-    system,
-    figures,
-    placements,
-    fromMs,
-  } = drawings(recorded, (all) => all.worstWindow() ?? all.busiestWindow());
-  const what = figures.worstWindow() === undefined ? "" : "unanswered ";
-  const markup = html`<section id="map" aria-label="The system">
-<p class="map-when"><output id="now" for="slider" aria-live="off">${clock.second(fromMs)}</output> <span id="said">The ${duration(figures.windowMs)} with the most ${what}requests</span></p>
+/**
+ * The step that the page opens with. It is in the first whole window of a mask, or else in the window with the most unanswered requests. Of
+ * several steps, that with the most kinds of conditions is taken, and then the busiest.
+ */
+function stillStep(figures: MapFigures, steps: readonly Moment[]): Moment {
+  const masks = figures.conditions.filter(
+    ({ kind, toMs, fromMs }) => kind === "mask" && toMs - fromMs >= 2 * figures.windowMs,
+  );
+  const worst = masks[0] ? figures.windowAt(masks[0].fromMs) + 1 : figures.worstWindow();
+  const window = figures.span(worst ?? figures.busiestWindow());
+  const weight = (step: Moment) =>
+    new Set(figures.conditions.filter((condition) => overlaps(condition, step)).map(({ kind }) => kind))
+      .size + (overlaps(step, window) ? (worst === undefined ? 0.5 : 100) : 0);
+  return greatest(steps, weight) as Moment;
+}
+
+/** The map with its time and the newest event. The axis of the page moves all three. */
+export function mapSection({ recorded, clock, toMs }: View): { markup: Markup; playback: Playback } {
+  const figures = new MapFigures(recorded, { countMax: WINDOWS_MAX });
+  const steps = stepsOfRun(figures, toMs);
+  const still = stillStep(figures, steps);
+  // The axis moves in whole seconds.
+  const second = 1000 * Math.ceil(still.fromMs / 1000);
+  const stillMs = second < still.toMs ? second : still.fromMs;
+  const { markup: maps, drawings } = drawn(recorded, steps, steps.indexOf(still));
+  const captions = captionsOf(recorded).map(
+    ([atMs, text]) => [atMs, `${clock.second(atMs)} ${text}`] as const,
+  );
+  const markup = html`<section id="map" aria-labelledby="map-title"><div class="map-caption">
+<h2 id="map-title">The system at <output id="now" aria-live="off">${clock.second(stillMs)}</output></h2>
+<p id="said">${captions.findLast(([atMs]) => atMs <= stillMs)?.[1]}</p>
+<p class="muted">Percentages show how busy each part is. Figures cover ${duration(figures.windowMs)}.</p></div>
 ${maps}
 </section>`;
-  return { markup, playback: playbackOf(view, system, placements, fromMs) };
+  const startsMs = steps.map(({ fromMs }) => fromMs);
+  return {
+    markup,
+    playback: { steps: steps.length, startsMs, stillMs, captions, ...changesOf(drawings, steps.length) },
+  };
 }

@@ -1,29 +1,41 @@
 import type { JsonRecord } from "../../result/resolved.ts";
 
-/** What a part of the map is. The last four are places. */
 export type MapPartKind =
   | "users"
   | "service"
   | "database"
+  | "replica"
   | "queue"
   | "partner"
+  | "region"
   | "carrier"
   | "access"
   | "campus"
+  | "set"
   | "line";
 
-/** A box on the map. */
+/** A part or a place of a system. The map may draw it several times, such as a service in each of its regions. */
 export interface MapPart {
-  /** The key in the scenario's file, such as "services/shop", or the name of a place. */
+  /** "services/shop", "databases/db/replicas/0", "campuses/us-a", "carriers/sz/mobile". */
   readonly id: string;
   readonly kind: MapPartKind;
+  /** Its identifier in the scenario. A replica has that of its database, and access servers that of their region. */
   readonly name: string;
-  /** The part's object in the scenario's file, if it has one. */
+  /** The part's object in the scenario's file, if it has one. Places have none. */
   readonly settings?: JsonRecord;
-  /** What it is, for parts whose size the file does not say: "carrier", "backup line". */
+  /** Its name for readers, if that differs: "Shenzhen", "backup line". */
   readonly label?: string;
-  /** The sets of a campus, or the access clusters of a region. */
+  /** The sets of a campus, the access clusters of a region, or the two regions of a line. */
   readonly members?: readonly string[];
+  readonly region?: string;
+  /** The campus of a set, a replica, or a database's first primary. */
+  readonly campus?: string;
+  /** The position of a replica in its database's list, of a set among all sets, or of a line in its route. */
+  readonly index?: number;
+  /** The regions of a service or a queue; absent if it is in all. */
+  readonly regions?: readonly string[];
+  /** The campuses of a service or a queue, if the result has them. */
+  readonly campuses?: readonly string[];
 }
 
 /** An arrow on the map. */
@@ -32,7 +44,7 @@ export interface MapLink {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  /** A link between places has no rate of its own. */
+  /** A call of the access servers is of the kind "place", and has no rate of its own. */
   readonly kind: "call" | "publish" | "storage" | "place";
   /** The caller's settings for the call, such as its pool and cache. */
   readonly settings?: JsonRecord;
@@ -48,3 +60,12 @@ export interface SystemParts {
 
 /** The part for the sets of a system that uses `read` and `write`, but describes no database of its own. */
 export const BUILT_IN_DATABASE = "sets";
+
+export const partsOfKind = ({ parts }: SystemParts, kind: MapPartKind): MapPart[] =>
+  [...parts.values()].filter((part) => part.kind === kind);
+
+/** Whether a service has a cell in each set. */
+export const isInCells = ({ settings }: MapPart): boolean => settings?.shards === "sets";
+
+export const byIds = <T extends { readonly id: string }>(all: readonly T[]): Map<string, T> =>
+  new Map(all.map((item) => [item.id, item]));

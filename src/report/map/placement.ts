@@ -1,215 +1,158 @@
-import { Graph, layout } from "@dagrejs/dagre";
-import { BUILT_IN_DATABASE, type MapLink, type MapPart, type SystemParts } from "./parts.ts";
-import { placeRegions } from "./regions.ts";
-import {
-  type Box,
-  curve,
-  GAP,
-  type LabelAt,
-  type Line,
-  MARGIN,
-  type Placement,
-  path,
-  ROW_MARGIN,
-  type Size,
-  sizeOf,
-  WIDTHS,
-} from "./shapes.ts";
+import { max, sort, sum } from "d3-array";
+import { callOrderOf } from "./call-order.ts";
+import type { Diagram, MapNode } from "./diagram.ts";
+import { placeGrid, placeRegion, TIE, tied } from "./place-frames.ts";
+import { type Block, type Measure, moved, type Spot, stacked, vertical } from "./shapes.ts";
 
-interface PlacementOptions {
-  /** The width that the map may have [px]. Wider systems move closer together, and then break into rows. */
-  readonly room?: number;
-  /** Whether calls go from top to bottom, as phones need it, instead of from left to right. */
-  readonly isTall?: boolean;
+/** Two regions stand side by side from this width on, with this space for their lines [px]. */
+const PAIR = { roomMin: 760, gap: 124 };
+/** The least width of a line that goes down, with its label; and the space around lines [px]. */
+const LINE_WIDTH_MIN = 78;
+const LINE_GAP = 12;
+/** Wider requests would each seem to belong to the region below them [px]. */
+const USERS_WIDTH = 212;
+
+interface Regions {
+  readonly count: number;
+  readonly place: (region: number, room: number) => Block;
+  /** The lines from a region to a later one. */
+  readonly lines: readonly { readonly item: MapNode; readonly from: number; readonly to: number }[];
+  readonly measure: Measure;
 }
 
-/** Space between two columns, which has the figures of the calls [px]. */
-const BETWEEN = { inChain: 56, min: 62, max: 124 };
-const ROW_GAP = 56;
-/** If a column has more parts, each has only one row of text. */
-const COLUMN_MAX = 5;
-/** Longer chains have rows on phones, too. */
-const CHAIN_MIN = 6;
-
-/**
- * The position of each part, and the path of each link. It depends on the system alone, so a page may compute it once for all windows of a
- * run.
- */
-export function placementOf(system: SystemParts, options: PlacementOptions = {}): Placement {
-  const { regions } = system;
-  if (regions === undefined) return placeServices(system, options);
-  const { room = Number.POSITIVE_INFINITY } = options;
-  // Places have no settings in the file. Nor has the built-in database, which belongs to the services.
-  const isPlace = ({ id, settings }: MapPart) => settings === undefined && id !== BUILT_IN_DATABASE;
-  const [places, services] = [true, false].map((isWanted): SystemParts => {
-    const parts = new Map([...system.parts].filter(([, part]) => isPlace(part) === isWanted));
-    return {
-      parts,
-      links: new Map([...system.links].filter(([, { from, to }]) => parts.has(from) && parts.has(to))),
-    };
-  }) as [SystemParts, SystemParts];
-  if (services.parts.size === 0) return placeRegions(places, regions, room);
-  const above = placeServices(services, options);
-  const below = placeRegions(places, regions, room, { ...above, height: above.height + GAP });
-  return {
-    ...below,
-    boxes: new Map([...above.boxes, ...below.boxes]),
-    lines: new Map([...above.lines, ...below.lines]),
-    width: Math.max(above.width, below.width),
-  };
-}
-
-function placeServices(
-  system: SystemParts,
-  { room = Number.POSITIVE_INFINITY, isTall = false }: PlacementOptions,
-): Placement {
-  const first = ranked(system, WIDTHS.usual, 2, BETWEEN.min);
-  const columns = columnsOf(system, first.boxes);
-  const rows = columns.some(({ length }) => length > COLUMN_MAX) ? 1 : 2;
-  if (isTall) {
-    const isChain = columns.length > CHAIN_MIN && system.parts.size < 1.5 * columns.length;
-    return isChain
-      ? inRows(system, ranked(system, WIDTHS.inChain, rows, BETWEEN.inChain), room)
-      : inTiers(system, columns, room, rows);
-  }
-  const loose = rows === 2 ? first : ranked(system, WIDTHS.usual, rows, BETWEEN.min);
-  if (loose.width > room) {
-    const narrow = ranked(system, WIDTHS.narrow, rows, BETWEEN.min);
-    if (narrow.width > room)
-      return inRows(system, ranked(system, WIDTHS.inChain, rows, BETWEEN.inChain), room);
-    const spare = (room - narrow.width) / (columns.length - 1);
-    return ranked(system, WIDTHS.narrow, rows, BETWEEN.min + spare);
-  }
-  const spare = columns.length > 1 && Number.isFinite(room) ? (room - loose.width) / (columns.length - 1) : 0;
-  return spare < 1 ? loose : ranked(system, WIDTHS.usual, rows, Math.min(BETWEEN.max, BETWEEN.min + spare));
-}
-
-const centre = ({ x, y, width, height }: Box): { x: number; y: number } => ({
-  x: x + width / 2,
-  y: y + height / 2,
-});
-
-/** Returns a function that finds the place for the figures of a link. */
-function labelsOf({ links }: SystemParts): (link: MapLink) => LabelAt {
-  const count = (end: "from" | "to", id: string) =>
-    [...links.values()].filter((link) => link[end] === id).length;
-  return ({ from, to }) => {
-    const [out, into] = [count("from", from), count("to", to)];
-    return out > into ? "end" : out < into ? "begin" : "middle";
-  };
-}
-
-/** Columns from left to right, in the order of the calls. */
-function ranked(system: SystemParts, partWidth: number, rows: number, between: number): Placement {
-  const { parts, links } = system;
-  const graph = new Graph();
-  graph.setGraph({
-    rankdir: "LR",
-    nodesep: rows === 1 ? GAP / 2 : GAP,
-    ranksep: between,
-    marginx: MARGIN,
-    marginy: MARGIN,
+/** The position of everything on a map, for all moments of a run. @param room the width that the map should keep to [px] */
+export function placementOf(diagram: Diagram, room: number, measure: Measure): Block {
+  const placers = diagram.regions.map((region) => {
+    const order = callOrderOf(region);
+    return (width: number) => placeRegion(region, order, width, measure);
   });
-  for (const part of parts.values()) graph.setNode(part.id, { ...sizeOf(part, partWidth, rows) });
-  for (const { from, to } of links.values()) graph.setEdge(from, to, {});
-  layout(graph);
-  const boxes = new Map<string, Box>();
-  for (const { id } of parts.values()) {
-    const { x = 0, y = 0, width = 0, height = 0 } = graph.node(id) as Partial<Box>;
-    boxes.set(id, { x: x - width / 2, y: y - height / 2, width, height });
-  }
-  const labelAt = labelsOf(system);
-  const lines = new Map<string, Line>();
-  for (const link of links.values()) {
-    const { points = [] } = graph.edge(link.from, link.to) as { points?: { x: number; y: number }[] };
-    const options = { through: points.slice(1, -1), labelAt: labelAt(link) };
-    lines.set(link.id, curve(boxes.get(link.from) as Box, boxes.get(link.to) as Box, options));
-  }
-  const { width = 0, height = 0 } = graph.graph() as Partial<Size>;
-  return { boxes, lines, width, height, rows };
+  const lines = diagram.lines.map((item) => {
+    const [from = 0, to = 0] = (item.part.members ?? []).map((end) =>
+      diagram.regions.findIndex(({ frame }) => frame?.part.name === end),
+    );
+    return { item, from, to };
+  });
+  const count = placers.length;
+  const regions: Regions = { count, lines, measure, place: (i, width) => placers[i]?.(width) as Block };
+  const isPaired = room >= PAIR.roomMin && (count === 2 || count === 3);
+  const middle = isPaired ? sideBySide(regions, room) : inColumn(regions, room);
+  const above = placeGrid(diagram.above, Math.min(middle.width, USERS_WIDTH * diagram.above.length), measure);
+  const below = stacked(
+    diagram.below.map((bar) => placeGrid([bar], middle.width, measure)),
+    TIE / 2,
+  );
+  // A tie to only some regions would say that the others have no part in the queues.
+  const isTied = below.height > 0 && count === (isPaired ? 2 : 1);
+  return stacked([above, isTied ? tied(middle, "bottom") : middle, below], TIE);
 }
 
-/** The parts of each column from top to bottom, in the order of the calls. */
-function columnsOf({ parts }: SystemParts, boxes: ReadonlyMap<string, Box>): MapPart[][] {
-  const columns = new Map<number, MapPart[]>();
-  const at = (part: MapPart) => centre(boxes.get(part.id) as Box);
-  for (const part of parts.values()) {
-    const x = Math.round(at(part).x);
-    columns.set(x, [...(columns.get(x) ?? []), part]);
-  }
-  return [...columns].sort(([a], [b]) => a - b).map(([, column]) => column.sort((a, b) => at(a).y - at(b).y));
+/** Two regions with their lines between them. A third region stands below both. */
+function sideBySide({ count, place, lines, measure }: Regions, room: number): Block {
+  const between = (a: number, b: number) =>
+    lines.filter(({ from, to }) => from === a && to === b).map(({ item }) => item);
+  const [left, right] = [0, 1].map((region) => place(region, (room - PAIR.gap) / 2)) as [Block, Block];
+  const across = stacked(
+    between(0, 1).map((item) => {
+      const box = { x: 0, y: 0, width: PAIR.gap, height: measure(item, PAIR.gap).height };
+      const y = box.height + LINE_GAP / 2;
+      return {
+        ...box,
+        height: y,
+        spots: [
+          {
+            item,
+            box,
+            points: [
+              { x: 0, y },
+              { x: PAIR.gap, y },
+            ],
+          },
+        ],
+      };
+    }),
+    2 * LINE_GAP,
+  );
+  const height = Math.max(left.height, right.height, across.height + 2 * LINE_GAP);
+  const stretched = ({ spots }: Block) =>
+    spots.map((spot, i) => (i === 0 && spot.box ? { ...spot, box: { ...spot.box, height } } : spot));
+  const rightX = left.width + PAIR.gap;
+  const width = rightX + right.width;
+  const spots = [
+    ...stretched(left),
+    ...moved({ spots: stretched(right) }, rightX, 0),
+    ...moved(across, left.width, (height - across.height) / 2),
+  ];
+  if (count === 2) return { width, height, spots };
+  const third = place(2, 0.7 * width);
+  const thirdX = (width - third.width) / 2;
+  const down = linesDown(
+    [...columnsOf(between(0, 2), thirdX, left.width), ...columnsOf(between(1, 2), rightX, width - thirdX)],
+    measure,
+  );
+  return stacked([{ width, height, spots }, { ...down, width }, third], 0);
 }
 
-/** Columns as tiers below each other. A tier that is too wide breaks into rows. */
-function inTiers(
-  system: SystemParts,
-  tiers: readonly MapPart[][],
-  room: number,
-  textRows: number,
-): Placement {
-  const boxes = new Map<string, Box>();
-  const inRow = Math.max(1, Math.floor((room - 2 * MARGIN + GAP) / (WIDTHS.narrow + GAP)));
-  const width = Math.min(WIDTHS.usual, (room - 2 * MARGIN + GAP) / inRow - GAP);
-  const across = inRow * (width + GAP) - GAP + 2 * MARGIN;
-  let y = MARGIN;
-  for (const tier of tiers) {
-    for (let from = 0; from < tier.length; from += inRow) {
-      const row = tier.slice(from, from + inRow);
-      const sizes = row.map((part) => sizeOf(part, width, textRows));
-      const left = (across - row.length * (width + GAP) + GAP) / 2;
-      row.forEach(({ id }, i) => {
-        boxes.set(id, { x: left + i * (width + GAP), y, ...(sizes[i] as Size) });
-      });
-      y += Math.max(...sizes.map(({ height }) => height)) + (from + inRow < tier.length ? GAP : ROW_GAP);
-    }
-  }
-  const labelAt = labelsOf(system);
-  const lines = new Map<string, Line>();
-  for (const link of system.links.values()) {
-    const options = { isTall: true, labelAt: labelAt(link) };
-    lines.set(link.id, curve(boxes.get(link.from) as Box, boxes.get(link.to) as Box, options));
-  }
-  return { boxes, lines, width: across, height: y - ROW_GAP + MARGIN, rows: textRows };
+/** Regions below each other. A line that skips a region passes it on the right. */
+function inColumn({ count, place, lines, measure }: Regions, room: number): Block {
+  const far = sort(
+    lines.filter(({ from, to }) => to > from + 1),
+    ({ from }) => -from,
+    ({ to }) => to,
+  );
+  const rails = far.length * LINE_GAP;
+  const leaving = Array.from({ length: count }, (_, region) =>
+    sort(
+      lines.filter(({ from }) => from === region),
+      ({ to }) => to,
+    ),
+  );
+  const inner = Math.max(room - rails, ...leaving.map(({ length }) => length * LINE_WIDTH_MIN));
+  const rows = leaving.map((own, region) => {
+    const block = place(region, inner);
+    const down = linesDown(
+      columnsOf(
+        own.map(({ item }) => item),
+        0,
+        inner,
+      ),
+      measure,
+    );
+    const turns = own.filter((line) => far.includes(line)).length * LINE_GAP;
+    return { own, block, down, height: block.height + (region === count - 1 ? 0 : down.height + turns) };
+  });
+  const topOf = (region: number) => sum(rows.slice(0, region), ({ height }) => height);
+  const width = max(rows, ({ block }) => block.width) ?? 0;
+  const spots = rows.flatMap(({ own, block, down }, region) => {
+    const bottom = topOf(region) + block.height;
+    const starts = moved(down, 0, bottom);
+    const courses = own.map((line, i): Spot => {
+      const x = starts[i]?.points?.[0]?.x ?? 0;
+      if (!far.includes(line)) return { ...starts[i], points: vertical(x, bottom, topOf(line.to)) };
+      const turn = bottom + down.height + (own.length - 1 - i) * LINE_GAP;
+      const entry = topOf(line.to) + (far.filter(({ to }) => to === line.to).indexOf(line) + 1) * LINE_GAP;
+      const rail = vertical(width + (far.indexOf(line) + 1) * LINE_GAP, turn, entry);
+      const end = { x: rows[line.to]?.block.width ?? width, y: entry };
+      return { ...starts[i], points: [...vertical(x, bottom, turn), ...rail, end] };
+    });
+    return [...moved(block, 0, topOf(region)), ...courses];
+  });
+  return { width: width + rails, height: topOf(count), spots };
 }
 
-/** Breaks a long chain as a text breaks its lines. Links to another row go through the space between the rows. */
-function inRows(system: SystemParts, placement: Placement, room: number): Placement {
-  const before = placement.boxes;
-  const rows: { left: number; ids: string[] }[] = [];
-  for (const column of columnsOf(system, before)) {
-    const boxes = column.map(({ id }) => before.get(id) as Box);
-    const left = Math.min(...boxes.map(({ x }) => x));
-    const right = Math.max(...boxes.map(({ x, width }) => x + width));
-    const row = rows.at(-1);
-    const ids = column.map(({ id }) => id);
-    if (row === undefined || right - row.left > room - 4 * ROW_MARGIN) rows.push({ left, ids });
-    else row.ids.push(...ids);
-  }
-  const boxes = new Map<string, Box>();
-  const topOf = new Map<string, number>();
-  let top = MARGIN;
-  for (const { left, ids } of rows) {
-    const all = ids.map((id) => before.get(id) as Box);
-    const highest = Math.min(...all.map(({ y }) => y));
-    for (const id of ids) {
-      const box = before.get(id) as Box;
-      boxes.set(id, { ...box, x: box.x - left + 2 * ROW_MARGIN, y: box.y - highest + top });
-      topOf.set(id, top);
-    }
-    top += Math.max(...all.map(({ y, height }) => y + height)) - highest + ROW_GAP;
-  }
-  const lineOf = (link: MapLink): Line => {
-    const [from, to] = [boxes.get(link.from) as Box, boxes.get(link.to) as Box];
-    const [above = 0, below = 0] = [topOf.get(link.from), topOf.get(link.to)];
-    if (above === below) return curve(from, to);
-    const y = Math.max(above, below) - ROW_GAP / 2;
-    const [out, into] = [from.x + from.width, to.x];
-    return {
-      d: path`M${out},${centre(from).y}h${ROW_MARGIN}V${y}H${into - ROW_MARGIN}V${centre(to).y}h${ROW_MARGIN}`,
-      label: { x: (out + into) / 2, y },
-    };
-  };
-  const lines = new Map([...system.links.values()].map((link) => [link.id, lineOf(link)]));
-  const width = Math.max(...[...boxes.values()].map((box) => box.x + box.width)) + 2 * ROW_MARGIN;
-  return { boxes, lines, width, height: top - ROW_GAP + MARGIN, rows: placement.rows };
+const columnsOf = (lines: readonly MapNode[], fromX: number, toX: number) =>
+  lines.map((item, i) => ({
+    item,
+    x: fromX + ((i + 0.5) * (toX - fromX)) / lines.length,
+    room: (toX - fromX) / lines.length,
+  }));
+
+/** Lines that go down, each with its label on its right. */
+function linesDown(columns: ReturnType<typeof columnsOf>, measure: Measure): Omit<Block, "width"> {
+  const labels = columns.map(({ item, x, room }) => ({ item, x, size: measure(item, room - LINE_GAP) }));
+  const height = (max(labels, ({ size }) => size.height) ?? 0) + 3 * LINE_GAP;
+  const spots = labels.map(({ item, x, size }) => {
+    const box = { ...size, x: x - size.width / 2 + LINE_GAP / 2, y: (height - size.height) / 2 };
+    return { item, box, points: vertical(box.x - LINE_GAP / 2, 0, height) };
+  });
+  return { height, spots };
 }

@@ -1,88 +1,156 @@
-import { isJsonRecord, scenarioList, textMember } from "../../result/resolved.ts";
+import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import type { MapLink, MapPart, SystemParts } from "./parts.ts";
+import {
+  BUILT_IN_DATABASE,
+  byIds,
+  isInCells,
+  type MapLink,
+  type MapPart,
+  type SystemParts,
+} from "./parts.ts";
+import { SeriesNames } from "./series-names.ts";
 
 type Node = Result["topology"]["nodes"][number];
 
 /** What the map needs to know of a result to show its places. */
 export type SimulatedPlaces = Pick<Result, "scenario" | "steps" | "series" | "timeline" | "topology">;
 
-/**
- * The places of a system that consists of services: data centres and lines, if there are several regions, or if a fault names one. Other
- * readers do not care where their servers are.
- */
-export function placesBeside(result: SimulatedPlaces): SystemParts {
-  const all = placesOf(result);
-  if (hasPackets(result)) return all;
-  const faulty = new Set(
-    result.timeline.flatMap(({ kind, part }) => (kind === "fault" ? part.split(", ") : [])),
-  );
-  const parts = new Map(
-    [...all.parts].filter(([id, { kind }]) => kind !== "queue" && (kind !== "carrier" || faulty.has(id))),
-  );
-  const isShown = (all.regions ?? []).length > 1 || [...parts.keys()].some((id) => faulty.has(id));
-  if (!isShown) return { parts: new Map(), links: new Map() };
-  const links = [...all.links].filter(([, { from, to }]) => parts.has(from) && parts.has(to));
-  return { ...all, parts, links: new Map(links) };
+const nodesOf = ({ topology }: SimulatedPlaces, kind: Node["kind"]): Node[] =>
+  topology.nodes.filter((node) => node.kind === kind);
+
+/** The region of a campus, or the campus of a set. */
+export const placeOf = (result: SimulatedPlaces, kind: "idc" | "set", id: string): string =>
+  result.topology.nodes.find((node) => node.kind === kind && node.id === id)?.in ?? "";
+
+/** The texts in an unchecked list of a scenario. */
+export const namesIn = (list: unknown): string[] => (Array.isArray(list) ? list.map(String) : []);
+
+/** Adds to the parts of a file the places and built-in parts that its run has used. */
+export function withPlaces(system: SystemParts, result: SimulatedPlaces): SystemParts {
+  const own = [...system.parts.values()];
+  const isGala = hasPackets(result) || own.length === 0;
+  const faults = scenarioList(result, "faults").filter(({ off }) => off !== true);
+  const usesSets =
+    isGala ||
+    system.parts.has(BUILT_IN_DATABASE) ||
+    own.some(isInCells) ||
+    isEverBusy(result.series.parts.sets);
+  const sets = usesSets ? setsOf(result) : [];
+  const regions = [...new Set(nodesOf(result, "idc").map((node) => node.in))];
+  const hasPlaces =
+    isGala ||
+    !hasDefaultRegion(result) ||
+    own.some(({ settings }) => namesIn(settings?.replicas).length > 0) ||
+    faults.some(({ idc, region, between }) => (idc ?? region ?? between) !== undefined);
+  if (!hasPlaces) return sets.length > 1 ? { ...system, parts: byIds([...own, ...sets]) } : system;
+
+  const hasCarriers = isGala || faults.some(({ carrier }) => carrier !== undefined);
+  const hasAccess = hasCarriers || regions.length > 1 || scenarioValue(result, "defaults") !== "neutral";
+  const names = new SeriesNames(result);
+  const parts = byIds([
+    ...regions.flatMap((region) => regionAndCampuses(result, region, sets)),
+    ...(hasCarriers ? carriersOf(result) : []),
+    ...(hasAccess ? regions.map((region) => accessOf(result, region)) : []),
+    ...sets,
+    ...linesOf(result, regions),
+    ...(isGala ? builtInParts(result) : []),
+    ...own.flatMap((part) => located(part, result, names)),
+  ]);
+  const calls = callsOfAccess(result, regions).filter(({ from, to }) => parts.has(from) && parts.has(to));
+  return { parts, links: byIds([...system.links.values(), ...calls]), regions };
 }
 
-/** The places of a large system: carriers and access servers of each region, data centres with their sets, lines, and queues. */
-export function placesOf(result: Pick<Result, "scenario" | "topology" | "series">): SystemParts {
-  const parts = new Map<string, MapPart>();
-  const links = new Map<string, MapLink>();
-  const link = (from: string, to: string): void => {
-    const id = `${from} > ${to}`;
-    links.set(id, { id, from, to, kind: "place" });
-  };
-  const all = (kind: Node["kind"]): Node[] => result.topology.nodes.filter((node) => node.kind === kind);
-  const [campuses, carriers] = [all("idc"), all("carrier")];
-  const regions = [...new Set(campuses.map((node) => node.in))];
-  for (const region of regions) {
-    const access = `access/${region}`;
-    const own = carriers.filter((node) => node.in === region);
-    const clusters = all("cluster").filter(
-      (node) => node.in === region || own.some(({ id }) => id === node.in),
-    );
-    for (const { id } of own)
-      parts.set(id, { id, kind: "carrier", name: id.split("/").at(-1) ?? id, label: "carrier" });
-    const members = clusters.map(({ id }) => id);
-    parts.set(access, {
-      id: access,
-      kind: "access",
-      name: `Access servers, ${regionName(result, region)}`,
-      members,
+/** Whether any part of a family has a limit, and work. */
+export const isEverBusy = (family: Result["series"]["parts"][string] = {}): boolean =>
+  Object.values(family).some(({ utilisation = [] }) => utilisation.some((busy) => (busy ?? 0) > 0));
+
+/** A neutral scenario without `regions` gets a region that its readers have never heard of. */
+const hasDefaultRegion = (result: SimulatedPlaces): boolean =>
+  scenarioList(result, "regions").every(
+    ({ name, campuses }) => name === "Main" && namesIn(campuses).join() === "main-1,main-2,main-3",
+  );
+
+function regionAndCampuses(result: SimulatedPlaces, region: string, sets: readonly MapPart[]): MapPart[] {
+  const label = textMember(scenarioList(result, "regions").find(({ id }) => id === region) ?? {}, "name");
+  const campuses = nodesOf(result, "idc")
+    .filter((node) => node.in === region)
+    .map(({ id: name }): MapPart => {
+      const members = sets.filter(({ campus }) => campus === name).map((set) => set.name);
+      return { id: `campuses/${name}`, kind: "campus", name, region, members };
     });
-    for (const { id } of own) link(id, access);
-    for (const { id } of campuses.filter((node) => node.in === region)) {
-      const sets = all("set").filter((node) => node.in === id);
-      const members = sets.map((set) => set.id);
-      const label = members.length === 0 ? { label: "data centre" } : {};
-      parts.set(id, { id, kind: "campus", name: id, members, ...label });
-      link(access, id);
-    }
-  }
-  const routes = scenarioList(result, "routes").map(({ lines }) => (Array.isArray(lines) ? lines : []));
-  for (const { id } of all("line")) {
-    const isBackup = routes.some((lines) => lines.includes(id)) && !routes.some(([first]) => first === id);
-    parts.set(id, { id, kind: "line", name: id, label: isBackup ? "backup line" : "line" });
-    for (const region of endsOfLine(result, id, regions)) link(`access/${region}`, id);
-  }
-  // Each set has its part of a queue, such as the wallet's. The map draws them as one.
-  for (const name of Object.keys(result.series.parts.queues ?? {}).filter((queue) => !queue.includes("/"))) {
-    const id = `queues/${name}`;
-    parts.set(id, { id, kind: "queue", name, label: "queue" });
-    for (const campus of campuses) link(campus.id, id);
-  }
-  return { parts, links, regions };
+  return [{ id: `regions/${region}`, kind: "region", name: region, label: label || region }, ...campuses];
 }
 
-const regionName = (result: Pick<Result, "scenario">, id: string): string =>
-  textMember(scenarioList(result, "regions").find((region) => region.id === id) ?? {}, "name") || id;
+const setsOf = (result: SimulatedPlaces): MapPart[] =>
+  nodesOf(result, "set").map(({ id: name, in: campus }, index) => {
+    return { id: `sets/${name}`, kind: "set", name, index, campus, region: placeOf(result, "idc", campus) };
+  });
 
-/** The regions that a line connects. */
-function endsOfLine(result: Pick<Result, "scenario">, id: string, regions: readonly string[]): string[] {
-  const line = scenarioList(result, "lines").find((record) => isJsonRecord(record) && record.id === id);
-  const ends = Array.isArray(line?.between) ? line.between : [];
-  return regions.filter((region) => ends.includes(region));
+const carriersOf = (result: SimulatedPlaces): MapPart[] =>
+  nodesOf(result, "carrier").map(({ id, name: label, in: region }) => {
+    return { id: `carriers/${id}`, kind: "carrier", name: id.split("/").at(-1) ?? id, label, region };
+  });
+
+function accessOf(result: SimulatedPlaces, region: string): MapPart {
+  // In older results a cluster belongs to a carrier, "sz/mobile".
+  const clusters = nodesOf(result, "cluster").filter((node) => node.in.split("/")[0] === region);
+  const members = clusters.map(({ id }) => id);
+  return { id: `access/${region}`, kind: "access", name: region, label: "Access servers", region, members };
+}
+
+function linesOf(result: SimulatedPlaces, regions: readonly string[]): MapPart[] {
+  const routes = scenarioList(result, "routes").map(({ lines }) => namesIn(lines));
+  return scenarioList(result, "lines").flatMap((line): MapPart[] => {
+    const name = textMember(line, "id");
+    const members = regions.filter((region) => namesIn(line.between).includes(region));
+    const route = routes.find((lines) => lines.includes(name)) ?? [];
+    const index = route.indexOf(name);
+    const label = route.length === 2 ? `${index === 0 ? "main" : "backup"} line` : name;
+    return members.length === 2 ? [{ id: `lines/${name}`, kind: "line", name, label, index, members }] : [];
+  });
+}
+
+/** The gala's queues, each as one part although every set has its own; and the bank, if a fault names it. */
+function builtInParts(result: SimulatedPlaces): MapPart[] {
+  const queues = Object.keys(result.series.parts.queues ?? {})
+    .filter((name) => !name.includes("/"))
+    .map((name): MapPart => ({ id: `queues/${name}`, kind: "queue", name, label: `${name} queue` }));
+  return scenarioList(result, "faults").some(({ partner }) => partner === "bank")
+    ? [...queues, { id: "partners/bank", kind: "partner", name: "bank" }]
+    : queues;
+}
+
+/** The services that the gala's own steps call. */
+const callsOfAccess = (result: SimulatedPlaces, regions: readonly string[]): MapLink[] =>
+  Object.values(scenarioValue(result, "chain", "calls") ?? {}).flatMap((call) =>
+    regions.map((region): MapLink => {
+      const [from, to] = [`access/${region}`, `services/${String(call).split("/")[0]}`];
+      return { id: `${from} > ${to}`, from, to, kind: "place" };
+    }),
+  );
+
+/** A part of the file with its places. A database is followed by its replicas. */
+function located(part: MapPart, result: SimulatedPlaces, names: SeriesNames): MapPart[] {
+  const { id, name, settings = {} } = part;
+  const at = (campus: string) => ({ campus, region: placeOf(result, "idc", campus) });
+  if (id.startsWith("databases/")) {
+    const replicas = Array.isArray(settings.replicas) ? settings.replicas.filter(isJsonRecord) : [];
+    return [
+      { ...part, ...at(textMember(settings, "primary") || (nodesOf(result, "idc")[0]?.id ?? "")) },
+      ...replicas.map((settings, index): MapPart => {
+        const place = at(textMember(settings, "in"));
+        return { ...part, id: `${id}/replicas/${index}`, kind: "replica", index, settings, ...place };
+      }),
+    ];
+  }
+  if (id.startsWith("queues/") && settings.in !== undefined) {
+    const campuses = namesIn(settings.in);
+    return [{ ...part, campuses, regions: [at(campuses[0] ?? "").region] }];
+  }
+  if (!id.startsWith("services/")) return [part];
+  const regions = [...new Set(names.of("services", name).flatMap(({ region }) => region ?? []))];
+  return [
+    { ...part, campuses: namesIn(result.topology.servers?.[name]), ...(regions.length > 0 && { regions }) },
+  ];
 }

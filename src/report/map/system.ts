@@ -8,7 +8,9 @@ import {
   type MapPartKind,
   type SystemParts,
 } from "./parts.ts";
-import { placesBeside, placesOf, type SimulatedPlaces } from "./places.ts";
+import { type SimulatedPlaces, withPlaces } from "./places.ts";
+
+export { withPlaces };
 
 const STORAGE_WORK = new Set(["read", "write", "take", "keep"]);
 
@@ -28,25 +30,6 @@ const serviceKind = (name: string, { is, maxConnections }: JsonRecord): MapPartK
 const kindIn = (is: unknown): MapPartKind | undefined =>
   (["service", "database", "queue"] as const).find((kind) => kind === is);
 
-/** A service that actions resize has a range of servers: "2 to 3 servers". */
-function withResizes(scenario: unknown, part: MapPart): MapPart {
-  const { servers, scaling } = part.settings ?? {};
-  const actions = isJsonRecord(scenario) && Array.isArray(scenario.actions) ? scenario.actions : [];
-  const counts = actions
-    .filter(isJsonRecord)
-    .flatMap(({ set, to, off }) =>
-      set === `services.${part.name}.servers` && off !== true && typeof to === "number" ? [to] : [],
-    );
-  if (
-    part.kind === "users" ||
-    typeof servers !== "number" ||
-    scaling !== undefined ||
-    counts.every((count) => count === servers)
-  )
-    return part;
-  return { ...part, label: `${Math.min(servers, ...counts)} to ${Math.max(servers, ...counts)} servers` };
-}
-
 /**
  * The parts and links that a scenario describes with `requests`, `services`, `queues` and `partners`. Other systems have none.
  *
@@ -65,7 +48,6 @@ export function systemOfScenario(given: unknown): SystemParts {
   add("requests", () => "users");
   add("services", serviceKind);
   add("databases", () => "database");
-  for (const [id, part] of parts) parts.set(id, withResizes(scenario, part));
   add("partners", (_, { is }) => kindIn(is) ?? "partner");
   const queues = memberOf(scenario, "queues");
 
@@ -108,22 +90,14 @@ export function systemOfScenario(given: unknown): SystemParts {
   }
   for (const [name, { calls }] of entriesOf(scenario, "queues"))
     if (calls !== undefined) call(`queues/${name}`, calls, {});
+  const words = memberOf(scenario, "words");
+  for (const [id, part] of parts) {
+    const label = words[part.name];
+    if (typeof label === "string") parts.set(id, { ...part, label });
+  }
   return { parts, links };
 }
 
 /** The parts and links of a simulated system: its services, and the places in which they are. */
 export const systemOfResult = (result: SimulatedPlaces): SystemParts =>
   withPlaces(systemOfScenario(result.scenario.resolved), result);
-
-/** Adds places to the services of a file. A system without services has all its places. */
-export function withPlaces(services: SystemParts, result: SimulatedPlaces): SystemParts {
-  if (services.parts.size === 0) return placesOf(result);
-  const { parts, links, regions = [] } = placesBeside(result);
-  return regions.length === 0
-    ? services
-    : {
-        parts: new Map([...parts, ...services.parts]),
-        links: new Map([...links, ...services.links]),
-        regions,
-      };
-}

@@ -1,97 +1,143 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Conditions } from "../../../src/report/map/conditions.ts";
-import { mapSvg } from "../../../src/report/map/draw-map.ts";
-import type { MapPart } from "../../../src/report/map/parts.ts";
-import { placementOf } from "../../../src/report/map/placement.ts";
-import { systemOfScenario, withPlaces } from "../../../src/report/map/system.ts";
-import { fixtureResult } from "../fixture.ts";
+import { drawingOf, type MapDrawing, scenesOf } from "../../../src/report/map/draw-map.ts";
+import { labelOf } from "../../../src/report/map/label.ts";
+import { byIds, type MapPart, type SystemParts } from "../../../src/report/map/parts.ts";
+import type { Box, Point } from "../../../src/report/map/shapes.ts";
+import { systemOfScenario } from "../../../src/report/map/system.ts";
 
-const [WIDE, PHONE] = [1168, 366];
-/** Height of a digit [px]. */
-const LETTER = 9;
+const ROOMS = [972, 358];
+const NAMES = [
+  "a",
+  "web",
+  "customer-checkout-orchestration-gateway",
+  "订单与库存管理服务中心集群",
+  "W".repeat(38),
+];
 
-/** Services that each call the next ones, in columns of a length. */
-function columns(count: number, length: number): object {
-  const nameOf = (column: number, row: number) => `service-${column}-${row}`;
-  const services = Array.from({ length: count }, (_, column) =>
-    Array.from({ length }, (_, row) => {
-      const calls = column + 1 < count ? [{ call: nameOf(column + 1, row) }] : [];
-      return [nameOf(column, row), { does: calls }] as const;
-    }),
-  );
-  const requests = { page: { does: services[0]?.map(([name]) => ({ call: name })) } };
-  return { requests, services: Object.fromEntries(services.flat()) };
+const grown = ({ x, y, width, height }: Box, by: number): Box => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+});
+const overlap = (a: Box, b: Box) =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const has = (box: Box, point: Point) => overlap(grown(box, 1), { ...point, width: 0, height: 0 });
+const contains = (a: Box, b: Box) => has(a, b) && has(a, { x: b.x + b.width, y: b.y + b.height });
+const between = (a: Point, b: Point): Box => ({
+  x: Math.min(a.x, b.x),
+  y: Math.min(a.y, b.y),
+  width: Math.abs(a.x - b.x),
+  height: Math.abs(a.y - b.y),
+});
+
+/** Services with calls between them, also in cycles. Every fifth call has a cache. */
+function servicesOf(names: readonly string[], calls: readonly (readonly [number, number])[]): SystemParts {
+  const nameOf = (i: number) => `${names[i % names.length]}${i % names.length}`;
+  const services = names.map((_, i) => {
+    const own = calls.filter(([from]) => from % names.length === i);
+    const cached = own
+      .filter((call) => calls.indexOf(call) % 5 === 4)
+      .map(([, to]) => [nameOf(to), { cache: {} }]);
+    return [
+      nameOf(i),
+      { servers: 2, does: own.map(([, to]) => ({ call: nameOf(to) })), calls: Object.fromEntries(cached) },
+    ];
+  });
+  return systemOfScenario({
+    requests: { get: { does: [{ call: nameOf(0) }] } },
+    services: Object.fromEntries(services),
+  });
 }
 
-test.each([
-  ["a chain of 12 services", columns(12, 1)],
-  ["25 services in 5 columns", columns(5, 5)],
-])("%s fits on desktops and on phones, where its letters keep their size", (_, scenario) => {
-  const system = systemOfScenario(scenario);
-  expect(placementOf(system, { room: WIDE }).width).toBeLessThanOrEqual(WIDE);
-  expect(placementOf(system, { room: PHONE, isTall: true }).width).toBeLessThanOrEqual(PHONE);
-});
+/** Adds regions with a campus each, and a line between each two. */
+function inRegions({ parts, links }: SystemParts, count: number): SystemParts {
+  const regions = ["r0", "r1", "r2", "r3"].slice(0, count);
+  const places = regions.flatMap((region, i): MapPart[] => [
+    { id: `regions/${region}`, kind: "region", name: region },
+    { id: `access/${region}`, kind: "access", name: region, region },
+    { id: `campuses/${region}`, kind: "campus", name: NAMES[i] ?? "", region },
+    ...regions
+      .slice(0, i)
+      .map(
+        (other): MapPart => ({
+          id: `lines/${other}-${region}`,
+          kind: "line",
+          name: NAMES[i] ?? "",
+          members: [other, region],
+        }),
+      ),
+  ]);
+  return { parts: byIds([...places, ...parts.values()]), links };
+}
 
-test("the map names masked sets, cut lines, stopped queues and replicas that lag behind, at their time only", () => {
-  const result = fixtureResult({ seconds: 600, setCount: 2 });
-  const parts = structuredClone(result.series.parts);
-  for (const { lagMaxMs, lagMs } of Object.values(parts.replicas ?? {})) {
-    lagMaxMs?.fill(0);
-    lagMs?.fill(0);
+function flawsOf({ spots, width, height }: MapDrawing): string[] {
+  const flaws: string[] = [];
+  const boxes = spots.flatMap(({ item, box }) => (item && box ? { item, box } : []));
+  for (const [i, a] of boxes.entries()) {
+    if (!contains({ x: 0, y: 0, width, height }, a.box)) flaws.push(`${a.item.key} is outside`);
+    for (const b of boxes.slice(i + 1))
+      if (overlap(grown(a.box, -0.5), b.box) && !(a.item.shape === "frame" && contains(a.box, b.box)))
+        flaws.push(`${a.item.key} overlaps ${b.item.key}`);
   }
-  const copies = Object.keys(parts.replicas ?? {}).find((name) => name.startsWith("set-01/")) ?? "";
-  const lag = Array.from({ length: 60 }, (_, window) => (window === 20 ? 15_000 : 0));
-  const replicas = { ...parts.replicas, [copies]: { ...parts.replicas?.[copies], lagMaxMs: lag } };
-  const conditions = new Conditions({
-    series: { ...result.series, parts: { ...parts, queues: {}, replicas } },
-    timeline: [
-      { atMs: 100_000, untilMs: 130_000, kind: "fault", part: "sz-sh-main", text: "line cut (fibre broken)" },
-      { atMs: 100_000, untilMs: 130_000, kind: "fault", part: "wallet", text: "consumers stopped" },
-      { atMs: 100_000, kind: "mask", part: "set-00", text: "masked: 4 of its last 6 calls had failed" },
-      { atMs: 130_000, kind: "unmask", part: "set-00", text: "unmasked" },
-    ],
-  });
-  const line: MapPart = { id: "sz-sh-main", kind: "line", name: "sz-sh-main" };
-  const queue: MapPart = { id: "queues/wallet", kind: "queue", name: "wallet" };
-  const campus: MapPart = { id: "sz-1", kind: "campus", name: "sz-1", members: ["set-00", "set-01"] };
-  const at = (ms: number) =>
-    [line, queue, campus].map((part) => conditions.of(part, { fromMs: ms, toMs: ms + 10_000 }));
-  const { fromMs } = result.series;
-  expect(at(fromMs + 110_000)).toEqual([["line cut"], ["consumers stopped"], ["set-00 masked"]]);
-  expect(at(fromMs + 150_000)).toEqual([[], [], []]);
-  expect(at(fromMs + 200_000)).toEqual([[], [], ["replicas 15 s late"]]);
-});
-
-test("a system whose services stand in two regions shows its data centres and lines", () => {
-  const result = fixtureResult({ seconds: 60, setCount: 2 });
-  const services = systemOfScenario({ services: { api: { does: [{ logic: "1ms" }] } } });
-  const own = { ...result, steps: [{ name: "play", core: true }] } as typeof result;
-  const { parts } = withPlaces(services, own);
-  const kinds = new Set([...parts.values()].map(({ kind }) => kind));
-  expect([...kinds].sort()).toEqual(["access", "campus", "line", "service"]);
-  for (const [room, isTall] of [
-    [WIDE, false],
-    [PHONE, true],
-  ] as const) {
-    const { boxes, width } = placementOf(withPlaces(services, own), { room, isTall });
-    expect([...boxes.keys()].sort()).toEqual([...parts.keys()].sort());
-    expect(width).toBeLessThanOrEqual(room);
-  }
-});
-
-test("the figures of sloping calls stand beside their lines, and inside the map", () => {
-  const system = systemOfScenario(columns(1, 7));
-  const placement = placementOf(system, { room: WIDE });
-  const svg = mapSvg(system, placement);
-  const texts = [...svg.matchAll(/data-link="([^"]+)">.*?"rate" x="\d+" y="(\d+)".*?" y="(-?\d+)"/gs)];
-  expect(texts).toHaveLength(7);
-  for (const [, id = "", ...baselines] of texts) {
-    const { d = "" } = placement.lines.get(id.replace("&gt;", ">")) ?? {};
-    const heights = [...d.matchAll(/,([\d.]+)/g)].map(([, y]) => Number(y));
-    const [top, bottom] = [Math.min(...heights), Math.max(...heights)];
-    for (const y of baselines.map(Number)) {
-      expect(y < top || y - LETTER > bottom, `${id} at ${y}`).toBe(true);
-      expect([y - LETTER >= 0, y <= placement.height]).toEqual([true, true]);
+  for (const { item, points = [] } of spots) {
+    if (item === undefined || points.length === 0) continue;
+    const ends =
+      "link" in item
+        ? [item.from.key, item.to.key]
+        : (item.part.members ?? []).map((name) => `regions/${name} frame ${name}`);
+    for (const [i, end] of [points[0], points.at(-1)].entries())
+      if (!boxes.some((other) => other.item.key === ends[i] && has(other.box, end as Point)))
+        flaws.push(`${item.key} misses ${ends[i]}`);
+    for (const other of boxes) {
+      if (other.item === item || ("link" in item && other.item.shape === "frame")) continue;
+      if (points.some((point, i) => overlap(between(points[i - 1] ?? point, point), grown(other.box, -1))))
+        flaws.push(`${item.key} crosses ${other.item.key}`);
     }
   }
+  return flaws;
+}
+
+test("in any system, boxes hold their whole names and do not overlap, and arrows and lines reach their ends without crossing a box", () => {
+  const names = fc.array(fc.constantFrom(...NAMES), { minLength: 1, maxLength: 9 });
+  const calls = fc.array(fc.tuple(fc.nat(8), fc.nat(8)), { maxLength: 12 });
+  const property = fc.property(
+    names,
+    calls,
+    fc.nat(4),
+    fc.constantFrom(...ROOMS),
+    (names, calls, regions, room) => {
+      const scenes = scenesOf(inRegions(servicesOf(names, calls), regions));
+      const drawing = drawingOf(scenes, room);
+      expect(flawsOf(drawing)).toEqual([]);
+      for (const { item, box } of drawing.spots) {
+        const look = item && scenes.looks.get(item)?.[0];
+        if (item === undefined || box === undefined || look === undefined) continue;
+        const label = labelOf(item, look, box.width);
+        expect(contains(box, { ...box, ...label })).toBe(true);
+        expect(
+          label.runs
+            .map(({ text }) => text)
+            .join("")
+            .replaceAll(" ", ""),
+        ).toContain(look.name.replaceAll(" ", ""));
+      }
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 25 });
+});
+
+test.each([
+  ["a chain of 12 services", 12, (i: number) => i],
+  ["a tree of 25 services", 25, (i: number) => Math.floor(i / 5)],
+])("%s fits on desktops and on phones, where its letters keep their size", (_, length, callerOf) => {
+  const calls = Array.from({ length: length - 1 }, (_, i) => [callerOf(i), i + 1] as const);
+  const scenes = scenesOf(
+    servicesOf(
+      Array.from({ length }, () => "service-"),
+      calls,
+    ),
+  );
+  for (const room of ROOMS) expect(drawingOf(scenes, room).width).toBeLessThanOrEqual(room);
 });

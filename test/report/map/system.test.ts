@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { mapSvg } from "../../../src/report/map/draw-map.ts";
+import { diagramOf, type MapArrow } from "../../../src/report/map/diagram.ts";
+import { mapMarkup } from "../../../src/report/map/draw-map.ts";
 import { MapFigures } from "../../../src/report/map/figures.ts";
-import { placementOf } from "../../../src/report/map/placement.ts";
 import { systemOfResult, systemOfScenario } from "../../../src/report/map/system.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { runWorld, scenarioOf } from "../../laws/small-night.ts";
@@ -58,14 +58,18 @@ test.each([null, "text", [[1]], { requests: 3, services: { a: null, b: { does: {
   "a file in progress gives a map without an error: %j",
   (file) => {
     const system = systemOfScenario(file);
-    expect(() => mapSvg(system, placementOf(system))).not.toThrow();
+    expect(() => mapMarkup(system, { room: 900 })).not.toThrow();
   },
 );
 
 test("the map has the figures of result.json", () => {
   const run = shop();
   const figures = new MapFigures(run);
-  const { parts, links } = systemOfResult(run);
+  const system = systemOfResult(run);
+  const { parts } = system;
+  const links = new Map<string, MapArrow>(
+    diagramOf(system).regions[0]?.arrows.map((arrow) => [arrow.link.id, arrow]),
+  );
   const window = 2;
   expect(figures.windowMs).toBe(10_000);
   const { offered, full, degraded, refused, failed } = run.series.steps["buy" as "shake"];
@@ -74,43 +78,22 @@ test("the map has the figures of result.json", () => {
   const lost = sum(refused, failed);
   expect(lost).toBeGreaterThan(100);
 
-  const users = figures.part(at(parts, "requests/buy"), window);
-  expect(users.lost).toBeCloseTo(lost / (lost + sum(full, degraded)), 10);
-  const arrow = figures.link(at(links, "requests/buy > services/shop"), window);
-  expect(arrow).toMatchObject({ rate: sum(offered) / 10, failed: users.lost });
+  const users = figures.node({ part: at(parts, "requests/buy") }, window);
+  expect(users.failed).toBeCloseTo(lost / (lost + sum(full, degraded)), 10);
+  const arrow = figures.arrow(at(links, "requests/buy > services/shop"), window);
+  expect(arrow).toMatchObject({ rate: sum(offered) / 10, failed: users.failed });
 
   const service = run.series.parts.services?.shop;
-  const state = figures.part(at(parts, "services/shop"), window);
+  const state = figures.node({ part: at(parts, "services/shop") }, window);
   expect(state.busy).toBe(service?.threadsUtilisation?.[window]);
-  expect(state.lost).toBeCloseTo(service?.refusedShare?.[window] ?? -1, 10);
+  expect(state.refused).toBeCloseTo(service?.refusedShare?.[window] ?? -1, 10);
   const call = run.series.parts.calls?.["shop > provider"];
-  expect(figures.link(at(links, "services/shop > partners/provider"), window)).toMatchObject({
+  expect(figures.arrow(at(links, "services/shop > partners/provider"), window)).toMatchObject({
     rate: call?.callsRps?.[window],
     failed: call?.failShare?.[window],
   });
   expect(call?.failShare?.[window]).toBeGreaterThan(0.5);
-  expect(figures.part(at(parts, "partners/provider"), window).conditions).toEqual(["answers 10 s later"]);
-  expect(figures.part(at(parts, "partners/provider"), 0).conditions).toEqual([]);
-});
-
-test("a placement is the same each time, and no parts overlap", () => {
-  const system = systemOfResult(shop());
-  for (const options of [{}, { room: 600 }, { room: 366, isTall: true }]) {
-    const placement = placementOf(system, options);
-    expect(placementOf(system, options)).toEqual(placement);
-    const boxes = [...placement.boxes.values()];
-    const overlapping = boxes.filter((a, i) =>
-      boxes
-        .slice(i + 1)
-        .some(
-          (b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height,
-        ),
-    );
-    expect(overlapping).toEqual([]);
-    for (const { x, y, width, height } of boxes) {
-      expect(Math.min(x, y)).toBeGreaterThanOrEqual(0);
-      expect(x + width).toBeLessThanOrEqual(placement.width);
-      expect(y + height).toBeLessThanOrEqual(placement.height);
-    }
-  }
+  expect(figures.conditionsOf("partners/provider")).toMatchObject([
+    { number: 1, fromMs: 20_000, toMs: 40_000 },
+  ]);
 });

@@ -83,13 +83,16 @@ const BREAKS: Readonly<Record<MapPartKind, (part: MapPart) => Break[]>> = {
     fault("Stops answering", { kind: "grayPartner", partner, silent: "100%" }),
   ],
   carrier: ({ id }) => {
-    const [region, carrier] = id.split("/");
+    const [, region, carrier] = id.split("/");
     return [
       fault("Half its bandwidth", { kind: "congestCarrier", region, carrier, capacity: "50%" }),
       fault("Its entry fails", { kind: "loseEntry", region, carrier }),
     ];
   },
   access: () => [],
+  region: () => [],
+  set: () => [],
+  replica: () => [],
   campus: ({ name: idc, members: [set] = [] }) => [
     fault("Lost", { kind: "loseIdc", idc }),
     ...(set === undefined

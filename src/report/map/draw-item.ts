@@ -1,0 +1,129 @@
+import { pairs, range } from "d3-array";
+import type { MapItem } from "./diagram.ts";
+import { BADGE_WIDTH, BAR_HEIGHT, hasBar, INSET, iconOf, type Label, labelOf } from "./label.ts";
+import type { Look } from "./look.ts";
+import { HEAD } from "./place-calls.ts";
+import type { Box, Point, Spot } from "./shapes.ts";
+import { path, rounded, type SvgElement } from "./svg.ts";
+
+const pathOf = (name: string, d: string, more = {}): SvgElement => ({
+  tag: "path",
+  attributes: { class: name, d, ...more },
+});
+
+const rectOf = (name: string, { x, y, width, height }: Box, rx: number): SvgElement => ({
+  tag: "rect",
+  attributes: {
+    class: name,
+    x: rounded(x),
+    y: rounded(y),
+    width: rounded(width),
+    height: rounded(height),
+    rx,
+  },
+});
+
+/** A line through points. It leaves and reaches each point in the direction of its last piece. */
+function courseOf(points: readonly Point[]): string {
+  const isDown = points.at(-1)?.x === points.at(-2)?.x;
+  const pieces = pairs(points).map(([a, b]) => {
+    const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
+    if (a.x === b.x || a.y === b.y) return path`L${b.x},${b.y}`;
+    return isDown
+      ? path`C${a.x},${y} ${b.x},${y} ${b.x},${b.y}`
+      : path`C${x},${a.y} ${x},${b.y} ${b.x},${b.y}`;
+  });
+  return path`M${points[0]?.x ?? 0},${points[0]?.y ?? 0}` + pieces.join("");
+}
+
+export const tieOf = ({ points = [] }: Spot): SvgElement => pathOf("tie", courseOf(points));
+
+/** The stroke of a line, or of an arrow with its head. */
+function strokesOf(item: MapItem, points: readonly Point[]): SvgElement[] {
+  const [before, tip] = points.slice(-2);
+  if (before === undefined || tip === undefined) return [];
+  if ("part" in item) return [pathOf("arrow", courseOf(points))];
+  const [x, y] = [HEAD * Math.sign(tip.x - before.x), HEAD * Math.sign(tip.y - before.y)];
+  return [
+    pathOf("arrow", courseOf([...points.slice(0, -1), { x: tip.x - x / 2, y: tip.y - y / 2 }])),
+    pathOf("head", path`M${tip.x},${tip.y}l${0.6 * y - x},${0.6 * x - y}l${-1.2 * y},${-1.2 * x}Z`),
+  ];
+}
+
+/** Returns a function that draws an item with one of its looks. Each drawing has the same elements, so playback only changes their values. */
+export function itemDrawer(
+  item: MapItem,
+  { box, points = [] }: Spot,
+  looks: readonly Look[],
+): (look: Look) => SvgElement {
+  const strokes = strokesOf(item, points);
+  const drawBox = box && boxDrawer(item, box, looks, points.length > 0 && points[0]?.y === points[1]?.y);
+  const [family, { id, kind }] = "part" in item ? ["part", item.part] : ["link", item.link];
+  return (look) => {
+    return {
+      tag: "g",
+      attributes: {
+        class: [family, kind, `as-${item.shape}`, ...look.states].join(" "),
+        [`data-${family}`]: id,
+      },
+      content: [...strokes, ...(drawBox?.(look) ?? [])],
+    };
+  };
+}
+
+/** @param isLevel whether the box belongs to a horizontal line or arrow */
+function boxDrawer(
+  item: MapItem,
+  box: Box,
+  looks: readonly Look[],
+  isLevel: boolean,
+): (look: Look) => SvgElement[] {
+  const labels = new Map(looks.map((look) => [look, labelOf(item, look, box.width)]));
+  const badgesOf = ({ runs }: Label) => runs.filter(({ number }) => number !== undefined);
+  const most = (count: (label: Label) => number) => range(Math.max(...[...labels.values()].map(count)));
+  const [texts, badges] = [most(({ runs }) => runs.length), most((label) => badgesOf(label).length)];
+  const icon = iconOf(item);
+  const symbol = icon
+    ? [pathOf("icon", icon, { transform: path`translate(${box.x + INSET},${box.y + 5.5})` })]
+    : [];
+  const bar = path`M${box.x + INSET + 2},${box.y + box.height - BAR_HEIGHT}h${box.width - 2 * INSET - 4}`;
+  const hasAnyBar = looks.some((look) => hasBar(item, look));
+  // The label of a carrier or a level line stays next to the stroke below it, and that of an arrow on the arrow.
+  const lowered =
+    item.shape !== "tag" ? 0 : "part" in item && (isLevel || item.part.kind === "carrier") ? 1 : 0.5;
+  return (look) => {
+    const label = labels.get(look) as Label;
+    const top = box.y + lowered * (box.height - label.height);
+    const textAt = (name: string, { x, y }: Point, content: string): SvgElement => ({
+      tag: "text",
+      attributes: { class: name, x: Math.round(box.x + x), y: Math.round(top + y) },
+      content,
+    });
+    const isBarShown = hasBar(item, look) && label.height + BAR_HEIGHT <= box.height;
+    const percent = isBarShown ? Math.round(100 * Math.min(1, look.busy ?? 0)) : 0;
+    const bars = [
+      pathOf(isBarShown ? "trough" : "unused", bar),
+      pathOf(percent > 0 ? "fill" : "unused", bar, { pathLength: 100, "stroke-dasharray": `${percent} 200` }),
+    ];
+    const fitted = { ...label, x: box.x + (box.width - label.width) / 2, y: top };
+    return [
+      rectOf("box", "link" in item && item.shape === "tag" ? fitted : box, 6),
+      ...symbol,
+      ...(hasAnyBar ? bars : []),
+      ...texts.map((i) => {
+        const run = label.runs[i];
+        return run
+          ? textAt(run.isRight ? "right" : run.tone, run, run.text)
+          : textAt("unused", { x: 0, y: 0 }, "");
+      }),
+      ...badges.flatMap((i) => {
+        const { x = 0, y = 0, number } = badgesOf(label)[i] ?? {};
+        const disc = { x: box.x + x - BADGE_WIDTH, y: top + y - 12, width: 16, height: 16 };
+        return [
+          rectOf(number ? "disc" : "unused", disc, 8),
+          textAt(number ? "digits" : "unused", { x: x - BADGE_WIDTH + 8, y }, String(number ?? "")),
+        ];
+      }),
+    ];
+  };
+}

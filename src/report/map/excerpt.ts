@@ -1,0 +1,115 @@
+import { max, sort } from "d3-array";
+import { shareText } from "./figures.ts";
+import { FULL_MIN, lookOf, type Moment } from "./look.ts";
+import {
+  BUILT_IN_DATABASE,
+  byIds,
+  isInCells,
+  type MapLink,
+  type MapPart,
+  partsOfKind,
+  type SystemParts,
+} from "./parts.ts";
+
+/** A map draws a system whole up to this size. Each cell counts as another set. */
+export const WHOLE_MAX = { parts: 40, links: 60, sets: 48 };
+/** Of a larger system it draws this many parts in trouble, neighbours on each side of these, parts in all, links, and sets. */
+const EXCERPT_MAX = { troubled: 8, neighbours: 5, parts: 18, links: 30, sets: 24 };
+
+/** A part, and its worst state in the run. */
+export interface RatedPart {
+  readonly part: MapPart;
+  /** "12 % refused", "up to 40 % busy". */
+  readonly text: string;
+  readonly isTroubled: boolean;
+}
+
+/** What a map draws of a system, and the other parts, those in trouble first. */
+export interface Excerpt {
+  readonly system: SystemParts;
+  readonly others: readonly RatedPart[];
+  /** Number of links that are not drawn. */
+  readonly otherLinks: number;
+}
+
+/** Kinds of trouble, the worst last. */
+const TROUBLES = ["degraded", "late", "lost", "fault"];
+
+/** @param wanted the id of a part that is drawn in any case */
+export function excerptOf(system: SystemParts, moments: readonly Moment[], wanted?: string): Excerpt {
+  const [parts, links] = [[...system.parts.values()], [...system.links.values()]];
+  const callers = parts.filter(
+    ({ id, kind, settings }) => kind !== "replica" && (settings !== undefined || id === BUILT_IN_DATABASE),
+  );
+  const sets = partsOfKind(system, "set");
+  const others: RatedPart[] = [];
+  let drawnLinks = links;
+  if (callers.length > WHOLE_MAX.parts || links.length > WHOLE_MAX.links) {
+    const rated = byTrouble(callers, moments, wanted);
+    const near = neighbourhood(rated, links);
+    others.push(...rated.filter(({ part }) => !near.ids.has(part.id)));
+    drawnLinks = near.links;
+  }
+  const tiles = 1 + callers.filter(isInCells).length - others.filter(({ part }) => isInCells(part)).length;
+  if (sets.length * tiles > WHOLE_MAX.sets)
+    others.push(...byTrouble(sets, moments, wanted).slice(Math.ceil(EXCERPT_MAX.sets / tiles)));
+  const hidden = new Set(others.map(({ part }) => part));
+  return {
+    system: { ...system, parts: byIds(parts.filter((part) => !hidden.has(part))), links: byIds(drawnLinks) },
+    others: sort(others, ({ isTroubled }) => !isTroubled),
+    otherLinks: links.length - drawnLinks.length,
+  };
+}
+
+/** Parts with faults come first, then those with losses, then the busiest. */
+function byTrouble(parts: readonly MapPart[], moments: readonly Moment[], wanted?: string): RatedPart[] {
+  const onLinks = moments[0]?.figures.conditions.filter(({ id }) => id.includes(" > ")) ?? [];
+  const rated = parts.map((part) => {
+    const looks = moments.map((moment) => lookOf({ key: part.id, part, shape: "tile" }, moment));
+    const notes = [
+      ...looks.flatMap((look) => look.notes),
+      ...onLinks.flatMap(({ id, text }) =>
+        id.split(" > ").includes(part.id) ? { text, tone: "fault" } : [],
+      ),
+    ];
+    const level = max(notes, ({ tone }) => TROUBLES.indexOf(tone)) ?? -1;
+    const busy = max(looks, (look) => look.busy);
+    const usual = busy === undefined ? "" : `up to ${shareText(Math.min(1, busy))} busy`;
+    return {
+      part,
+      text: notes.find(({ tone }) => tone === TROUBLES[level])?.text ?? usual,
+      isTroubled: level >= 0 || (busy ?? 0) >= FULL_MIN,
+      weight: part.id === wanted ? Infinity : 2 * level + (busy ?? 0),
+    };
+  });
+  return sort(rated, ({ weight }) => -weight);
+}
+
+/** The first part, further parts in trouble, and their neighbours. The parts in trouble take turns in adding a caller and a called part. */
+function neighbourhood(rated: readonly RatedPart[], links: readonly MapLink[]) {
+  const place = new Map(rated.map(({ part }, i) => [part.id, i]));
+  const centres = rated.filter(({ isTroubled }, i) => isTroubled || i === 0).slice(0, EXCERPT_MAX.troubled);
+  const ids = new Set(centres.map(({ part }) => part.id));
+  const candidates = [...ids].flatMap((id) =>
+    [
+      sort(
+        links.filter(({ to }) => to === id),
+        ({ from }) => place.get(from),
+      ),
+      sort(
+        links.filter(({ from }) => from === id),
+        ({ to }) => place.get(to),
+      ),
+    ].flatMap((side) =>
+      side.map((link, turn) => ({ link, turn: ids.has(link.from) && ids.has(link.to) ? -1 : turn })),
+    ),
+  );
+  const drawn = new Set<MapLink>();
+  for (const { link, turn } of sort(candidates, ({ turn }) => turn)) {
+    const hasRoom = ids.size < EXCERPT_MAX.parts || (ids.has(link.from) && ids.has(link.to));
+    if (!hasRoom || turn >= EXCERPT_MAX.neighbours || drawn.size === EXCERPT_MAX.links) continue;
+    ids.add(link.from).add(link.to);
+    drawn.add(link);
+  }
+  return { ids, links: links.filter((link) => drawn.has(link)) };
+}

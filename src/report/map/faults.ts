@@ -1,0 +1,130 @@
+import { group } from "d3-array";
+import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
+import { faultyServersText, ownFaultName } from "../../answer/first/fault-words.ts";
+import { endMsOf } from "../../result/end-of-fault.ts";
+import { type JsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
+import type { Incident, Result } from "../../result/result.ts";
+import type { Condition } from "./condition.ts";
+import { instanceNames } from "./diagram.ts";
+import { BUILT_IN_DATABASE } from "./parts.ts";
+import { namesIn, placeOf } from "./places.ts";
+
+type Target = Pick<Condition, "id"> & Partial<Condition>;
+
+/** Kinds of faults that look special, or need fewer words because the map shows the part. */
+const LOOKS: Readonly<Record<string, Partial<Condition>>> = {
+  cutLine: { kind: "down", text: "cut" },
+  partitionRegions: { kind: "down" },
+  loseEntry: { kind: "down", text: "lost" },
+  congestCarrier: { text: "congested" },
+  loseIdc: { kind: "down", text: "lost" },
+  loseRegion: { kind: "down" },
+  isolateCampus: { text: "isolated" },
+  cutOffCampus: { text: "cut off" },
+  slowDatabase: { text: "slow database" },
+  slowReplicas: { kind: "lag", text: "slow replicas" },
+};
+
+/** The faults of a run, on each part that they hit. */
+export function faultConditions(result: Result): Condition[] {
+  const { incidents, timeline } = result;
+  if (incidents === undefined)
+    return timeline.flatMap(({ kind, part, atMs, untilMs, text }) =>
+      kind === "fault"
+        ? part.split(", ").map((id) => ({ id, kind, text, fromMs: atMs, toMs: untilMs ?? Infinity }))
+        : [],
+    );
+  const groups = faultGroupsOf(result);
+  const unmatched = scenarioList(result, "faults").filter(({ off }) => off !== true);
+  return incidents.flatMap((incident, place) => {
+    const found = unmatched.findIndex((fault) => describes(fault, incident));
+    const [fault] = found < 0 ? [] : unmatched.splice(found, 1);
+    const text = incident.text.replace(` (${ownFaultName(result, incident)})`, "");
+    const condition: Omit<Condition, "id"> = {
+      kind: "fault",
+      text: faultyServersText(result, incident) ?? text,
+      number: groups.findIndex(({ places }) => places.includes(place)) + 1 || undefined,
+      fromMs: incident.atMs,
+      toMs: endMsOf(result, incident) ?? Infinity,
+      ...LOOKS[incident.kind],
+    };
+    const targets = fault ? targetsOf(result, fault, text) : incident.part.split(", ").map((id) => ({ id }));
+    return targets.map((target) => ({ ...condition, ...target }));
+  });
+}
+
+/** Incidents are in the order of the scenario's faults, but a fault without any effect has none. */
+function describes(
+  { kind, at, service, partner, line, set, carrier, to }: JsonRecord,
+  incident: Incident,
+): boolean {
+  const name = service ?? partner ?? line ?? set ?? carrier ?? to;
+  const isOfPart = name === undefined || incident.part.split(/\/| > /).includes(String(name));
+  return kind === incident.kind && at === incident.atMs && isOfPart;
+}
+
+/** The id of the service, database or partner with a name. */
+export const calledId = (result: Result, name: string): string =>
+  `${["databases", "partners"].find((family) => scenarioValue(result, family, name)) ?? "services"}/${name}`;
+
+export const setNames = ({ topology }: Result): string[] =>
+  topology.nodes.filter(({ kind }) => kind === "set").map(({ id }) => id);
+
+export const regionOfSet = (result: Result, set: string): string =>
+  placeOf(result, "idc", placeOf(result, "set", set));
+
+export const linesBetween = (result: Result, ends: readonly string[]): string[] =>
+  scenarioList(result, "lines")
+    .filter(({ between }) => ends.every((end) => namesIn(between).includes(end)))
+    .map(({ id }) => `lines/${id}`);
+
+function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
+  const { kind, line, idc, carrier, queue, partner, service, from, to, set, sets, between } = fault;
+  const region = textMember(fault, "region") || undefined;
+  if (line) return [{ id: `lines/${line}` }];
+  if (idc) return [{ id: `campuses/${idc}`, region: placeOf(result, "idc", String(idc)) }];
+  if (carrier) return [{ id: `carriers/${region}/${carrier}` }];
+  if (queue) return [{ id: `queues/${queue}` }];
+  if (partner) return [{ id: `partners/${partner}` }];
+  if (service) return [{ id: calledId(result, String(service)), ...serversHit(result, fault, text) }];
+  if (to)
+    return [
+      { id: `${from === "access" ? from : `services/${from}`} > ${calledId(result, String(to))}`, region },
+    ];
+  if (kind === "cutCampuses") return namesIn(between).map((campus) => ({ id: `campuses/${campus}` }));
+  if (between) return linesBetween(result, namesIn(between)).map((id) => ({ id }));
+  if (region) return [{ id: `regions/${region}` }];
+  return (sets === "all" ? setNames(result) : namesIn(sets ?? [set])).flatMap((name) => [
+    { id: `sets/${name}` },
+    { id: BUILT_IN_DATABASE, region: regionOfSet(result, name) },
+  ]);
+}
+
+/** The instances, cells or region that a fault of a service hits. Faults count from the first instance or cell. */
+function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Condition> {
+  const name = textMember(fault, "service");
+  const region = textMember(fault, "region") || undefined;
+  const [shards, servers] = [Number(fault.shards ?? Infinity), Number(fault.servers ?? Infinity)];
+  const isLoss = fault.kind === "loseServers";
+  if (scenarioValue(result, "databases", name) !== undefined) {
+    const first = result.topology.nodes.find(({ kind }) => kind === "idc")?.id;
+    const campuses = namesIn([
+      scenarioValue(result, "databases", name, "primary") ?? first,
+      ...scenarioList(result, "databases", name, "replicas").map((replica) => replica.in),
+    ]);
+    const isHit = (campus = "") =>
+      (fault.in ?? campus) === campus && (region === undefined || placeOf(result, "idc", campus) === region);
+    const members = instanceNames(campuses)
+      .filter((_, i) => isHit(campuses[i]))
+      .slice(0, Math.min(shards, servers));
+    return isLoss ? { members, kind: "down", text: "lost" } : { members, text };
+  }
+  if (scenarioValue(result, "services", name, "shards") !== "sets")
+    return { region, ...(isLoss && Math.min(shards, servers) === Infinity && { kind: "down" }) };
+  // Servers are taken from the cells in turn.
+  const byRegion = group(setNames(result), (set) => regionOfSet(result, set));
+  const members = [...byRegion.values()].flatMap((sets) => sets.slice(0, Math.min(shards, servers)));
+  const memberText = isLoss ? "servers lost" : text;
+  const count = members.filter((set) => region === undefined || regionOfSet(result, set) === region).length;
+  return { region, members, memberText, text: `fault in ${count} ${count === 1 ? "cell" : "cells"}` };
+}

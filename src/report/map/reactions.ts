@@ -1,0 +1,113 @@
+import { endsOf } from "../../answer/findings/moments/moment.ts";
+import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
+import { type EventWithFacts, withFacts } from "../../result/event-facts.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { rungSpans } from "../spans.ts";
+import type { Condition } from "./condition.ts";
+import { calledId, linesBetween, setNames } from "./faults.ts";
+import { BUILT_IN_DATABASE } from "./parts.ts";
+import { namesIn } from "./places.ts";
+
+/** How the system reacted, and where: masks, breakers, failovers, switched routes and degradation. */
+export function reactionConditions(result: Result): Condition[] {
+  const sets = setNames(result);
+  const events = result.timeline.filter(({ kind }) => kind !== "probe").map(withFacts);
+  const faults = faultGroupsOf(result);
+  /** A set may be masked for a fault of one of its cells. */
+  const numberOfMask = (set: string, ms: number) =>
+    faults.findLastIndex(
+      ({ atMs, untilMs, places }) =>
+        atMs <= ms &&
+        ms <= (untilMs ?? ms) &&
+        places.some((place) => result.incidents?.[place]?.maskedSets?.includes(set)),
+    ) + 1 || undefined;
+  const ofEvents = events.flatMap((event): Condition[] => {
+    const { kind, part, atMs: fromMs, untilMs } = event;
+    // Breakers have no end of their own, nor has any event in older results.
+    const until = (...kinds: string[]) => {
+      const isEnd = (next: EventWithFacts) =>
+        next.atMs > fromMs &&
+        next.part === part &&
+        next.observer === event.observer &&
+        kinds.includes(next.kind);
+      return { fromMs, toMs: untilMs ?? events.find(isEnd)?.atMs ?? Infinity };
+    };
+    // Of all actions, only a mask by hand is about a set.
+    if ((kind === "mask" || kind === "action") && sets.includes(part))
+      return [`sets/${part}`, ...(sets.length === 1 ? [BUILT_IN_DATABASE] : [])].map((id) => {
+        return { id, kind: "mask", text: "masked", number: numberOfMask(part, fromMs), ...until("unmask") };
+      });
+    if (kind === "join")
+      return [{ id: `sets/${part}`, kind: "role", text: "joins later", fromMs: -Infinity, toMs: fromMs }];
+    if (kind === "breaker" && event.openedBy !== undefined) {
+      const called = endsOf(part).at(-1) ?? "";
+      const id = sets.includes(called) ? `sets/${called}` : calledId(result, called);
+      return [{ id, kind, text: "breaker open", ...until(kind) }];
+    }
+    if (kind === "failover" && event.instance !== undefined)
+      return [{ id: `databases/${part}`, kind, text: "failover", members: [event.instance], ...until() }];
+    if (kind === "alone")
+      return [{ id: `databases/${part}`, kind: "warning", text: "no sync replica", ...until() }];
+    if (kind !== "switch" && kind !== "switchBack") return [];
+    return pathOf(result, event).map((place) => ({
+      ...place,
+      kind: "route",
+      ...until("switch", "switchBack"),
+    }));
+  });
+  return [...ofEvents, ...failoversOfSets(result), ...rungs(result, sets)];
+}
+
+/** The backup line that a route has switched to, or the region and the lines of its detour. */
+function pathOf(result: Result, { part, to }: EventWithFacts): Pick<Condition, "id" | "text">[] {
+  const route = scenarioList(result, "routes").find(({ id }) => id === part);
+  const via = namesIn(route?.via).find((region) => to === `via ${region}`);
+  if (via === undefined) return [{ id: `lines/${to}`, text: "" }];
+  const lines = namesIn(route?.between).flatMap((end) => linesBetween(result, [end, via]));
+  return [
+    { id: `regions/${via}`, text: `detour for ${part}` },
+    ...lines.map((id) => ({ id, text: "detour" })),
+  ];
+}
+
+const failoversOfSets = ({ failovers = [] }: Result): Condition[] =>
+  failovers.flatMap(({ set, to, atMs, servesAfterMs }): Condition[] => {
+    const [id, servesMs, replica] = [`sets/${set}`, atMs + servesAfterMs, to.split("/")[1]];
+    const toMs = failovers.find((next) => next.set === set && next.atMs > atMs)?.atMs ?? Infinity;
+    return [
+      { id, kind: "failover", text: "failover", fromMs: atMs, toMs: servesMs },
+      {
+        id,
+        kind: "role",
+        text: replica === "0" ? "" : `primary: replica ${replica}`,
+        fromMs: servesMs,
+        toMs,
+      },
+    ];
+  });
+
+/** The feature that a rung leaves out: "pictures", or "web/tips" for a part of one service. */
+const featureOf = ({ ladder }: Result, rung: string): string =>
+  ladder?.find((other) => other.rung === rung)?.gives ?? rung;
+
+const hasPart = (work: unknown, name: string): boolean =>
+  typeof work === "object" &&
+  Object.entries(work ?? {}).some(([key, value]) => (key === "part" ? value === name : hasPart(value, name)));
+
+/** A ladder belongs to a set, to "sz access servers", or to "sz services". */
+const rungs = (result: Result, sets: readonly string[]): Condition[] =>
+  rungSpans(result.timeline, Infinity).flatMap(({ part, rung, fromMs, toMs }): Condition[] => {
+    const [text = "", service] = featureOf(result, rung).split("/").reverse();
+    const condition = { kind: "rung", text, fromMs, toMs } as const;
+    const [region, owner] = part.split(" ");
+    if (owner === "access") return [{ ...condition, id: `access/${region}` }];
+    const doers = ["requests", "services"].flatMap((family) =>
+      Object.entries(scenarioValue(result, family) ?? {})
+        .filter(([name, settings]) => (service ?? name) === name && hasPart(settings, text))
+        .map(([name]) => `${family}/${name}`),
+    );
+    return sets.includes(part)
+      ? [`sets/${part}`, ...doers].map((id) => ({ ...condition, id, members: [part] }))
+      : doers.map((id) => ({ ...condition, id, region }));
+  });

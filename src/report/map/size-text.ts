@@ -1,0 +1,48 @@
+import { greatest, sum } from "d3-array";
+import { withFacts } from "../../result/event-facts.ts";
+import { wholeText } from "../../result/number-text.ts";
+import { isJsonRecord, scenarioList } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import type { MapNode } from "./diagram.ts";
+import { placeOf } from "./places.ts";
+
+const counted = (count: number, one: string): string => `${wholeText(count)} ${one}${count === 1 ? "" : "s"}`;
+
+/** The size of a service just before a moment of a run, or as its file has it: "4 servers", "9 shards", "max 97 connections". */
+export function sizeText({ part, region }: MapNode, result: Result | undefined, beforeMs: number): string {
+  const { shards, scaling, maxConnections, servers: written } = part.settings ?? {};
+  if (shards === "sets") return "a cell in each set";
+  const range = isJsonRecord(scaling) ? scaling : undefined;
+  // Scaling events count simulated servers.
+  if (range !== undefined && result?.scale.k !== 1) return `${range.min ?? 1} to ${range.max} servers`;
+  const servers = written ?? range?.min;
+  const named = isJsonRecord(servers) ? Object.entries(servers) : undefined;
+  const first = named ? sum(named, ([, count]) => Number(count)) : Number(servers);
+  const now = result === undefined ? first : serversAt(result, part.name, first, beforeMs);
+  if (typeof shards === "number" && shards > 1 && Object.is(now, first)) return counted(shards, "shard");
+  if (Number.isNaN(now))
+    return typeof maxConnections === "number" ? `max ${counted(maxConnections, "connection")}` : "";
+  if (result === undefined || (part.regions?.length ?? 1) === 1) return counted(now, "server");
+  if (named === undefined || now !== first) return `${counted(now, "server")} in all`;
+  const here = named.filter(([place]) => place === region || placeOf(result, "idc", place) === region);
+  return counted(
+    sum(here, ([, count]) => Number(count)),
+    "server",
+  );
+}
+
+/** The servers that operators and scaling rules have ordered, in all regions together. */
+function serversAt(result: Result, service: string, first: number, beforeMs: number): number {
+  const inForce = scenarioList(result, "actions").filter(
+    ({ set, off, at, for: length = Infinity }) =>
+      set === `services.${service}.servers` &&
+      off !== true &&
+      Number(at) < beforeMs &&
+      beforeMs <= Number(at) + Number(length),
+  );
+  const { to = first, at = -Infinity } = greatest(inForce.reverse(), (action) => Number(action.at)) ?? {};
+  const scalings = result.timeline.filter(
+    ({ kind, part, atMs }) => kind === "scale" && part === service && atMs >= Number(at) && atMs < beforeMs,
+  );
+  return Number(to) + sum(scalings, (event) => withFacts(event).servers);
+}

@@ -1,0 +1,130 @@
+import { expect, test } from "vitest";
+import { diagramOf } from "../../../src/report/map/diagram.ts";
+import { drawingOf, scenesOf, windowsOf } from "../../../src/report/map/draw-map.ts";
+import { excerptOf, WHOLE_MAX } from "../../../src/report/map/excerpt.ts";
+import { MapFigures } from "../../../src/report/map/figures.ts";
+import { lookOf } from "../../../src/report/map/look.ts";
+import { partsOfKind } from "../../../src/report/map/parts.ts";
+import { stepsOfRun } from "../../../src/report/map/playback.ts";
+import { flattened } from "../../../src/report/map/svg.ts";
+import { systemOfResult } from "../../../src/report/map/system.ts";
+import { runWorld, scenarioOf } from "../../laws/small-night.ts";
+
+function mapOf(text: string, isSecret = false) {
+  const { result } = runWorld(
+    scenarioOf(`version: 1
+name: a map
+defaults: neutral
+run: {from: 2026-11-27 20:00, to: 50s}
+traffic: {get: {background: [{from: 0s, to: 50s, rate: 20/s}]}}
+requests: {get: {home: new, does: [call: web]}}
+${text}`),
+  );
+  const [system, figures] = [systemOfResult(result), new MapFigures(result, { isSecret })];
+  const steps = stepsOfRun(figures, result.clock.toMs);
+  /** The looks of all drawings of a part. */
+  const looks = (id: string, second: number) =>
+    diagramOf(system)
+      .items.filter((item) => "part" in item && item.part.id === id)
+      .map((item) =>
+        lookOf(
+          item,
+          steps.findLast(({ fromMs }) => fromMs <= 1000 * second),
+        ),
+      );
+  const notes = (id: string, second: number) =>
+    looks(id, second).map((look) =>
+      look.notes.map(({ number, text }) => (number ? `(${number}) ${text}` : text)),
+    );
+  const having = (state: string, id: string, second: number) =>
+    looks(id, second).map(({ states }) => states.includes(state));
+  return { result, system, figures, steps, notes, having };
+}
+
+const STANDBY = `regions: [{id: us, users: 100%, campuses: [a, b]}, {id: eu, users: 0%, campuses: [c]}]
+lines: [{id: sea, between: [us, eu], bandwidth: 1Gbps, delay: 40ms}]
+services: {web: {servers: {b: 3, eu: 1}, threads: 50, does: [call: db/put], calls: {db: {timeout: 1s}}}}
+databases: {db: {replicas: [{in: c}], failover: 10s, writes: {put: [logic: 1ms]}}}
+faults: [{kind: loseRegion, region: us, at: 23s}, {kind: cutLine, line: sea, at: 13s}]`;
+
+test("a cut line, a lost region and a failover show at their places and times, with the numbers of their faults", () => {
+  const { result, system, steps, notes, having } = mapOf(STANDBY);
+  expect(partsOfKind(system, "set")).toEqual([]);
+  expect(result.topology.servers?.web).toEqual(["b", "c"]);
+  expect(notes("services/web", 0)).toEqual([["3 servers"], ["1 server"]]);
+  expect([12, 13].flatMap((second) => notes("lines/sea", second))).toEqual([[], ["(1) cut"]]);
+  expect(notes("regions/us", 23)).toEqual([["(2) region lost"]]);
+  expect(having("down", "services/web", 22)).toEqual([false, false]);
+  expect(having("down", "services/web", 23)).toEqual([true, false]);
+  const replica = "databases/db/replicas/0";
+  expect([5, 19].flatMap((second) => having("lagging", replica, second))).toEqual([false, true]);
+  expect([32, 33].map((second) => notes(replica, second)[0]?.[0])).toEqual(["replica", "new primary"]);
+  expect(notes("databases/db", 33).map(([role]) => role)).toEqual([
+    "primary in c",
+    "former primary",
+    "primary in c",
+  ]);
+  // Playback can only change values.
+  for (const { at } of drawingOf(scenesOf(system, steps), 358).spots)
+    expect(
+      new Set(
+        steps.map((_, step) =>
+          flattened(at(step))
+            .map(({ tag }) => tag)
+            .join(),
+        ),
+      ).size,
+    ).toBe(1);
+});
+
+test("the map of a rehearsal names no fault", () => {
+  const { notes } = mapOf(STANDBY, true);
+  expect([...notes("regions/us", 30), ...notes("lines/sea", 30)]).toEqual([[], []]);
+});
+
+test("a fault stays in its cell, whose set is masked", () => {
+  const { notes, having } = mapOf(`sets: {count: 3, health: {maskedMax: 50%}}
+services: {web: {shards: sets, servers: 3, threads: 50, does: [logic: 1ms]}}
+faults: [{kind: grayService, service: web, shards: 1, failures: 100%, at: 10s}]`);
+  expect(having("faulty", "services/web", 30)).toEqual([true, true, false, false]);
+  expect(notes("sets/set-00", 30)[0]).toContain("(1) masked");
+  expect([...notes("sets/set-00", 5), ...notes("sets/set-01", 30)]).toEqual([[], []]);
+});
+
+test("a service shows its servers and its degradation of the moment", () => {
+  const { notes } =
+    mapOf(`services: {web: {servers: 2, threads: 50, does: [{part: tips, does: [logic: 1ms]}]}}
+ladder: {rungs: [{name: lean, gives: web/tips, on: 90%, off: 50%}], byHand: [{rung: lean, at: 30s}]}
+actions: [{set: services.web.servers, to: 4, at: 10s, for: 10s}]`);
+  expect([5, 15, 35].flatMap((second) => notes("services/web", second))).toEqual([
+    ["2 servers"],
+    ["4 servers"],
+    ["2 servers", "without tips"],
+  ]);
+});
+
+test("a detour is marked on its region and its lines, and a service of another region is named there", () => {
+  const { notes } =
+    mapOf(`regions: [{id: x, users: 100%, campuses: [a]}, {id: y, users: 0%, campuses: [b]}, {id: z, users: 0%, campuses: [c]}]
+lines: [${["xy", "xz", "yz"].map((id) => `{id: ${id}, between: [${[...id]}], bandwidth: 1Gbps, delay: 5ms}`)}]
+routes: [{id: r, between: [x, y], lines: [xy], via: [z]}, {id: s, between: [x, z], lines: [xz]}, {id: t, between: [y, z], lines: [yz]}]
+services: {web: {servers: {y: 1}, threads: 50, does: [logic: 1ms]}}
+faults: [{kind: cutLine, line: xy, at: 10s}]`);
+  const path = (second: number) =>
+    ["lines/xz", "regions/z", "lines/yz"].flatMap((id) => notes(id, second).flat());
+  expect([path(5), path(30)]).toEqual([[], ["detour", "detour for r", "detour"]]);
+  expect(notes("services/web", 5)).toEqual([["in y"], ["1 server"], ["in y"]]);
+});
+
+test("of a large system, the part in trouble is drawn with its neighbours, and all others are listed", () => {
+  const rare = (call: string) => `{part: ${call}, share: 5%, does: [call: ${call}]}`;
+  const names = Array.from({ length: WHOLE_MAX.parts / 2 }, (_, i) => `s${i}`);
+  const { system, figures } = mapOf(`services:
+  web: {servers: 1, threads: 50, does: [${names.map(rare)}]}
+${names.map((name) => `  ${name}: {servers: 1, threads: 9, does: [call: t${name}]}\n  t${name}: {servers: 1, threads: 9, does: [logic: 1ms]}`).join("\n")}
+faults: [{kind: grayService, service: s7, delay: 1ms, at: 10s}]`);
+  const excerpt = excerptOf(system, windowsOf(figures));
+  expect([...excerpt.system.parts.keys()].sort()).toEqual(["services/s7", "services/ts7", "services/web"]);
+  expect(excerpt.others).toHaveLength(system.parts.size - 3);
+  expect(excerptOf(system, windowsOf(figures), "services/ts3").system.parts.has("services/ts3")).toBe(true);
+});
