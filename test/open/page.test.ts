@@ -1,126 +1,187 @@
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { deflateRawSync } from "node:zlib";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { BrowserContextOptions, Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { ROOT } from "../house/sources.ts";
-import { launch } from "../report/chromium.ts";
+import { fileIn, openText, PAGE, press, pressButton, simulated, useBrowser, violations } from "./browser.ts";
 
-const PAGE = pathToFileURL(join(ROOT, "dist/browser/open.html")).href;
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+const open = useBrowser();
 
-describe("the page of hongbao open, in a real Chromium without a network", () => {
-  let browser: Browser | undefined;
-  const errors: string[] = [];
+const SMALL = `version: 1
+name: Small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: "12:05"}
+traffic:
+  visit: {background: [{from: "12:00", to: "12:05", rate: 5/s}]}
+requests:
+  visit: {does: [call: web]}
+services:
+  web: {servers: 2, cores: 2, threads: 100, does: [logic: 10ms]}
+`;
 
-  beforeAll(async () => {
-    browser = await launch();
-  });
-  afterAll(async () => {
-    await browser?.close();
-  });
+async function pageWith(text: string, options: BrowserContextOptions = {}): Promise<Page> {
+  const page = await open(options);
+  await openText(page, text);
+  await page.locator("#name", { hasText: "Small" }).waitFor();
+  await simulated(page);
+  return page;
+}
 
-  async function open(options: BrowserContextOptions = {}, hash = ""): Promise<Page> {
-    const context = await browser?.newContext({ offline: true, ...options });
-    context?.setDefaultTimeout(0);
-    const page = (await context?.newPage()) ?? expect.fail("the browser did not start");
-    page.on("console", (message) => errors.push(message.text()));
-    page.on("pageerror", (error) => errors.push(error.message));
-    await page.goto(`${PAGE}${hash}`);
-    return page;
+const valuesIn = async (page: Page) => parse(await fileIn(page));
+const field = (page: Page, name: string) => page.getByRole("textbox", { name, exact: true });
+const choose = (page: Page, id: string) => press(page.locator(`#map [data-part="${id}"] text`).first());
+
+test("a newcomer builds a shop, breaks its payments, and loses nothing with a reload", async () => {
+  const page = await pageWith(SMALL);
+  const frame = await page.locator("#frame").boundingBox();
+  await pressButton(page, "Cache");
+  for (const [kind, name] of Object.entries({ Partner: "payments", Queue: "mails" })) {
+    await pressButton(page, kind);
+    await page.keyboard.type(name);
   }
-
-  const fileIn = (page: Page): Promise<string> =>
-    page.evaluate("document.querySelector('#editor').shadowRoot.querySelector('.cm-content').innerText");
-  /** The page's policy forbids functions of strings, which waiting for one would need. */
-  const simulated = (page: Page): Promise<void> =>
-    page.locator("body:not(.old) #chart rect").first().waitFor({ state: "attached" });
-  const violations = async (page: Page): Promise<unknown> => {
-    await page.evaluate(axe);
-    return page.evaluate(
-      "axe.run(document, { resultTypes: ['violations'], preload: false }).then(({ violations }) => violations.map(({ id, nodes }) => [id, nodes[0].html]))",
-    );
-  };
-
-  test("a newcomer builds a shop with six clicks, breaks its payments, and loses nothing with a reload", async () => {
-    const page = await open({ viewport: { width: 1440, height: 900 } });
-    const click = (name: string) => page.getByRole("button", { name, exact: true }).click();
-    const add = async (kind: string, name: string): Promise<void> => {
-      await click(kind);
-      await page.keyboard.type(name);
-      await page.keyboard.press("Enter");
-      await page.locator("#map").getByText(name, { exact: true }).waitFor();
-    };
-    await page.getByRole("button", { name: "Empty page" }).click();
-    await click("Cache");
-    await add("Users", "buy");
-    await add("Partner", "payments");
-    await add("Queue", "mails");
-    const file = await fileIn(page);
-    expect(file).toContain("buy: [logic: 10ms, call: database, call: payments, publish: mails]");
-    expect(file).toContain("visit: [logic: 10ms, call: database]");
-    expect(file).toContain("cache: {hit: 90%, entries: 10k}");
-
-    await page.locator("#map .part", { hasText: "payments" }).click();
-    await simulated(page);
-    await click("20 s slower");
-    await page.getByText("0 unanswered →").waitFor();
-    expect(await violations(page)).toEqual([]);
-
-    const broken = await fileIn(page);
-    await page.locator("#map .part", { hasText: "web" }).click();
-    await click("Remove payments: answers 20 s later");
-    expect(await fileIn(page)).not.toContain("grayPartner");
-    await page.locator("#undo").click();
-    expect(await fileIn(page)).toBe(broken);
-
-    await page.reload();
-    await simulated(page);
-    expect(await fileIn(page)).toBe(broken);
-    while (await page.locator("#undo").isEnabled()) await page.locator("#undo").click();
-    expect(await fileIn(page)).not.toContain("database");
-    expect(errors).toEqual([]);
+  await choose(page, "partners/payments");
+  await pressButton(page, /: 20 s slower$/);
+  expect(await valuesIn(page)).toMatchObject({
+    services: { web: { calls: { database: { cache: { hit: "90%" } } } } },
+    databases: { database: {} },
+    queues: { mails: {} },
+    faults: [{ kind: "grayPartner", partner: "payments" }],
   });
+  await simulated(page);
+  expect(await page.locator("#frame").boundingBox()).toEqual(frame);
+  expect(await violations(page)).toEqual([]);
 
-  test("on a phone, people read, break and mend with the width of the screen", async () => {
-    const page = await open({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
-    await page.getByRole("button", { name: "Empty page" }).click();
-    await simulated(page);
-    // The page's first button leads to the map, and arrow keys to each part and call.
-    await page.locator("button").first().press("Enter");
-    const reached: unknown[] = [];
-    for (let i = 0; i < 3; i++) {
-      reached.push(
-        await page.evaluate("document.activeElement.dataset.part ?? document.activeElement.dataset.link"),
-      );
-      await page.keyboard.press("ArrowDown");
-    }
-    expect(reached).toEqual(["requests/visit", "requests/visit > services/web", "services/web"]);
+  const broken = await fileIn(page);
+  await page.reload();
+  await simulated(page);
+  expect(await fileIn(page)).toBe(broken);
+  while (await page.locator("#undo").isEnabled()) await press(page.locator("#undo"));
+  expect(await fileIn(page)).toBe(SMALL);
+});
+
+test("removing a fault of the night removes its goal, and no other fault, even with a double click", async () => {
+  const page = await open();
+  await pressButton(page, /^A night that holds/);
+  const { faults, budgets } = await valuesIn(page);
+  await pressButton(page, "System");
+  const remove = page.getByRole("button", { name: /^Remove set-07/ });
+  await remove.dblclick({ delay: 100 });
+  await remove.waitFor({ state: "detached" });
+  expect(await valuesIn(page)).toMatchObject({
+    faults: faults.filter(({ set }: { set?: string }) => set !== "set-07"),
+    budgets: budgets.filter(({ id }: { id: string }) => id !== "set-masked"),
+  });
+  expect(await page.textContent("#note")).toContain("set-masked");
+});
+
+test("a click after typing counts, also if the text renames the part or is refused", async () => {
+  const page = await pageWith(SMALL);
+  await choose(page, "services/web");
+  for (const [name, text, mode] of [
+    ["Servers", "3", "down"],
+    ["Name", "front", "hangs"],
+    ["Name", "visit", "10 × slower"],
+  ] as const) {
+    await field(page, name).fill(text);
+    await pressButton(page, new RegExp(`^One of .*: ${mode}$`));
+  }
+  expect(await valuesIn(page)).toMatchObject({
+    services: { front: { servers: 3 } },
+    faults: [{ kind: "loseServers" }, { frozen: true }, { slower: 10 }].map((fault) => ({
+      ...fault,
+      service: "front",
+      servers: 1,
+    })),
+  });
+});
+
+test("a zone offers only its own failures, and a second region does not copy the database", async () => {
+  const page = await pageWith(
+    `${SMALL.replace("10ms]", "10ms, call: tripdb]")}  tripdb: {threads: none, cores: 8, maxConnections: 97, does: [logic: 5ms]}\n`,
+  );
+  await pressButton(page, "Region");
+  await simulated(page);
+  await choose(page, "campuses/main-1");
+  for (const button of await page.locator("#panel .break button").all()) await press(button);
+  const { faults, services } = await valuesIn(page);
+  expect(faults).toMatchObject([
+    { kind: "loseIdc", idc: "main-1" },
+    { kind: "isolateCampus", idc: "main-1" },
+  ]);
+  expect(services.tripdb.servers).toEqual({ main: 1 });
+});
+
+test("a refused value stays out of the file, and the map shows any typed name as text", async () => {
+  const page = await pageWith(SMALL);
+  await choose(page, "services/web");
+  await field(page, "Servers").fill("0");
+  await page.keyboard.press("Enter");
+  await page.locator("#panel [role=alert]").waitFor();
+  expect(await fileIn(page)).toBe(SMALL);
+  expect(await field(page, "Servers").inputValue()).toBe("2");
+  for (const name of ["Redis (sessions)", "2fa", `<b>"Bob's"</b> api`]) {
+    await field(page, "Name").fill(name);
     await page.keyboard.press("Enter");
-    await page.getByRole("button", { name: "One server fails" }).click();
-    await page.getByText("0 unanswered →").waitFor();
-    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
-    expect(await violations(page)).toEqual([]);
-    expect(errors).toEqual([]);
-  });
+    await simulated(page);
+    expect(await page.locator("#map text").allTextContents()).toContain(name);
+    expect(await page.textContent("#status")).toBe("");
+  }
+});
 
-  test("players of a shared evening see no fault in the file, act, and learn what it was", async () => {
-    const text = readFileSync(join(ROOT, "scenarios/start/web-shop.yaml"), "utf8")
-      .replace(/rate: (\d+)0\/s/g, "rate: $1/s")
-      .replace(', "off": true', "");
-    const code = deflateRawSync(JSON.stringify({ text })).toString("base64url");
-    const page = await open({ viewport: { width: 1280, height: 800 } }, `#rehearse/${code}`);
-    const screen = page.getByRole("dialog", { name: "Rehearsal" });
-    await screen.getByText("Watch, and act").waitFor();
-    expect(await fileIn(page)).not.toContain("slow payments");
-    await screen.getByRole("button", { name: "6 servers" }).click();
-    await screen.getByRole("listitem").getByText("shop: 6 servers").waitFor();
-    expect(await violations(page)).toEqual([]);
-    await screen.getByRole("button", { name: "End" }).click();
-    await screen.getByText("payments: answers 20 s later").waitFor();
-    expect(await violations(page)).toEqual([]);
-    expect(errors).toEqual([]);
-  });
+test("with the mouse alone, people lose one of two regions, and shorten the RTO", async () => {
+  const page = await pageWith(SMALL);
+  const rto = async (): Promise<number> => {
+    await simulated(page);
+    return Number((await page.textContent("[data-figure=rto]"))?.match(/[\d.]+/g)?.at(-1));
+  };
+  for (const name of ["Database", "Region", "Replica"]) await pressButton(page, name);
+  await simulated(page);
+  await choose(page, "regions/main");
+  await pressButton(page, /: lost$/);
+  expect(await rto()).toBeCloseTo(30, -1);
+  expect(await page.isVisible("[data-figure=lostWrites]")).toBe(true);
+  await choose(page, "databases/database/replicas/0");
+  await pressButton(page, "Failover after: less");
+  expect(await rto()).toBeCloseTo(20, -1);
+  for (const name of ["Goals", "RTO", "At most: less"]) await pressButton(page, name);
+  expect((await valuesIn(page)).budgets).toEqual([{ id: "rto", figure: "rto", of: "database", max: "45s" }]);
+});
+
+test("on a phone, people read and break with the width of the screen, also by keys", async () => {
+  const page = await pageWith(SMALL, { viewport: { width: 390, height: 844 }, colorScheme: "dark" });
+  // The page's first button leads to the map, and arrow keys to each part and call.
+  await page.locator("button").first().press("Enter");
+  const reached: unknown[] = [];
+  for (let i = 0; i < 3; i++) {
+    reached.push(
+      await page.evaluate("document.activeElement.dataset.part ?? document.activeElement.dataset.link"),
+    );
+    await page.keyboard.press("ArrowDown");
+  }
+  expect(reached).toEqual(["requests/visit", "requests/visit > services/web", "services/web"]);
+  await page.keyboard.press("Enter");
+  await pressButton(page, /^One of .*: down$/);
+  await simulated(page);
+  expect((await valuesIn(page)).faults).toHaveLength(1);
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  expect(await violations(page)).toEqual([]);
+});
+
+test("players of a shared evening see no fault in the file, act, and learn what it was", async () => {
+  const text = readFileSync(join(ROOT, "scenarios/start/web-shop.yaml"), "utf8")
+    .replace(/rate: (\d+)0\/s/g, "rate: $1/s")
+    .replace(', "off": true', "");
+  const code = deflateRawSync(JSON.stringify({ text })).toString("base64url");
+  const page = await open({ viewport: { width: 1280, height: 800 } }, `${PAGE}#rehearse/${code}`);
+  const screen = page.getByRole("dialog", { name: "Rehearsal" });
+  await screen.getByText("Watch, and act").waitFor();
+  expect(await fileIn(page)).not.toContain("slow payments");
+  await screen.getByRole("button", { name: "6 servers" }).click();
+  await screen.getByRole("listitem").getByText("shop: 6 servers").waitFor();
+  expect(await violations(page)).toEqual([]);
+  await screen.getByRole("button", { name: "End" }).click();
+  await screen.getByText("payments: answers 20 s later").waitFor();
+  expect(await violations(page)).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { byId, isPhone } from "./dom.ts";
 import { Draft, type Edit, type EditOptions, type ValidDraft } from "./draft.ts";
 import { FileEditor } from "./editor.ts";
 import type { Engine } from "./engine.ts";
-import type { Action, FaultTime } from "./fields/controls.ts";
+import type { Action, ChosenTime } from "./fields/controls.ts";
 import { MapView } from "./map-view.ts";
 import { additionsTo } from "./panel/additions.ts";
 import { connection } from "./panel/calls.ts";
@@ -34,7 +34,7 @@ export class SystemPage implements EditingPage {
   private readonly tellEdit: () => void;
   /** The id of the open panel. */
   private chosen: string | undefined;
-  private nextFault: Partial<FaultTime> = {};
+  private nextFault: ChosenTime = {};
   private noteTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param tellEdit called after each change of the text */
@@ -114,7 +114,12 @@ export class SystemPage implements EditingPage {
     const { run, window } = this.simulation;
     this.drawMap();
     if (cause === "run") this.map.showTrouble();
-    else if (run !== undefined) this.perform({ nextFault: { atMs: run.figures.startMs(window) } });
+    else if (run !== undefined && this.valid !== undefined) {
+      const atMs = run.figures.startMs(window);
+      // "Play" leaves the slider at the end, where a fault would have no time to do harm.
+      const isAtEnd = atMs + run.figures.windowMs >= this.valid.scenario.run.to;
+      this.perform({ nextFault: { atMs: isAtEnd ? undefined : atMs } });
+    }
   }
 
   chooseGoal(id?: string): void {

@@ -6,6 +6,9 @@ export interface FaultTime {
   readonly lengthMs: number;
 }
 
+/** What people have chosen of that time. */
+export type ChosenTime = { readonly [Key in keyof FaultTime]?: number | undefined };
+
 /** What a control does. Nothing happens if its edit is refused. */
 export interface Action extends EditOptions {
   readonly edit?: Edit;
@@ -15,7 +18,7 @@ export interface Action extends EditOptions {
   readonly asksName?: boolean;
   /** What people should know about the edit. */
   readonly note?: string | undefined;
-  readonly nextFault?: Partial<FaultTime>;
+  readonly nextFault?: ChosenTime;
 }
 
 export interface Button extends Action {

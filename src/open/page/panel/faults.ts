@@ -1,16 +1,17 @@
-import { groups, sum } from "d3-array";
+import { groups } from "d3-array";
 import { busiestMs } from "../../../ask/failures/timing.ts";
 import { BUILT_IN_DATABASE } from "../../../report/map/parts.ts";
 import type { Path } from "../../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt } from "../../../scenario/failures/catalogue.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import { setNames } from "../../../scenario/names.ts";
-import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { duration, rate } from "../../../scenario/units/unit.ts";
+import { duration } from "../../../scenario/units/unit.ts";
 import { timelineBars } from "../../timeline.ts";
+import { BURST_FACTORS, burst } from "../changes/bursts.ts";
+import { partPath } from "../changes/calls.ts";
 import type { ValidDraft } from "../draft.ts";
-import { type Button, type FaultTime, type Field, removal } from "../fields/controls.ts";
+import { type Button, type ChosenTime, type FaultTime, type Field, removal } from "../fields/controls.ts";
 import { fieldAt, keysBelow, MOMENT_STEP_MS } from "../fields/schema-fields.ts";
 import { stepsFrom } from "../fields/steps.ts";
 import { amountOf, typedValue } from "../fields/typed-values.ts";
@@ -18,10 +19,9 @@ import { clockOf } from "../run-clock.ts";
 import { allKeys, type Panel, type Section } from "./panel.ts";
 
 const MINUTE_MS = 60_000;
-const BURSTS = [2, 3, 5];
 
 /** Unless people choose another time, a fault meets the busiest minute that leaves time for the recovery. */
-function timeOf(scenario: Scenario, chosen: Partial<FaultTime>): FaultTime {
+function timeOf(scenario: Scenario, chosen: ChosenTime): FaultTime {
   const clock = clockOf(scenario);
   const usualMs = Math.min(MINUTE_MS, 1000 * Math.ceil(clock.lengthMs / 5000));
   const {
@@ -32,7 +32,7 @@ function timeOf(scenario: Scenario, chosen: Partial<FaultTime>): FaultTime {
 }
 
 /** The failures that the catalogue has for a part, or bursts for users, below the time at which they begin. */
-export function breakSections({ scenario }: ValidDraft, id: string, chosen: Partial<FaultTime>): Section[] {
+export function breakSections({ scenario }: ValidDraft, id: string, chosen: ChosenTime): Section[] {
   const time = timeOf(scenario, chosen);
   const [at, length] = [clockOf(scenario).text(time.atMs), duration.print(time.lengthMs)];
   const owner = id === BUILT_IN_DATABASE ? `sets/${setNames(scenario)[0]}` : id;
@@ -57,24 +57,13 @@ export function breakSections({ scenario }: ValidDraft, id: string, chosen: Part
 }
 
 function bursts(scenario: Scenario, id: string, { atMs, lengthMs }: FaultTime): Section[] {
-  const clock = clockOf(scenario);
-  const [from, to] = [clock.text(atMs), clock.text(clock.within(atMs + lengthMs))];
-  return curvesOf(scenario.traffic).flatMap(([name, { background }]) => {
-    const usual = sum(background, (period) => (period.from <= atMs && atMs < period.to ? period.rate : 0));
-    if (id !== `requests/${name}` || usual === 0) return [];
-    const buttons = BURSTS.map(
-      (times): Button => ({
-        label: `${times} × as many`,
-        edit: (file) =>
-          file.add(["traffic", name, "background"], {
-            from,
-            to,
-            rate: rate.print(Number((usual * (times - 1)).toPrecision(6))),
-          }),
-      }),
-    );
-    return { title: "Requests", buttons };
+  const [section, request] = partPath(id);
+  if (section !== "requests") return [];
+  const buttons = BURST_FACTORS.flatMap((times) => {
+    const edit = burst(scenario, request, times, { fromMs: atMs, toMs: atMs + lengthMs });
+    return edit === undefined ? [] : { label: `${times} × as many`, edit };
   });
+  return buttons.length === 0 ? [] : [{ title: "Requests", buttons }];
 }
 
 function timeFields(scenario: Scenario, { atMs, lengthMs }: FaultTime): Field[] {

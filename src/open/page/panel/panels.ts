@@ -1,5 +1,5 @@
 import type { ValidDraft } from "../draft.ts";
-import type { FaultTime } from "../fields/controls.ts";
+import type { ChosenTime } from "../fields/controls.ts";
 import { callPanel } from "./calls.ts";
 import { databasePanel, replicaPanel } from "./databases.ts";
 import { breakSections, faultList, faultPanel } from "./faults.ts";
@@ -30,7 +30,7 @@ const PANELS: Readonly<Record<string, (draft: ValidDraft, ...names: string[]) =>
 };
 
 /** The panel of a part, a call, a goal or a fault; undefined if the file has nothing with this id. */
-export function panelOf(draft: ValidDraft, id: string, next: Partial<FaultTime> = {}): Panel | undefined {
+export function panelOf(draft: ValidDraft, id: string, next: ChosenTime = {}): Panel | undefined {
   const [section = "", ...names] = id.split("/");
   const panel = id.includes(" > ") ? callPanel(draft, id) : PANELS[section]?.(draft, ...names);
   if (panel === undefined) return undefined;

@@ -7,7 +7,7 @@ import { EditedText } from "../../../scenario/edit/edited-text.ts";
 import type { GivenFiles, PossibleAction, TimelineBar } from "../../messages.ts";
 import { inheritedValue } from "../changes/inherited.ts";
 import { Draft } from "../draft.ts";
-import { lengthText, type RunClock } from "../run-clock.ts";
+import type { RunClock } from "../run-clock.ts";
 import { shownSystem } from "../shown-system.ts";
 import { addCallEntries, possibleSecrets, withoutFaults } from "./secret.ts";
 
@@ -113,7 +113,7 @@ export class Evening {
     const share = BEGINS.from + random() * (BEGINS.to - BEGINS.from);
     const atMs = clock.fromMs + 1000 * Math.round((share * clock.lengthMs) / 1000);
     const lengthMs = 1000 * Math.max(1, Math.round((LASTS * clock.lengthMs) / 1000));
-    const time = { at: clock.text(atMs), length: lengthText(lengthMs), to: clock.text(atMs + lengthMs) };
+    const time = { fromMs: atMs, toMs: atMs + lengthMs };
     let hopeless: Evening | undefined;
     for (const secret of secrets.slice(0, TRIES)) {
       const broken = textWith(text, plan.files, (edited) => secret(edited, time));

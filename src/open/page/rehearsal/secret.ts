@@ -1,15 +1,16 @@
 import { shuffler } from "d3-array";
 import type { SystemParts } from "../../../report/map/parts.ts";
+import type { Span } from "../../../result/span.ts";
 import type { EditedText } from "../../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt, firstOfLike } from "../../../scenario/failures/catalogue.ts";
 import type { GivenFiles } from "../../messages.ts";
-import { type Break, breaksOf } from "../changes/breaks.ts";
+import { BURST_FACTORS, burst } from "../changes/bursts.ts";
 import { partPath } from "../changes/calls.ts";
 import { Draft } from "../draft.ts";
-import { shownSystem } from "../shown-system.ts";
+import { clockOf, lengthText } from "../run-clock.ts";
 
 /** Writes what breaks a rehearsal into its file. */
-type Secret = Break["apply"];
+type Secret = (file: EditedText, time: Span) => void;
 
 /**
  * The failures of the catalogue and the rushes of requests, in a random order.
@@ -17,19 +18,25 @@ type Secret = Break["apply"];
  * @param random returns a number from 0 to 1
  */
 export function possibleSecrets({ scenario, file }: Draft, random: () => number): Secret[] {
+  if (scenario === undefined) return [];
   const shuffled = shuffler(random);
-  const all = shuffled(scenario === undefined ? [] : allFailures(scenario)).filter(
-    ({ isAssumed }) => !isAssumed,
-  );
+  const all = shuffled(allFailures(scenario)).filter(({ isAssumed }) => !isAssumed);
   // Otherwise a system with many sets would hardly rehearse anything else.
   const failures = firstOfLike(all).map(
     (failure): Secret =>
-      (edited, { at, length }) => {
+      (edited, { fromMs, toMs }) => {
+        const [at, length] = [clockOf(scenario).text(fromMs), lengthText(toMs - fromMs)];
         for (const fault of faultsAt(failure, at, length)) edited.add(["faults"], fault);
       },
   );
-  const users = [...shownSystem(file.value()).parts.values()].filter(({ kind }) => kind === "users");
-  return shuffled([...failures, ...users.flatMap(breaksOf).map(({ apply }) => apply)]);
+  const rushes = file.keys("requests").flatMap((request) =>
+    BURST_FACTORS.map(
+      (times): Secret =>
+        (edited, time) =>
+          burst(scenario, request, times, time)?.(edited),
+    ),
+  );
+  return shuffled([...failures, ...rushes]);
 }
 
 /** The text of a system in which nothing breaks. */
