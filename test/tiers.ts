@@ -51,6 +51,7 @@ const SLOW = [
   "capacity/search",
   "cells/verdicts",
   "check/scale-table",
+  "cli/capacity-failures",
   "cli/capacity-least",
   "cli/capacity-load",
   "cli/capacity-own",

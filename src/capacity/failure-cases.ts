@@ -8,8 +8,8 @@ import type { Span } from "../result/span.ts";
 import { budgetSpan, isMisfit } from "../scenario/budgets/budget-span.ts";
 import { flowText } from "../scenario/edit/flow-text.ts";
 import { allFailures, type Failure, failuresNamed, faultsAt } from "../scenario/failures/catalogue.ts";
-import { TOTAL_MODES } from "../scenario/failures/modes.ts";
 import { likenessOfRegion } from "../scenario/failures/place-parts.ts";
+import { requiredFailures } from "../scenario/failures/required.ts";
 import { activeFaults } from "../scenario/names.ts";
 import { budgetsSchema } from "../scenario/parts/budgets.ts";
 import { faultsSchema } from "../scenario/parts/faults.ts";
@@ -45,14 +45,18 @@ const LEAD_MS = 10_000;
 
 /** The failures that must be survived; without any, the loss of each region's largest campus, or else of one server of each service. */
 export function failureCases(scenario: Scenario, window: Window): FailureCase[] {
-  const all = allFailures(scenario);
-  const named = (pattern: string) => failuresNamed(all, pattern, TOTAL_MODES);
-  const { survive = [], accept = [] } = scenario.failures ?? {};
-  const accepted = accept.flatMap(({ failure }) => named(failure));
-  const required = [...new Set(survive.flatMap(named))].filter((failure) => !accepted.includes(failure));
+  const required = requiredFailures(scenario).flatMap(({ failure, rule, accepted }) =>
+    rule === "survive" && !accepted ? failure : [],
+  );
   if (required.length > 0) return casesOf(scenario, window, required, true);
+  const all = allFailures(scenario);
   const campuses = largestCampuses(scenario, all);
-  return casesOf(scenario, window, campuses.length > 0 ? campuses : named("server/*/down"), false);
+  return casesOf(
+    scenario,
+    window,
+    campuses.length > 0 ? campuses : failuresNamed(all, "server/*/down"),
+    false,
+  );
 }
 
 /** The loss of the largest campus; undefined unless the file describes several. */
@@ -101,7 +105,7 @@ function casesOf(
     const { sets, unjudged } = goalsIn(scenario, { fromMs: judgedFromMs, toMs: window.toMs });
     return {
       id: failure.id,
-      label: failure.label,
+      label: `${failure.title} ${failure.modeLabel}`,
       ...(failure.group === "campus" && { campus: failure.part }),
       sets: [`faults=${flowText(faults)}`, ...withoutReactions(scenario), ...sets],
       ...{ failure, isRequired, atMs, judgedFromMs, unjudged, k, window },
@@ -122,19 +126,19 @@ const TIMED: readonly string[] = budgetsSchema
   .unwrap()
   .element.options.flatMap(({ shape }) => ("when" in shape ? shape.figure.options : []));
 
-/** Limits the goals to a period. If no required goal is left, nearly all requests must be answered in it. */
+/** Limits the goals to a period. If that leaves no goal for the answered requests, nearly all of them must be answered in it. */
 function goalsIn(scenario: Scenario, judged: Span): Pick<FailureCase, "sets" | "unjudged"> {
-  const added = addedGoals(scenario);
+  const usual = { ...USUAL_GOAL, id: "answered-after-failure", when: { from: momentText(judged.fromMs) } };
   const all = scenario.budgets
-    .filter((budget) => !added.includes(budget))
+    .filter((budget) => !addedGoals(scenario).includes(budget))
     .map((budget) => ({ ...budget, period: periodOverrides(budget, scenario, judged) }));
   const required = all.filter(({ severity, max, min }) => severity === "error" && (max ?? min) !== undefined);
+  if (required.length === 0) return { sets: [`budgets=${flowText([usual])}`], unjudged: [] };
   const unjudged = required.flatMap(({ id, period }) => (period === undefined ? id : []));
-  const sets =
-    unjudged.length < required.length
-      ? all.flatMap(({ id, period }) => period ?? `budgets.${id}=null`)
-      : [`budgets=${flowText([{ ...USUAL_GOAL, when: { from: momentText(judged.fromMs) } }])}`];
-  return { sets, unjudged };
+  const isCovered = required.some(({ figure, period }) => figure === usual.figure && period !== undefined);
+  // An override cannot add to a list, so the usual goal takes the place of a goal that is left out.
+  const replacementOf = (id: string) => (id === unjudged[0] && !isCovered ? flowText(usual) : "null");
+  return { sets: all.flatMap(({ id, period }) => period ?? `budgets.${id}=${replacementOf(id)}`), unjudged };
 }
 
 /** Undefined for a budget that says nothing about the period. */

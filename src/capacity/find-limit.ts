@@ -1,7 +1,6 @@
 import { sharesOfLimit } from "../answer/capacity/budget-used.ts";
 import { atText } from "../answer/capacity/search-words.ts";
 import { nounAt } from "../answer/capacity/size-words.ts";
-import { isVague } from "../answer/capacity/vague.ts";
 import { goalsText } from "../answer/findings/verdict-text.ts";
 import { crossing, hasFigure, isMeasured } from "../ask/excess.ts";
 import type { Bracket } from "../ask/limit/bracket.ts";
@@ -17,6 +16,7 @@ import {
   type Place,
 } from "../result/capacity/capacity-result.ts";
 import type { System } from "../result/capacity/system.ts";
+import { theLimit } from "../result/capacity/the-limit.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { overloadsOf } from "../run/settling/overload.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
@@ -24,10 +24,15 @@ import type { Scenario } from "../scenario/scenario.ts";
 import type { Range } from "../scenario/units/range.ts";
 import { connectionsAssumed } from "./connections-assumed.ts";
 import { fittingRange } from "./fitting-range.ts";
+import type { LoadRange } from "./load-range.ts";
 import { checkAt } from "./proof.ts";
 import { breaksBetween, type Found, RUNS_MIN, search, searchInside } from "./search.ts";
 import { RUNS_BESIDE, systemOf } from "./system.ts";
+import { unlessTooCoarse } from "./too-coarse.ts";
 import { measure, type Note, overloads, type SearchContext, tableOf, tellKnown } from "./trying.ts";
+
+/** A limit is unknown if the upper end of its interval is more than this multiple of the lower end. */
+const VAGUE = 1.3;
 
 /**
  * Searches a range of one key, and returns the answer as a document.
@@ -40,7 +45,7 @@ export async function findLimit(
   range: Range,
   searching: SearchContext,
   endSeeds?: number,
-  known?: SearchRuns,
+  known?: LoadRange,
 ): Promise<CapacityResult> {
   const { limits, runsMax, trials } = searching;
   const isArchitecture = architectureOf(trials.scenarioAt([])) !== undefined;
@@ -58,10 +63,11 @@ export async function findLimit(
       tellKnown(searching, axis, tested);
       return measure(searching, [axis], wanted, isArchitecture);
     },
-    known,
-    searching.spareRuns,
+    known?.tested,
+    // Runs that were worth a guess are not short.
+    known?.guess ? 0 : searching.spareRuns,
   );
-  const searched = await search(tested, endSeeds);
+  const searched = await search(tested, endSeeds, known?.guess);
   const inside = searched.status === "none holds" && axis !== LOAD ? await searchInside(tested) : undefined;
   const least =
     searched.status === "all hold" && isArchitecture && nounAt(axis) !== undefined
@@ -76,13 +82,14 @@ export async function findLimit(
       : { ...searched, bracket: limitBelowOverload(span, searched.bracket, isOverloaded) };
   const { status, notes } = found;
   const proven = found.proven ?? least;
-  if (axis === LOAD && isArchitecture && found.bracket !== undefined)
+  if (axis === LOAD && isArchitecture && found.bracket !== undefined && known?.guess === undefined)
     await runBeyondLimit(tested, found.bracket);
   const table = await tableOf(searching, [axis], tested, tested.values);
   const system = await systemOf(searching, {
     ...{ axis, tested, table },
+    peak: known?.guess?.window,
     at: found.bracket?.at ?? (status === "none holds" ? span.low : span.last),
-    isFound: found.bracket !== undefined && !isVague(found.bracket),
+    isFound: found.bracket !== undefined && found.bracket.high <= VAGUE * found.bracket.low,
     isProven: proven !== undefined,
     answer:
       proven?.x ??
@@ -101,7 +108,7 @@ export async function findLimit(
     : undefined;
   const assumes =
     recommended && connectionsAssumed(architectureOf(trials.scenarioAt(recommended)) as Scenario);
-  return {
+  const result: CapacityResult = {
     format: CAPACITY_FORMAT,
     version: CAPACITY_VERSION,
     axis,
@@ -132,6 +139,9 @@ export async function findLimit(
     values: tested.values,
     tested: table,
   };
+  const { text } =
+    theLimit(result) ?? ((status === "all hold") === (axis === LOAD) ? result.to : result.from);
+  return unlessTooCoarse(result, trials.scenarioAt(overridesOf([axis], [text])), trials.setup.window.k);
 }
 
 /** The search knows its values only as numbers: "at 140 requests a second," for "at 2". */

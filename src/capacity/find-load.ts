@@ -7,13 +7,15 @@ import { Trials } from "../ask/trials.ts";
 import type { Window } from "../execute/task.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import type { CapacityResult } from "../result/capacity/capacity-result.ts";
+import { theLimit } from "../result/capacity/the-limit.ts";
 import { changedCommand } from "../result/command-text.ts";
 import { factorText } from "../result/number-text.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Range } from "../scenario/units/range.ts";
+import { failureLimits } from "./failure-limits.ts";
 import { findLimit } from "./find-limit.ts";
-import { rangeAroundLimit } from "./load-range.ts";
+import { givenRange, rangeAroundLimit } from "./load-range.ts";
 import { RUNS_MIN } from "./search.ts";
 import { RUNS_BESIDE } from "./system.ts";
 import { faultlessOverrides, type SearchContext } from "./trying.ts";
@@ -103,7 +105,16 @@ async function searchLoads(
   searching: SearchContext,
   isFaulty: boolean,
 ): Promise<CapacityResult> {
-  if (range !== undefined) return findLimit(LOAD, range, searching, isFaulty ? SEEDS : undefined);
-  const around = await rangeAroundLimit(searching, isFaulty);
-  return findLimit(LOAD, around.range, searching, SEEDS, around.tested);
+  const known = await (range ? givenRange(range, searching) : rangeAroundLimit(searching, isFaulty));
+  const found = await findLimit(LOAD, known.range, searching, range && !isFaulty ? undefined : SEEDS, known);
+  const { trials, plan, spareRuns, runsMax } = searching;
+  const scenario = architectureOf(trials.scenarioAt([]));
+  // With a plan, the order has the failures.
+  if (scenario === undefined || plan !== undefined || found.tooCoarse !== undefined) return found;
+  const isEndless = found.status === "all hold" && scenario.failures?.survive.length;
+  const limit = isEndless ? found.to : found.find === "largest" ? theLimit(found) : undefined;
+  if (limit === undefined) return found;
+  const runsLeft = spareRuns ? Number.POSITIVE_INFINITY : runsMax - trials.runs - 1;
+  const afterFailures = await failureLimits(searching, limit.number, runsLeft);
+  return afterFailures.length === 0 ? found : { ...found, afterFailures };
 }

@@ -7,15 +7,13 @@ import { begunTogether } from "../scenario/flow/rates.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import { plainDecimal } from "../scenario/units/decimal.ts";
 import { parseRange, type Range } from "../scenario/units/range.ts";
+import { EVENTS_MAX, type Guess, guessLimit, loadWhenFull } from "./guess-limit.ts";
 import { labTraffic } from "./lab-findings.ts";
-import { busyParts } from "./parts-full.ts";
 import { measure, type SearchContext, tellKnown } from "./trying.ts";
 
 /** Largest load that is tried, and the smallest, as factors on today's. */
 const TIMES_MAX = 100;
 const TIMES_MIN = 1 / 100;
-/** Number of simulated events after which no higher load is tried. Unlike a time limit, it does not depend on the machine. */
-const EVENTS_MAX = 30e6;
 /** Factor on the planned load, at which a run is always made. */
 const BEYOND_PLAN = 1.25;
 /** Where a limit is expected, loads at these factors on it are tried first. */
@@ -46,30 +44,47 @@ export const loadsBetween = (low: number, high: number): Range => ({
 
 const rounded = (load: number): number => Number(load.toPrecision(4));
 
-/**
- * Tries the load at which a part should be full, then doubles it until a goal is missed. If today's load misses one, halves it until all are met.
- *
- * @param isFaulty whether the scenario's faults may be the reason for a missed goal: then no load below a half is tried
- */
-export async function rangeAroundLimit(
-  searching: SearchContext,
-  isFaulty: boolean,
-): Promise<{ range: Range; tested: SearchRuns }> {
-  const { trials, limits, plan, runsMax } = searching;
-  const scenario = trials.scenarioAt([]);
-  const { own: exact, high } = usualLoads(scenario, plan);
-  const own = rounded(exact);
-  const most = Math.max(TIMES_MAX * own, high);
-  const isArchitecture = architectureOf(scenario) !== undefined;
+/** The range in which to search, and what is known about it. */
+export interface LoadRange {
+  readonly range: Range;
+  readonly tested: SearchRuns;
+  readonly guess?: Guess | undefined;
+}
+
+function runsIn(range: Range, searching: SearchContext): SearchRuns {
+  const isArchitecture = architectureOf(searching.trials.scenarioAt([])) !== undefined;
   const tested: SearchRuns = new SearchRuns(
-    new SearchAxis(loadsBetween(own * TIMES_MIN, FURTHER * most)),
-    limits,
-    runsMax,
+    new SearchAxis(range),
+    searching.limits,
+    searching.runsMax,
     (wanted) => {
       tellKnown(searching, LOAD, tested);
       return measure(searching, [LOAD], wanted, isArchitecture);
     },
   );
+  return tested;
+}
+
+/** Looks for the limit within a range that the command names. */
+export async function givenRange(range: Range, searching: SearchContext): Promise<LoadRange> {
+  const tested = runsIn(range, searching);
+  await tested.test([range.low], 1);
+  return { range, tested, guess: await guessLimit(searching, tested, range.low) };
+}
+
+/**
+ * Tries the load at which a part should be full, then doubles it until a goal is missed. If today's load misses one, halves it until all are met.
+ *
+ * @param isFaulty whether the scenario's faults may be the reason for a missed goal: then no load below a half is tried
+ */
+export async function rangeAroundLimit(searching: SearchContext, isFaulty: boolean): Promise<LoadRange> {
+  const { trials, plan } = searching;
+  const scenario = trials.scenarioAt([]);
+  const { own: exact, high } = usualLoads(scenario, plan);
+  const own = rounded(exact);
+  const most = Math.max(TIMES_MAX * own, high);
+  const isArchitecture = architectureOf(scenario) !== undefined;
+  const tested = runsIn(loadsBetween(own * TIMES_MIN, FURTHER * most), searching);
   const isMissed = async (load: number) => {
     await tested.test([load], 1);
     return tested.breaks(load);
@@ -83,7 +98,14 @@ export async function rangeAroundLimit(
     while (!isFaulty && low / 2 > TIMES_MIN * own && (await isMissed(rounded(low)))) low /= 2;
     return { range: loadsBetween(low, FURTHER * own), tested };
   }
-  const full = isArchitecture ? await loadWhenFull(searching, tested.span.texts(own), own) : 0;
+  const upTo = (missed: number) => {
+    const further = rounded(FURTHER * missed);
+    return loadsBetween(own / 2, isPossible(further) ? further : missed);
+  };
+  const guess = await guessLimit(searching, tested, own);
+  const missed = tested.values.findLast((load) => tested.breaks(load));
+  if (missed !== undefined) return { range: upTo(missed), tested, guess };
+  const full = isArchitecture ? await loadWhenFull(searching, tested, own) : 0;
   const above = full * ABOVE <= most ? rounded(ABOVE * full) : 0;
   for (let [load, events] = [own, eventsAt(own)]; ; ) {
     const isTooMuch = (next: number) =>
@@ -91,21 +113,10 @@ export async function rangeAroundLimit(
     const next = above > load && !isTooMuch(above) ? above : rounded(Math.min(2 * load, most));
     if (next === load || isTooMuch(next)) return { range: loadsBetween(own / 2, load), tested };
     load = next;
-    const further = rounded(FURTHER * load);
     if (await isMissed(load)) {
       if (load === above && BELOW * above > own) await isMissed(rounded(BELOW * above));
-      return { range: loadsBetween(own / 2, isPossible(further) ? further : load), tested };
+      return { range: upTo(load), tested };
     }
     events += eventsAt(load);
   }
-}
-
-/** The load at which the busiest part of a run would be full; infinite if no part has a limit. */
-async function loadWhenFull(
-  { trials }: SearchContext,
-  values: readonly string[],
-  load: number,
-): Promise<number> {
-  const parts = [...busyParts(await trials.result(overridesOf([LOAD], values))).values()];
-  return load / Math.max(0, ...parts.map(({ busy }) => busy));
 }

@@ -35,18 +35,21 @@ const APART = 0.005;
  * Looks for a value near the limit at which all budgets pass as in a check. The first try is the last good value, which has some seeds
  * already, or is further away if the limit's error asks for it. If a try fails, the next one is further away: by the excess of its confidence
  * interval, divided by the slope of the first failing budget.
+ *
+ * @param isLeap whether a figure leaps at the limit, so that a few seeds prove nothing
  */
 export async function prove(
   tested: SearchRuns,
   { good, bad, at, error, first, seeds }: Bracket,
+  isLeap = error === undefined,
 ): Promise<{ x: number; seeds: number } | undefined> {
   const { span } = tested;
   const way = Math.sign(good - bad);
   const farthest = way < 0 ? span.low : span.last;
   const steepness = steepnessOf(tested, first, good, bad);
-  // Without an error, a figure leaps, and its slope tells nothing.
+  // The slope of a figure that leaps tells nothing.
   const stepFor = (beyond: number) =>
-    error === undefined ? LEAP_STEPS * Math.abs(good - bad) : (LONGER * Math.max(0, beyond)) / steepness;
+    isLeap ? LEAP_STEPS * Math.abs(good - bad) : (LONGER * Math.max(0, beyond)) / steepness;
   const atGood = proofOf(tested, good, mostSeeds(tested, good));
   if (tested.binding.length === 0 || isTooShort(tested, good, atGood)) {
     // Runs that are too short for a proof may still show a collapse.
@@ -66,7 +69,7 @@ export async function prove(
     const least =
       attempt >= TRIES
         ? SEEDS_MAX
-        : error === undefined || (attempt > 0 && tested.spareRuns > 0)
+        : isLeap || (attempt > 0 && tested.spareRuns > 0)
           ? PROOF_SEEDS
           : 0;
     const proof = await checkAt(tested, x, least);

@@ -3,6 +3,7 @@ import { crossing, hasFigure } from "../ask/excess.ts";
 import { type Bracket, bracketOf } from "../ask/limit/bracket.ts";
 import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../ask/limit/search.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
+import type { Guess } from "./guess-limit.ts";
 import { PROOF_SEEDS, prove } from "./proof.ts";
 import type { Note } from "./trying.ts";
 
@@ -22,10 +23,12 @@ const STEPS_ON = 4;
 const NEXT = 0.06;
 
 /** Finds the value at which the first budget fails, proves a value near it, and finds the budget that fails next. */
-export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS): Promise<Found> {
-  const first = await narrowLimit(tested, endSeeds, PROOF_SEEDS);
+export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS, guess?: Guess): Promise<Found> {
+  const first = guess
+    ? { bracket: bracketOf(tested, guess.good, guess.bad), badEnd: guess.bad, isTight: true }
+    : await narrowLimit(tested, endSeeds, PROOF_SEEDS);
   if (typeof first === "string") return noLimit(tested, first);
-  const proven = await prove(tested, first.bracket);
+  const proven = await prove(tested, first.bracket, guess?.isLeap);
   // The seeds of the proof may have moved the limit.
   const { good } = first.bracket;
   const isMoved = tested.values.some((x) => (x - good) * (x - (proven?.x ?? good)) <= 0 && !tested.holds(x));

@@ -3,6 +3,7 @@ import type { SearchAxis } from "../ask/limit/span.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/overrides.ts";
 import { answeredIn } from "../check/figures-of-runs.ts";
+import type { Window } from "../execute/task.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import type { System, SystemPart } from "../result/capacity/system.ts";
 import type { Result } from "../result/result.ts";
@@ -13,20 +14,23 @@ import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import { placesAt } from "../scenario/places-at.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
+import { demandOf } from "./demand.ts";
+import { lostCampus } from "./failure-limits.ts";
 import { caveatAt, findingsOf } from "./findings.ts";
 import { lastFitting } from "./fitting-range.ts";
 import { labFindings } from "./lab-findings.ts";
 import { largerFor, MARGINS } from "./larger.ts";
-import { withoutCampus } from "./lost-campus.ts";
 import { fullAt, type TestedLoad } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";
-import { faultlessOverrides, type SearchContext, tryOnce } from "./trying.ts";
+import { faultlessOverrides, type SearchContext, trialsIn, tryOnce } from "./trying.ts";
 
 /** The limit that a search found. */
 interface Limit {
   readonly axis: string;
   readonly tested: SearchRuns;
   readonly table: SweepResult;
+  /** A part of the run that has shown the same limit as the whole. */
+  readonly peak: Window | undefined;
   /** The largest load that meets all goals; if there is none, an end of the range. */
   readonly at: number;
   /** Whether a limit was found, and whether a value near it passed a check. */
@@ -70,7 +74,6 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
     ? partsByLoad(seen, limit).map((part) => withMost(searching, seen, part))
     : namesIn(tried).map((name) => ({ name, full: null, size: null }));
   const wanted = (planned ?? own).load;
-  const [first] = results;
   const night = architectureOf(scenario);
   const runsLeft = searching.runsMax + tested.spareRuns - tested.runs;
   const caveat =
@@ -80,9 +83,13 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   const faultless = night === undefined ? [] : faultlessOverrides(night, trials.setup.window);
   const hasFaults = faultless.length > 0;
   const isHopeless = !isOfLoad && values.every((x) => tested.breaks(x));
+  // The order for a plan has its own sizes and failures.
+  const isOrdered = night !== undefined && planned !== null;
+  const atPeak = limit.peak ? { ...searching, trials: trialsIn(trials, limit.peak) } : searching;
   return {
     ...{ own, plan: planned, goals, needs, parts, command },
     bill: billOf(scenario) ?? null,
+    ...(night && isOfLoad && { demand: demandOf(night, trials.setup.window) }),
     ...(unlimited.length > 0 && { unlimited }),
     ...(caveat !== undefined && { caveat }),
     ...(hasFaults && { hasFaults }),
@@ -97,11 +104,10 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
       busy: parts.map(({ name }) => figureOr(testedLoad.parts.get(name)?.busy)),
     })),
     larger:
-      isOfLoad && limit.isFound ? await largerFor(searching, seen, parts, at, wanted, runsLeft - 1) : null,
-    lost:
-      night !== undefined && isOfLoad && first !== undefined && runsLeft > 0
-        ? await withoutCampus(searching, night, first, wanted)
+      isOfLoad && limit.isFound && !(isOrdered && wanted > at)
+        ? await largerFor(atPeak, seen, parts, at, wanted, runsLeft - 1)
         : null,
+    lost: night && isOfLoad && !isOrdered && runsLeft > 0 ? await lostCampus(searching, night) : null,
   };
 }
 

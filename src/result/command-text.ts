@@ -6,7 +6,7 @@ export const hongbao = (...words: readonly string[]): string =>
   `npx --no-install hongbao ${commandText(words)}`;
 
 const WORD = "'(?:[^']|'\\\\'')*'|\\S+";
-const RUN = new RegExp(` run (${WORD})`);
+const RUN = new RegExp(` (?:run|capacity) (${WORD})`);
 
 /** A command about the file of a result's own command. Its words must already be quoted. */
 export function aboutFile(run: string, verb: string, ...words: readonly string[]): string {

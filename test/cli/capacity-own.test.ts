@@ -87,10 +87,9 @@ test.each(SYSTEMS)(
     const found = (limit?.at.number ?? 0) * (system?.own.perSecond ?? 0);
     expect(Math.abs(found / perSecond - 1)).toBeLessThan(0.08);
     const printedRate = Number(/ ([\d.]+) requests\/s/.exec(said)?.[1]);
-    expect(printedRate / (proven ? proven.at.number * (system?.own.perSecond ?? 0) : found)).toBeCloseTo(
-      1,
-      2,
-    );
+    expect(
+      printedRate / (system?.own.perSecond ?? 0) / ((proven?.at ?? limit?.low)?.number ?? 0),
+    ).toBeCloseTo(1, 2);
     expect(said).toMatch(
       new RegExp(
         ` The ${first} is (?:full first|the bottleneck(?:, at \\d+ % busy near the limit)?)\\. One simulation carried \\d+ requests/s with [^:]*${next}`,
@@ -98,7 +97,7 @@ test.each(SYSTEMS)(
     );
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");
     expect(page.replace(/\s+/g, " ")).toMatch(
-      new RegExp(`(met up to|breaks at about) ${printedRate} requests.* 1 ${first} `, "i"),
+      new RegExp(`met up to ${printedRate} requests.* At the limit ${first} `, "i"),
     );
 
     const { sets = [], load = 0 } = system?.larger ?? {};

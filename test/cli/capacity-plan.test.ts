@@ -75,7 +75,7 @@ test("If the system cannot handle the planned load, the answer names a size that
 
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
-  expect(stdout).toMatch(/^Today’s traffic probably fits: the first goal breaks at about \d+ requests\/s\./);
+  expect(stdout).toMatch(/^The goals may be met up to \d+ requests\/s\./);
   expect(stdout.replaceAll("\n  ", " ")).toMatch(
     /\nWeb servers are full first\. One simulation carried \d+ requests\/s with \d more web servers\./,
   );

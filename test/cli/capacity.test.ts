@@ -88,23 +88,23 @@ test("An answer from more runs is kept, and named; an answer to another question
   expect(stdout).toContain("Wrote capacity.json");
 });
 
-/** The middle of the printed interval. */
-function limitIn(stdout: string): number {
-  const [, low, high] = /The limit lies between ([\d.]+) and ([\d.]+) requests a second/.exec(stdout) ?? [];
-  return (Number(low) + Number(high)) / 2;
+/** The estimated limit [requests/s]. */
+function limitIn(name: string): number {
+  const { limit, system } = capacityResultSchema.parse(JSON.parse(documents(name)["capacity.json"] ?? ""));
+  return (limit?.at.number ?? 0) * (system?.own.perSecond ?? 0);
 }
 
 test("Without --vary a search finds the largest load, in requests a second.", async () => {
-  const { code, stdout } = await here("--out", out("load"));
+  const { code } = await here("--out", out("load"));
   expect(code).toBe(0);
-  const perSecond = limitIn(stdout);
+  const perSecond = limitIn("load");
   // M/M/10: nine in ten wait at most 1 s up to 8.388 customers a second (Erlang C).
   expect(Math.abs(perSecond - 8.388)).toBeLessThan(0.3);
 });
 
 test("A search of the load also tries fractions.", async () => {
-  const { stdout } = await here("--vary", "traffic.load=1..3", "--out", out("fractions"));
-  const perSecond = limitIn(stdout);
+  await here("--vary", "traffic.load=1..3", "--out", out("fractions"));
+  const perSecond = limitIn("fractions");
   expect(Math.abs(perSecond - 8.388)).toBeLessThan(0.3);
   expect(perSecond).not.toBe(8);
 });

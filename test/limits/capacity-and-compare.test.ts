@@ -41,8 +41,8 @@ test("A limit that is too high, and a size that is too small, are found.", async
   expect(await refuted()).toEqual([]);
   const doubled = (pattern: RegExp) =>
     lines.map((line) => line.replace(pattern, (rate) => String(2 * Number(rate))));
-  expect(await refuted(doubled(/(?<=The limit (?:lies between|is about) )\d+/))).toEqual([
-    expect.stringMatching(/^The limit .*\(\w+ is missed with traffic\.load=/),
+  expect(await refuted(doubled(/(?<=met up to )\d+/))).toEqual([
+    expect.stringMatching(/ met up to .*\(\w+ is missed with traffic\.load=/),
   ]);
   expect(await refuted(doubled(/(?<=One simulation carried )\d+/))).toEqual([
     expect.stringMatching(/^One simulation .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
@@ -122,9 +122,10 @@ test("Only the region that lacks servers gets more.", async () => {
   expect(await refuted()).toEqual([]);
 });
 
-test("Goals are not called met at a load that is only an estimate of the limit.", async () => {
-  const { lines } = await (await searched(SHOP.replace("50/s", "150/s"))).capacity();
-  expect(lines[0]).toMatch(/^Today’s traffic does not fit: the first goal breaks at about \d+ requests\/s/);
+test("If today's traffic does not fit, the limit is still a load that meets the goals.", async () => {
+  const { lines, refuted } = await (await searched(SHOP.replace("50/s", "150/s"))).capacity();
+  expect(lines[0]).toMatch(/^Today’s traffic does not fit: .+ met up to [\d.]+ requests\/s/);
+  expect(await refuted()).toEqual([]);
 });
 
 test("A comparison begins with the goal that only one side misses.", async () => {

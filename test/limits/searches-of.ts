@@ -39,7 +39,11 @@ async function printed(text: string, command: string, words: readonly string[], 
     const out = written === undefined ? [] : ["--out", folder];
     const exitCode = await main([command, file, "--quiet", "--workers", "1", ...out, ...words], terminal);
     if (exitCode === 2) return undefined;
-    const all = terminal.printed.stdout.replace(/\n {2}/g, " ").split("\n");
+    // The table of limits has no sentences. `cli/capacity-failures` repeats its rows.
+    const all = terminal.printed.stdout
+      .replace(/\nLIMIT .*?\n\n/s, "")
+      .replace(/\n {2}/g, " ")
+      .split("\n");
     const end = all.findIndex((line) => /^(A: |Simulate the larger|\d+ runs, )/.test(line));
     return { lines: all.slice(0, end), json: written && readFileSync(join(folder, written), "utf8") };
   } finally {

@@ -1,16 +1,31 @@
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { capitalised } from "../../result/message.ts";
+import { fittedTable } from "../../result/terminal-table.ts";
 import { clip, plainLine, wrapped } from "../../result/terminal-text.ts";
 import { sharesOfLimit } from "./budget-used.ts";
+import { limitsTable, withFailures } from "./failure-words.ts";
 import { faultsText, loadAnswer, proofCommand } from "./load-words.ts";
-import { atText, goalText, numbersOf, type SearchAnswer, sureText, valueTexts } from "./search-words.ts";
+import {
+  atText,
+  coarseAnswer,
+  goalText,
+  numbersOf,
+  type SearchAnswer,
+  sureText,
+  valueTexts,
+} from "./search-words.ts";
 import { valueAnswer } from "./value-words.ts";
 
 /** The largest load or the smallest size at which all goals are met, the part that is full first, and the cost of more capacity. */
 export function capacityAnswer(result: CapacityResult): SearchAnswer {
   const { axis, system, gap, limit, find, proven } = result;
-  const found = axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result);
+  if (result.tooCoarse !== undefined)
+    return coarseAnswer(result.tooCoarse, axis === LOAD && !system?.plan ? "limit" : "order");
+  const found = withFailures(
+    result,
+    axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result),
+  );
   const answer: SearchAnswer =
     system?.caveat === undefined
       ? found
@@ -39,28 +54,32 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
 /** The result of a search for a terminal, with the answer first. */
 export function capacityLines(result: CapacityResult): string[] {
   const { system, notes, runs, axis, tested } = result;
-  const { headline, details, more, but } = capacityAnswer(result);
-  const prove = system && result.gap === undefined ? proofCommand(system) : undefined;
+  const { headline, details, more, but, hints = [] } = capacityAnswer(result);
   const { flags, points } = tested.plan;
+  const inLines = (sentences: readonly string[]) => sentences.flatMap((sentence) => wrapped(sentence));
+  const lead = inLines([`${headline}.`, ...details, ...(but === undefined ? [] : [but])]);
+  const about = clip(
+    `${runs} runs, ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`,
+    300,
+  );
+  if (result.tooCoarse !== undefined) return [...lead, ...hints, about];
+  const limits = limitsTable(result);
+  const prove = system && result.gap === undefined ? proofCommand(system) : undefined;
   return [
-    `${headline}.`,
-    ...details,
-    ...(but === undefined ? [] : [but]),
-    ...more,
-    ...firstText(result, (id) =>
-      system?.goals[id] === undefined ? `“${id}”` : `“${id}” (${goalText(result, id)})`,
-    ),
-    ...sureText(result),
-    ...notes.map((note) => `Note: ${note}.`),
-  ]
-    .flatMap((line) => wrapped(line))
-    .concat(
-      prove === undefined ? [] : [`Simulate the larger system: ${plainLine(prove)}`],
-      clip(
-        `${runs} runs, ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`,
-        300,
+    ...lead,
+    ...(limits === undefined ? [] : ["", ...fittedTable(limits, "figures"), ""]),
+    ...inLines([
+      ...more,
+      ...hints,
+      ...firstText(result, (id) =>
+        system?.goals[id] === undefined ? `“${id}”` : `“${id}” (${goalText(result, id)})`,
       ),
-    );
+      ...sureText(result),
+      ...notes.map((note) => `Note: ${note}.`),
+    ]),
+    ...(prove === undefined ? [] : [`Simulate the larger system: ${plainLine(prove)}`]),
+    about,
+  ];
 }
 
 /** The first goal to break, and the next goal whose figure a run has seen beyond its limit. */
@@ -83,12 +102,14 @@ export function firstText(
     return beyond.find((place) => shares.some(({ text, value }) => text === place.text && value > 1));
   };
   const isRequired = budgets.some(({ id, severity }) => id === next && severity === "error");
-  const [firstAt, nextAt] = [seenAt(first), next !== null && isRequired ? seenAt(next) : undefined];
+  // Further loads would read as further limits.
+  const [firstAt, nextAt] =
+    result.axis === LOAD ? [] : [seenAt(first), next !== null && isRequired ? seenAt(next) : undefined];
   if (next !== null && nextAt !== undefined && nextAt === beyond[0] && firstAt === nextAt)
     return [`${capitalised(atText(result, nextAt))}, both ${named(first)} and ${named(next)} are missed.`];
   return [
     [
-      result.axis !== LOAD && firstAt !== undefined && firstAt === beyond[0]
+      firstAt !== undefined && firstAt === beyond[0]
         ? `${capitalised(atText(result, firstAt))}, ${named(first)} is missed.`
         : `The first goal to break: ${named(first)}.`,
       ...(isGrowing

@@ -1,13 +1,8 @@
 import type { Answer } from "../../result/answer.ts";
 import { costText } from "../../result/bill.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import {
-  BUSY_MIN,
-  type Larger,
-  largestUseful,
-  type System,
-  type SystemPart,
-} from "../../result/capacity/system.ts";
+import { BUSY_MIN, type Larger, type System, type SystemPart } from "../../result/capacity/system.ts";
+import { theLimit } from "../../result/capacity/the-limit.ts";
 import { changedCommand } from "../../result/command-text.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised, plainText } from "../../result/message.ts";
@@ -17,7 +12,6 @@ import { conditionsOf, keysSentence, needsSentence, rareNeeds } from "../../resu
 import { fractionText } from "../../result/people-text.ts";
 import { missedText, perSecondText, type SearchAnswer } from "./search-words.ts";
 import { moreText } from "./size-words.ts";
-import { isVague } from "./vague.ts";
 
 const small = (words: string): string => words.charAt(0).toLowerCase() + words.slice(1);
 
@@ -28,9 +22,6 @@ function timesWords(factor: number): string {
   if (text === "2") return "twice";
   return factor > 1 && factor < 2 ? `${percentText(factor - 1, 2)} more than` : `${text} times`;
 }
-
-/** The load that the system has to carry: the planned traffic, or the scenario's own. */
-export const wantedLoad = ({ own, plan }: System): System["own"] => plan ?? own;
 
 /** The largest load, whether it is enough, the part that is full first, and the cost of more capacity. */
 export function loadAnswer(result: CapacityResult, system: System): SearchAnswer {
@@ -45,53 +36,36 @@ export function loadAnswer(result: CapacityResult, system: System): SearchAnswer
 }
 
 function answerOf(result: CapacityResult, system: System): SearchAnswer {
-  const { status, limit, proven, to, from, assumes } = result;
-  const { plan, own, needs } = system;
-  const { load } = wantedLoad(system);
+  const { status, limit, proven, to, from } = result;
+  const { plan, own, needs, unlimited = [] } = system;
+  const { load } = plan ?? own;
   const rare = rareNeeds(needs);
-  const isProven = proven !== null && load <= proven.at.number;
-  const { number: most } = isProven ? proven.at : (limit?.at ?? (status === "none holds" ? from : to));
+  const most = (theLimit(result) ?? (status === "none holds" ? from : to)).number;
   const figure = perSecondText(system, most);
-  const isShort = status === "none holds" || load > most;
-  const conditions = conditionText(needs);
-  const steps = [
-    // Goals that every load misses may have nothing to do with a full part.
-    ...((limit === null && status === "all hold") ||
-    (status === "none holds" && system.larger?.holds !== true)
-      ? []
-      : stepText(system, most)),
-    ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
-  ];
   const answer = (tone: Answer["tone"], headline: string, ...details: readonly string[]): SearchAnswer => ({
-    tone,
-    figure,
-    headline,
-    details: [
-      ...details,
-      ...(status === "found" || system.withoutFaults ? faultsText(system) : []),
-      ...(isShort ? steps : []),
-      ...conditions,
+    ...{ tone, figure, headline },
+    details: [...details, ...(status === "found" || system.withoutFaults ? faultsText(system) : [])],
+    more: [...bottleneckText(result, system), ...assumedText(result)],
+    hints: [
+      ...keysText(needs),
+      ...(status === "all hold" && unlimited.length === 0
+        ? [`To test higher loads: --vary traffic.load=${to.text}..HIGHEST`]
+        : []),
     ],
-    more: [...keysText(needs), ...(isShort ? [] : steps)],
-    but: lostText(system),
   });
-  const { unlimited = [] } = system;
   if (status === "all hold" && (unlimited.length > 0 || rare.length === 0)) {
-    const isEnough = plan === null || plan.load <= most;
     const open = unlimited.length === 0 ? "" : `: the file limits ${listText(unlimited.map(limitsText), 3)}`;
     return answer(
-      isEnough && unlimited.length === 0 ? "good" : "warn",
-      `${plan !== null && isEnough ? "The plan fits: no" : "No"} limit found up to ${figure} requests/s${open}`,
-      ...(unlimited.length > 0
-        ? []
-        : [`Higher loads were not tested. To test them: --vary traffic.load=${to.text}..HIGHEST`]),
+      load <= most && open === "" ? "good" : "warn",
+      `No limit found up to ${figure} requests/s${open}`,
     );
   }
   if (rare.length > 0 && (status === "all hold" || limit !== null))
-    return {
-      ...answer("warn", `It is undecided whether ${figure} requests/s meet all goals`),
-      details: [`${capitalised(plainText(needsSentence(rare, "would")))}.`],
-    };
+    return answer(
+      "warn",
+      `It is undecided whether ${figure} requests/s meet all goals`,
+      `${capitalised(plainText(needsSentence(rare, "would")))}.`,
+    );
   if (status === "none holds")
     return answer(
       "bad",
@@ -104,41 +78,44 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       "The limit is not known",
       "At an end of the tested range, a goal has too few requests for a figure.",
     );
-  const [low, high] = [limit.low.number, limit.high.number];
-  const today = `today’s ${perSecondText(system, own.load)}`;
-  const opening =
-    plan === null
-      ? `Today’s busiest second has ${perSecondText(system, own.load)} requests`
-      : `The plan is ${perSecondText(system, plan.load)} requests/s, ${timesWords(plan.load / own.load)} ${today}`;
-  const whose = plan === null ? "Today’s traffic" : "The plan";
-  // At an estimate of the limit, about half of the runs miss a goal.
-  const isWide = isVague({ low, high });
-  const breaks = `the first goal breaks ${isWide ? `between ${perSecondText(system, low)} and ${perSecondText(system, high)}` : `at about ${figure}`} requests/s`;
-  // Within the interval of the limit, the load may be above or below it.
-  if (load > most && load > high)
+  const whose = plan === null ? "today’s traffic" : "the plan";
+  const peak = `${perSecondText(system, load)} requests/s`;
+  const reach = `${proven === null ? "the goals may be" : "all goals are"} met up to ${figure} requests/s`;
+  const opening = `${capitalised(whose)} peaks at ${peak}.`;
+  if (load > limit.high.number) return answer("bad", `${capitalised(whose)} does not fit: ${reach}`, opening);
+  if (load > most) return answer("warn", `${capitalised(whose)} may not fit: ${reach}`, opening);
+  const [first] = system.parts;
+  if (proven !== null && system.caveat !== undefined && first?.full && first.full.load < load)
     return answer(
-      "bad",
-      `${whose} does not fit: ${breaks}`,
-      `${opening}.`,
-      ...(plan !== null && own.load > high ? ["Today’s traffic does not fit either."] : []),
+      "warn",
+      `${capitalised(whose)} meets all goals, but ${partIs(first)} full`,
+      opening,
+      `${capitalised(reach)}.`,
     );
-  if (isProven) {
-    const reach = `all goals are met up to ${figure} requests/s`;
-    const [first] = system.parts;
-    if (system.caveat !== undefined && first?.full && first.full.load < load)
-      return answer(
-        "warn",
-        `${whose} meets all goals, but ${theName(first.name)} ${isMany(first.name) ? "are" : "is"} full`,
-        `${opening}.`,
-        `${capitalised(reach)}.`,
-      );
-    return plan === null
-      ? answer("good", `${capitalised(reach)}, ${timesWords(most / own.load)} today’s traffic`)
-      : answer("good", `The plan fits: ${reach}`, `${opening}.`);
-  }
-  if (load > Math.min(most, low)) return answer("warn", `${whose} may not fit: ${breaks}`, `${opening}.`);
-  return answer("warn", `${whose} probably fits: ${breaks}`, `${opening}.`);
+  return answer(
+    proven === null ? "warn" : "good",
+    capitalised(reach),
+    `That is ${timesWords(most / load)} ${whose}, which peaks at ${peak}.`,
+  );
 }
+
+/** The part that is full first, a layout that carries more, and the part that is full next. */
+export function bottleneckText(result: CapacityResult, system: System): string[] {
+  const limit = theLimit(result)?.number;
+  if (limit === undefined) return [];
+  const next = system.parts.slice(1).find(({ full }) => full !== null && full.load > limit);
+  return [
+    ...stepText(system, limit),
+    ...(next?.full && next.full.load < DISTANT * limit
+      ? [
+          `The next bottleneck: ${partIs(next)} full at about ${perSecondText(system, next.full.load)} requests/s.`,
+        ]
+      : []),
+  ];
+}
+
+/** A part that is full only at this multiple of the limit does not matter. */
+export const DISTANT = 5;
 
 /** "neither cores nor threads of web", "no threads of web" */
 function limitsText({ name, limits }: NonNullable<System["unlimited"]>[number]): string {
@@ -161,7 +138,7 @@ function addedText({ parts }: System, to: Larger["to"]): string {
 function stepText({ parts, larger, bill, ...system }: System, limit: number): string[] {
   const [first, next] = parts;
   if (first === undefined || first.full === null) return [];
-  const is = ({ name }: SystemPart) => `${capitalised(theName(name))} ${isMany(name) ? "are" : "is"}`;
+  const is = (part: SystemPart) => capitalised(partIs(part));
   const { busy, when } = first.full;
   const used = `${percentText(busy, 2)} busy${when === undefined ? " near the limit" : when === "calm" ? " outside the faults" : " at its peak"}`;
   // The figure of a queue includes the time for which messages may wait, so it is not how busy consumers are.
@@ -198,17 +175,14 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     : [`${full}. One simulation carried ${load} requests/s with ${what}${cost}.`];
 }
 
-const theName = (name: string): string => (isMany(name) ? name : `the ${name}`);
+/** "access servers are", "the service shop is" */
+const partIs = ({ name }: SystemPart): string => (isMany(name) ? `${name} are` : `the ${name} is`);
 
 /** Share of the limit below which a part is full early. */
 const EARLY = 0.85;
 
 /** Utilisation from which on a part is called full. */
 const NEARLY = 0.95;
-
-/** "full", or "too busy" if a goal breaks before the part is full. */
-export const fullWord = ({ full }: SystemPart): string =>
-  full === null || full.busy >= NEARLY ? "full" : `too busy (${percentText(full.busy, 2)})`;
 
 /** Whether a name is a plural. Names that the scenario gives to single parts may also end with "s". */
 const isMany = (name: string): boolean =>
@@ -217,9 +191,7 @@ const isMany = (name: string): boolean =>
 /** That the limit is the one with the scenario's faults, or the reason for leaving them out. */
 export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, own }: System): string[] {
   if (withoutFaults === undefined)
-    return (hasFaults ?? parts[0]?.full?.when)
-      ? ["These runs include the scenario’s faults. Ask “room” for the limit without them."]
-      : [];
+    return (hasFaults ?? parts[0]?.full?.when) ? ["These runs include the scenario’s faults."] : [];
   const goals = listText(
     withoutFaults.map((id) => `“${id}”`),
     3,
@@ -233,22 +205,19 @@ export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, 
   return [`With the faults, ${subject} missed ${at}.`];
 }
 
-/** The effect of losing a data centre: "If the data centre fra-1 is lost, only 2 of 3 requests are answered." */
-function lostText({ lost }: System): string | undefined {
-  if (lost === null || lost.holds) return undefined;
-  return `If the data centre ${lost.campus} is lost, ${answeredText(lost.answered)}.`;
-}
-
 /** "all requests are answered", "only 2 of 3 requests are answered" */
 export const answeredText = (share: number): string =>
   `${share === 1 ? "all" : share > NEARLY ? `${percentText(share)} of the` : `only ${fractionText(share)}`} requests are answered`;
 
 /** "This answer assumes that each of 12 databases does 29 k reads a second." */
-function conditionText(needs: System["needs"]): string[] {
-  const conditions = conditionsOf(needs);
-  return conditions.length === 0
-    ? []
-    : [`This answer assumes that ${plainText(needsSentence(conditions, "has"))}.`];
+export function assumedText({ system, assumes }: CapacityResult): string[] {
+  const conditions = conditionsOf(system?.needs ?? []);
+  return [
+    ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
+    ...(conditions.length === 0
+      ? []
+      : [`This answer assumes that ${plainText(needsSentence(conditions, "has"))}.`]),
+  ];
 }
 
 /** The keys that are missing in the scenario: "The file does not say: `services.app.cores`." */
@@ -261,25 +230,3 @@ export function keysText(needs: System["needs"]): string[] {
 /** The command that simulates an estimated larger layout. */
 export const proofCommand = ({ command, larger }: System): string | undefined =>
   larger === null ? undefined : changedCommand(command, larger.sets);
-
-export const FIXED_SIZE = "Cannot be enlarged";
-
-/** The additions that a part needs for a load, and their cost: "2 more sets", "each a database", "8,800 EUR/month". */
-export function priceLines(
-  { bill }: System,
-  { size, full }: SystemPart,
-  load: number,
-  to?: number,
-): string[] {
-  if (full === null || full.load >= load) return ["Enough"];
-  if (size === null) return [FIXED_SIZE, "the scenario has no size for it"];
-  const needed = (size.count * load) / full.load;
-  const count = to ?? (size.isCounted ? Math.ceil(needed) : needed);
-  if (count > largestUseful(size)) return [FIXED_SIZE, "there are no connections for more"];
-  const cost = size.each === null || bill === null ? undefined : (count - size.count) * size.each;
-  return [
-    moreText(size, count),
-    ...(size.holds === undefined ? [] : [`each ${size.holds}`]),
-    cost === undefined || bill === null ? "no price is known" : costText(cost, bill.unit),
-  ];
-}

@@ -4,7 +4,7 @@ import { capitalised } from "../../result/message.ts";
 import type { ReportTable } from "../../result/report-table.ts";
 import { terminalTable } from "../../result/terminal-table.ts";
 import { clip } from "../../result/terminal-text.ts";
-import { fullestText, missAt, type SearchAnswer } from "./search-words.ts";
+import { coarseAnswer, fullestText, missAt, type SearchAnswer } from "./search-words.ts";
 import { nounAt, partText } from "./size-words.ts";
 
 /** "40 access servers and 12 sets" */
@@ -37,6 +37,7 @@ function cheapestOf({ cheapest, mixes }: MixResult): TriedMix | undefined {
 const NEARLY = 0.989;
 
 export function mixAnswer(result: MixResult): SearchAnswer {
+  if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "order");
   const { status, mixes, unit, proven, runs } = result;
   const cheapest = cheapestOf(result);
   const dearest = mixes.at(-1);
@@ -104,7 +105,8 @@ const SHOWN_MAX = 16;
 
 /** The result of a search for the cheapest mix for a terminal, with the answer first. */
 export function mixLines(result: MixResult): string[] {
-  const { headline, details, more } = mixAnswer(result);
+  const { headline, details, more, hints = [] } = mixAnswer(result);
+  if (result.tooCoarse !== undefined) return [`${headline}.`, ...details, ...hints];
   const { notes, tested } = result;
   const flags = tested.plan.flags.length === 0 ? "" : `, ${tested.plan.flags.join(" ")}`;
   return [

@@ -3,6 +3,7 @@ import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { System } from "../../result/capacity/system.ts";
+import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import { figureText, limitText } from "../../result/figure-text.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised } from "../../result/message.ts";
@@ -18,9 +19,24 @@ export interface SearchAnswer extends Answer {
   readonly figure: string;
   /** Further sentences for the terminal. The page shows them in its picture and below it. */
   readonly more: readonly string[];
-  /** A warning in red: the effect of losing a data centre. */
+  /** Sentences with options or commands. The page folds them away. */
+  readonly hints?: readonly string[];
+  /** A warning in red: a failure that today's traffic does not survive. */
   readonly but?: string | undefined;
 }
+
+/** The answer of any search whose scale is too coarse. It names no figure that a reader could buy by. */
+export const coarseAnswer = ({ k, decidingK }: TooCoarse, wanted: "order" | "limit"): SearchAnswer => ({
+  tone: "warn",
+  figure: "",
+  headline: `No ${wanted}: the simulation was too coarse`,
+  details: [
+    `It ran at scale 1/${k}, at which chance decides which part is full.`,
+    `Scale 1/${decidingK} is fine enough, and takes ${countText(k / decidingK, 2)} times as long.`,
+  ],
+  more: [],
+  hints: [`Repeat the command with --scale 1/${decidingK}`],
+});
 
 /** "163,000", "8.4": requests in the busiest second at a load. With two digits, the loads on both sides of a limit would look alike. */
 export function perSecondText({ own }: Pick<System, "own">, load: number): string {
@@ -122,12 +138,11 @@ export function sureText(result: CapacityResult): string[] {
       : `lies between ${low} and ${most}`;
   if (proven === null)
     return [
-      `The ${what} ${where}.`,
-      "That is an estimate. No value near it has passed a check, which may take longer runs.",
+      `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is an estimate. No value near it has passed a check, which may take longer runs.`,
     ];
   const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.`;
-  // A second minimum would compete with the proven one.
-  if (result.find === "smallest" && nounAt(axis) !== undefined) return [passed];
+  // A second limit would compete with the proven one.
+  if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
   if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];
   const nearest = result.find === "smallest" ? limit.high : limit.low;
   const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;

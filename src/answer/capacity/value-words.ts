@@ -2,8 +2,8 @@ import type { Answer } from "../../result/answer.ts";
 import { amountText, costText } from "../../result/bill.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
+import { theLimit } from "../../result/capacity/the-limit.ts";
 import { listText } from "../../result/listed.ts";
-import { countText } from "../../result/number-text.ts";
 import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
 import {
   atText,
@@ -20,28 +20,24 @@ import { nounAt } from "./size-words.ts";
 export function valueAnswer(result: CapacityResult): SearchAnswer {
   const { axis, from, to, bound, assumes, status, find, limit, proven, inside, system } = result;
   const valueWords = (place: Place): string => valueTexts(result, place)[1];
-  const vary = `--vary ${axis}=LOWEST..HIGHEST`;
   const [odd] = result.budgets.flatMap((budget) =>
     budget.severity === "error" ? sharesOfLimit(result.tested, budget).filter(({ value }) => value > 1) : [],
   );
-  const elsewhere = `${odd ? `But a goal was missed with ${axis}=${odd.text}` : "No tested value misses a goal"}. To search further: ${vary}`;
+  const elsewhere = odd
+    ? `But a goal was missed with ${axis}=${odd.text}.`
+    : "No tested value misses a goal.";
   const answer = (
     tone: Answer["tone"],
     place: Place,
     headline: string,
     ...details: readonly string[]
   ): SearchAnswer => ({
-    ...{ tone, headline, figure: valueTexts(result, place)[0], more: [] },
+    ...{ tone, headline, figure: valueTexts(result, place)[0], more: [], hints: hintsOf(result) },
     details: [
       ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
       ...details,
       ...(system?.hasFaults && status === "found" ? ["These runs include the scenario’s faults."] : []),
       ...(bound === undefined ? [] : [`Values above ${to.text} were not tested: ${bound}.`]),
-      ...(system?.plan
-        ? [
-            `This is for today’s traffic. For the plan, add --plan ${countText(system.plan.load / system.own.load)}.`,
-          ]
-        : []),
     ],
   });
   const isCounted = nounAt(axis) !== undefined;
@@ -69,13 +65,9 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       "warn",
       inside,
       `All goals are met ${atText(result, inside)}, but not with ${from.text} or ${to.text}`,
-      `To find the limits: --vary ${axis}=${from.text}..${inside.text}, then ${inside.text}..${to.text}`,
     );
   if (status === "none holds") {
     const noun = nounAt(axis);
-    // While the varied part is still full, timeouts may keep a figure from getting better.
-    const isStillFull = alwaysFull(result).some((name) => name.split(" ").includes(axis.split(".")[1] ?? ""));
-    const isHopeless = !isStillFull && bound === undefined && !isBetterWithMore(result);
     return answer(
       "bad",
       axis === LOAD ? from : to,
@@ -83,12 +75,11 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
         ? `Not even ${valueWords(from)} meets all goals`
         : noun === undefined
           ? `No tested value of ${axis} from ${from.text} to ${to.text} meets all goals`
-          : isHopeless
+          : isHopeless(result)
             ? `More ${noun.one}s${inScenarioWords(system, noun.where)} are no fix: no tested number up to ${to.text} meets all goals`
             : `Not even ${enoughText(valueWords(to), to)}${forLoad}`,
       `${missedText(result)} at every tested value.`,
       ...obstacleText(result),
-      `Ask “why” for the cause${isHopeless || system?.isMetWithoutFaults || bound !== undefined ? "." : `, or search another range: ${vary}`}`,
     );
   }
   if (limit === null)
@@ -98,9 +89,9 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       "The limit is not known",
       `A goal has no figure at an end of ${axis} from ${from.text} to ${to.text}.`,
     );
-  const { at, low, high } = limit;
+  const { at, high } = limit;
   // At an estimate, about half of the runs miss a goal.
-  const sure = proven?.at ?? (find === "largest" ? low : high);
+  const sure = theLimit(result) ?? at;
   const [tone, met] =
     proven === null ? (["warn", "The goals may be met"] as const) : (["good", "All goals are met"] as const);
   if (axis === LOAD && find === "largest" && high.number < 1)
@@ -129,6 +120,27 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       ? [`With ${at.text}, the goals are met on average, but the margin is too small to be sure.`]
       : []),
   );
+}
+
+/** What to ask next if the range has no limit. */
+function hintsOf(result: CapacityResult): string[] {
+  const { axis, from, to, inside, status, isLeast, bound, system } = result;
+  const vary = `--vary ${axis}=LOWEST..HIGHEST`;
+  if (inside !== undefined)
+    return [
+      `To find the limits: --vary ${axis}=${from.text}..${inside.text}, then ${inside.text}..${to.text}`,
+    ];
+  if (status === "all hold" && !isLeast) return [`To search further: ${vary}`];
+  if (status !== "none holds") return [];
+  const isLastRange = isHopeless(result) || system?.isMetWithoutFaults || bound !== undefined;
+  return [`Ask “why” for the cause${isLastRange ? "." : `, or search another range: ${vary}`}`];
+}
+
+/** Whether larger values would not help. While the varied part is still full, timeouts may keep a figure from getting better. */
+function isHopeless(result: CapacityResult): boolean {
+  const part = result.axis.split(".")[1] ?? "";
+  const isStillFull = alwaysFull(result).some((name) => name.split(" ").includes(part));
+  return !isStillFull && result.bound === undefined && !isBetterWithMore(result);
 }
 
 /** Figures that differ by less than this share are the same. */

@@ -38,15 +38,8 @@ export function bracketOf(tested: SearchRuns, good: number, bad: number): Bracke
   const seen = broken.filter((judged) => hasFigure(tested.reading(judged, bad, seeds).excess));
   const breaking = seen.length > 0 ? seen : broken;
   const whole = firstOf(tested, breaking, good, bad, seeds);
-  const isGradual = breaking.every((judged) => {
-    const [from, to] = [good, bad].map((x) => tested.reading(judged, x, seeds).excess.log) as [
-      number,
-      number,
-    ];
-    return to - from < LEAP;
-  });
   const common = { good, bad, at: whole.x, first: whole.id, seeds };
-  if (breaking.length === 0 || !isGradual || seeds < 2)
+  if (breaking.length === 0 || leapsBetween(tested, breaking, good, bad, seeds) || seeds < 2)
     return { ...common, error: undefined, low: Math.min(good, bad), high: Math.max(good, bad) };
   const without = Array.from(
     { length: seeds },
@@ -55,6 +48,18 @@ export function bracketOf(tested: SearchRuns, good: number, bad: number): Bracke
   const error = jackknifeError(without);
   const half = tQuantile(1 - ALPHA, seeds - 1) * error;
   return { ...common, error, low: whole.x - half, high: whole.x + half };
+}
+
+/** Whether the figure of any of these budgets leaps between two values, or is unknown at one. */
+export function leapsBetween(
+  tested: SearchRuns,
+  budgets: readonly Judged[],
+  good: number,
+  bad: number,
+  seeds?: number,
+): boolean {
+  const logAt = (judged: Judged, x: number) => tested.reading(judged, x, seeds).excess.log;
+  return !budgets.every((judged) => logAt(judged, bad) - logAt(judged, good) < LEAP);
 }
 
 function firstOf(

@@ -105,7 +105,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const planned = textOption(args, "plan");
   const plannedLoad = await planOption(planned, scenario);
   const ranges = await rangesOf(args, scenario, plannedLoad);
-  const isForPlan = planned !== undefined && ranges.every(({ path }) => path !== LOAD);
+  const isForPlan = plannedLoad !== undefined && ranges.every(({ path }) => path !== LOAD);
   const { overridesForPlan } = await import("../../capacity/load-range.ts");
   const sets = isForPlan ? mergeOverrides(ownSets, overridesForPlan(scenario, plannedLoad)) : ownSets;
   const plan = isForPlan ? undefined : plannedLoad;
@@ -148,7 +148,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))
     await terminal.stderr.write(
-      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short" : ""}\n`,
+      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}\n`,
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
@@ -211,7 +211,10 @@ async function find(
   const scenarioAt = (values: readonly string[]) => trials.scenarioAt(setsAt(ranges, values));
   if (mixes !== undefined) {
     const { findMix } = await import("../../capacity/mix/find-mix.ts");
-    const found = await findMix(mixes, searching);
+    const { unlessTooCoarse } = await import("../../capacity/too-coarse.ts");
+    const searched = await findMix(mixes, searching);
+    const answer = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
+    const found = answer ? unlessTooCoarse(searched, scenarioAt(answer.values), k) : searched;
     const notes = [...found.notes, ...notesOnScale(scenarioAt(ranges.map(({ ends: [low] }) => low)), k)];
     return { exitCode: exitOf(found), deliver: (...where) => deliverMix({ ...found, notes }, ...where) };
   }

@@ -1,6 +1,6 @@
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
-import { coarsestScale, SLOWDOWN_MAX } from "../../scenario/scale-notes.ts";
+import { coarsestScale, finerScale, SLOWDOWN_MAX } from "../../scenario/scale-notes.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
 import type { Arguments } from "../command.ts";
@@ -17,7 +17,7 @@ const REQUESTS_MIN = 20_000;
 /**
  * The window and scale of a search. All values use the same scale, because its error must not differ between runs that are compared. It
  * is the coarsest scale at which verdicts on the scenario are reliable. If some values need a finer scale, that is used unless it takes
- * many times as long.
+ * many times as long. It then replaces --scale, too.
  *
  * @param ends the scenario at the ends of the searched ranges
  */
@@ -40,13 +40,12 @@ export function searchedWindow(
   const finest = Math.min(coarsest, ...ends.flatMap((end) => architectureOf(end) ?? []).map(coarsestScale));
   const tooCoarseText = (k: number) =>
     `${file}: for some of the values, ${scale.print(k)} is too coarse for a verdict. --scale ${scale.print(finest)} is fine enough, but takes ${Math.round(k / finest)} times as long`;
-  if (requested.window.k !== undefined)
-    return requested.window.k <= finest
-      ? requested
-      : { ...requested, finer: tooCoarseText(requested.window.k) };
-  const wanted = coarsest < fileScale || coarsest >= FASTER * fileScale ? coarsest : fileScale;
-  const k = wanted <= SLOWDOWN_MAX * finest ? Math.min(wanted, finest) : wanted;
-  const window = k === fileScale ? requested : windowOptions({ ...args, scale: scale.print(k) }, scenario);
+  const given = requested.window.k ?? fileScale;
+  const isFree = requested.window.k === undefined && (coarsest < fileScale || coarsest >= FASTER * fileScale);
+  const wanted = isFree ? coarsest : given;
+  const k =
+    wanted <= SLOWDOWN_MAX * finest ? Math.min(wanted, finest) : (finerScale(architecture, wanted) ?? wanted);
+  const window = k === given ? requested : windowOptions({ ...args, scale: scale.print(k) }, scenario);
   if (k > finest) return { ...window, finer: tooCoarseText(k) };
-  return k < fileScale ? { ...window, finer: `${file}: ${finerText(fileScale, k)}` } : window;
+  return k < given ? { ...window, finer: `${file}: ${finerText(given, k)}` } : window;
 }

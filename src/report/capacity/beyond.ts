@@ -5,7 +5,7 @@ import { answeredText } from "../../answer/capacity/load-words.ts";
 import { numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { figureText } from "../../result/figure-text.ts";
+import { figureText, limitText } from "../../result/figure-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 
@@ -99,7 +99,7 @@ function curve(result: CapacityResult, limit: number): Markup | null {
   const valueText = (at: number, text = texts[numbers.indexOf(at)] ?? result.limit?.at.text ?? "") =>
     escapeControls(valueTexts(result, { number: at, text })[0]);
   return html`<svg class="sheet" width="100%" height="${HIGH_PX + 22}" role="img" aria-label="How much of what the first goal allows is used">
-<line x1="0" x2="100%" y1="${y(1)}" y2="${y(1)}" class="plan"/><text x="0" y="${Number(y(1)) - 6}">The goal</text>
+<line x1="0" x2="100%" y1="${y(1)}" y2="${y(1)}" class="plan"/><text x="0" y="${Number(y(1)) - 6}">The goal: ${budget && limitText(budget.max, budget.min, budget.unit)}</text>
 <line x1="${x(limit)}" x2="${x(limit)}" y1="0" y2="${HIGH_PX}" class="stop"/>
 ${points.slice(1).map(({ at, value }, i) => {
   const from = points[i] ?? { at, value };

@@ -15,9 +15,9 @@ export function renderMix(result: MixResult): string {
   const answer = mixAnswer(result);
   return searchPage(tested, answer, {
     about: `${counted(runs, "run")} of ${mixes.length} mixes`,
-    picture: bars(result),
+    picture: result.tooCoarse ? null : bars(result),
     below: [
-      money(result),
+      result.tooCoarse ? null : money(result),
       answer.more.length === 0
         ? null
         : html`<section><h2>How sure this is</h2><p>${escapeControls(answer.more.join(" "))}</p></section>`,

@@ -31,8 +31,8 @@ export function searchPage(
     top: top(scenario.name, answer),
     sections: [],
     body: html`${picture}
-<div class="below">${below}</div>
-<details id="engineers"><summary>For engineers <span>${all}</span></summary>${table}${notes.map((note) => html`<p class="note">Note: ${escapeControls(note)}.</p>`)}</details>`,
+${below.length === 0 ? null : html`<div class="below">${below}</div>`}
+<details id="engineers"><summary>For engineers <span>${all}</span></summary>${answer.hints?.map((hint) => html`<p>${withKeys(hint)}</p>`)}${table}${notes.map((note) => html`<p class="note">Note: ${escapeControls(note)}.</p>`)}</details>`,
   });
 }
 

@@ -1,6 +1,8 @@
 import { z } from "zod";
 import { searchedBudgetSchema, sweepResultSchema } from "../sweep/sweep-result.ts";
+import { failureLimitSchema } from "./failure-limit.ts";
 import { systemSchema } from "./system.ts";
+import { tooCoarseSchema } from "./too-coarse.ts";
 
 export const CAPACITY_FORMAT = "hongbao-capacity";
 export const CAPACITY_VERSION = 1;
@@ -37,6 +39,9 @@ export const capacityResultSchema = z.strictObject({
   inside: place.optional(),
   /** The furthest value at which all budgets pass a check with their confidence. */
   proven: z.strictObject({ at: place, seeds: z.number() }).nullable(),
+  tooCoarse: tooCoarseSchema.optional(),
+  /** The limit of the load after each failure that must be survived, or else after a usual one. Absent with a plan. */
+  afterFailures: z.array(failureLimitSchema).optional(),
   /** The required budget that breaks first, and the budget that would break next. */
   first: z.string().nullable(),
   next: z.string().nullable(),

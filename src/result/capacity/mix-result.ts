@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { searchedBudgetSchema, sweepResultSchema } from "../sweep/sweep-result.ts";
+import { tooCoarseSchema } from "./too-coarse.ts";
 
 export const MIX_FORMAT = "hongbao-mix";
 export const MIX_VERSION = 1;
@@ -27,6 +28,7 @@ export const mixResultSchema = z.strictObject({
   atLeast: bound,
   /** The cheapest mix at which all budgets pass a check with their confidence. */
   proven: z.strictObject({ mix, seeds: z.number() }).nullable(),
+  tooCoarse: tooCoarseSchema.optional(),
   /** For each axis, the cheapest mix with one step less. The budgets that it misses show why less is not enough. */
   fewer: z.array(z.strictObject({ axis: z.number(), mix })),
   budgets: z.array(searchedBudgetSchema),

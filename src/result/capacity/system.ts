@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { billSchema } from "../bill.ts";
 import { needSchema } from "../parts/need.ts";
+import { demandSchema } from "./demand.ts";
 
 const positive = z.number().positive();
 const share = z.number().nonnegative();
@@ -48,6 +49,8 @@ const part = z.strictObject({
 export const systemSchema = z.strictObject({
   /** The scenario's own traffic. */
   own: rush,
+  /** That traffic over time, if the search varied the load of an architecture. Older results lack it. */
+  demand: demandSchema.optional(),
   /** The planned traffic, if the command names one. */
   plan: rush.nullable(),
   /** If the search varied a count instead of the load: the number in the scenario, and the cost of one more. */
@@ -83,7 +86,7 @@ export const systemSchema = z.strictObject({
       holds: z.boolean().nullable(),
     })
     .nullable(),
-  /** The planned or current traffic in a run without one data centre; null if there is only one. */
+  /** The planned or current traffic in a run after the loss of the largest data centre; null if there is only one. */
   lost: z
     .strictObject({ campus: z.string(), load: positive, answered: share, holds: z.boolean() })
     .nullable(),

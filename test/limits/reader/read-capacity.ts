@@ -24,7 +24,8 @@ import {
 export interface Search {
   readonly axis: string;
   readonly from: { readonly text: string };
-  readonly limit: { readonly high: { readonly number: number } } | null;
+  readonly limit: Record<"low" | "high", { readonly number: number }> | null;
+  readonly proven: { readonly at: { readonly number: number } } | null;
   readonly system?: {
     readonly own: { readonly load: number; readonly perSecond: number };
     readonly larger: { readonly sets: Changes } | null;
@@ -111,20 +112,17 @@ async function losesCampus(searched: Searched, campus: string, share: string): P
 }
 
 const RATE = `${COUNT} requests(?:/s| a second)`;
-const REACH = `(?:[Aa]ll goals are met up to|[Tt]he first goal breaks at( about)) ${RATE}`;
+const REACH = `(?:[Aa]ll goals are|[Tt]he goals (may) be) met up to ${RATE}`;
 const SIZE = String.raw`(\d+) [^,]+?`;
 
 const FORMS: readonly Form<Searched>[] = [
   [
-    `${REACH}, (?:twice|([\\d.]+) (times|% more than)) today’s traffic`,
-    (searched, about, rate, number, how) => {
+    "That is (?:twice|([\\d.]+) (times|% more than)) today’s traffic, which peaks at .+",
+    (searched, number, how) => {
       const factor = how === "" ? 2 : how === "times" ? Number(number) : 1 + Number(number) / 100;
-      const rateOfFactor = factor * (searched.search.system?.own.perSecond ?? Number.NaN);
-      if (Math.abs(rateOfFactor / numberIn(rate) - 1) > 0.06) return `that factor gives ${rateOfFactor}`;
-      return allOf(
-        () => isMetUpTo(searched, about, rate),
-        () => isCarried(searched, searched.base),
-      );
+      const { proven, limit, system } = searched.search;
+      const real = ((proven?.at ?? limit?.low)?.number ?? 0) / (system?.own.load ?? 1);
+      return Math.abs(factor / real - 1) > 0.06 ? `it is ${real} times` : isCarried(searched, searched.base);
     },
   ],
   [
@@ -135,20 +133,7 @@ const FORMS: readonly Form<Searched>[] = [
         () => isTooMuch(searched, searched.base),
       ),
   ],
-  [`(?:The plan|Today’s traffic) (?:fits|probably fits|may not fit|does not fit): ${REACH}`, isMetUpTo],
-  [
-    `The plan is ${RATE}, ([\\d.]+) times today’s ${COUNT}`,
-    (_, plan, factor, today) =>
-      Math.abs((Number(factor) * numberIn(today)) / numberIn(plan) - 1) < 0.06 || "another factor",
-  ],
-  [
-    `.+ fits?: the first goal breaks between ${COUNT} and ${RATE}`,
-    (searched, low, high) =>
-      allOf(
-        () => isMetUpTo(searched, "", low),
-        () => isTooMuch(searched, atRate(searched, high, ABOUT)),
-      ),
-  ],
+  [`(?:The plan|Today’s traffic) (?:may not fit|does not fit): ${REACH}`, isMetUpTo],
   [
     "(?:All goals are|The goals may be) met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
     (searched, value) => isCarried(searched, [`${searched.search.axis}=${value}`]),
@@ -171,17 +156,8 @@ const FORMS: readonly Form<Searched>[] = [
         ...atLoad({ ...searched, base: [] }, Number(load) / ABOUT),
       ]),
   ],
-  ["Today’s traffic does not fit either", (searched) => isTooMuch(searched, searched.base)],
   ["The scenario’s traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
   [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
-  [
-    `The limit (?:lies between ${COUNT} and|is about) ${RATE}(?:, but a check needs a margin)?`,
-    (searched, low, high) =>
-      allOf(
-        () => isCarried(searched, atRate(searched, low || high, 1 / ABOUT)),
-        () => isTooMuch(searched, atRate(searched, high, ABOUT ** 2)),
-      ),
-  ],
   [
     `At ${RATE}, .+ met in \\d+ simulations, so a check passes there`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
@@ -224,19 +200,15 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   [
-    `At ${RATE}, (?:“.+ is missed, too|both .+ are missed)`,
-    (searched, rate) => isTooMuch(searched, atRate(searched, rate, ABOUT)),
-  ],
-  [
     `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ so a check passes there|, the goals are met, but the runs have a warning)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
   [
     [
-      "Today’s busiest second has .+|But a goal was missed with .+|Just beyond the limit, waits .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|Full at every tested value: .+|Ask .+",
+      ".+ peaks at .+|The next bottleneck: .+|Today’s peak misses a goal after .+|But a goal was missed with .+|Just beyond the limit, waits .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|Full at every tested value: .+|Ask .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part)(?:, at .+)?)",
-      "A warning from the runs .+|Also, .+|No value near it .+|Higher loads .+|To (?:test|search) .+|The goals may be met from .+|.+ meets all goals, but .+ full|Values above .+",
+      "A warning from the runs .+|Also, .+|No value near it .+|To (?:test|search) .+|The goals may be met from .+|.+ meets all goals, but .+ full|Values above .+",
       "This (?:answer )?assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|These runs include the scenario’s faults|With .+, the limit was still below .+|Note: .+",
       "No tested value .+|To find the limits: .+|The limit is not known|At an end .+|A goal has no figure .+",
     ].join("|"),

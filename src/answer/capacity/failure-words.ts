@@ -1,0 +1,73 @@
+import { extent } from "d3-array";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
+import { theLimit } from "../../result/capacity/the-limit.ts";
+import { listText } from "../../result/listed.ts";
+import { durationText } from "../../result/number-text.ts";
+import type { ReportTable } from "../../result/report-table.ts";
+import { goalsText } from "../findings/verdict-text.ts";
+import { answeredText } from "./load-words.ts";
+import { type SearchAnswer, valueTexts } from "./search-words.ts";
+
+const TONES = { fits: "good", "too much": "bad", undecided: "warn" } as const;
+
+/** The verdict on today's traffic, given a load that meets all goals and a load that does not. */
+const verdictOn = (today: number, met = 0, missed = Number.POSITIVE_INFINITY): keyof typeof TONES =>
+  today <= met ? "fits" : today >= missed ? "too much" : "undecided";
+
+const verdictAfter = ({ today, met, missed }: FailureLimit) => verdictOn(today, met?.load, missed?.load);
+
+/** The limit, and the limit after each failure; undefined without failures. */
+export function limitsTable(result: CapacityResult): ReportTable | undefined {
+  const { afterFailures, system, to } = result;
+  if (afterFailures?.[0] === undefined) return undefined;
+  const loadText = (load: number) => valueTexts(result, { number: load, text: String(load) })[0];
+  const limit = theLimit(result);
+  const whole = {
+    name: system?.hasFaults ? "With the scenario’s faults" : "Nothing fails",
+    limit: limit === undefined ? `over ${loadText(to.number)}` : loadText(limit.number),
+    verdict: verdictOn(afterFailures[0].today, (limit ?? to).number, result.limit?.high.number),
+    avoided: "",
+  };
+  const rows = afterFailures.map((after) => {
+    const { label, met, missed, unknown = "" } = after;
+    const ms = met?.avoidedAfterMs ?? null;
+    return {
+      name: label,
+      limit: met ? loadText(met.load) : missed ? `under ${loadText(missed.load)}` : unknown,
+      verdict: verdictAfter(after),
+      avoided: ms === null ? "" : `after ${durationText(ms, 2)}`,
+    };
+  });
+  const within = new Set(extent(afterFailures, ({ withinMs }) => withinMs).map((ms = 0) => durationText(ms)));
+  const unjudged = [...new Set(afterFailures.flatMap((after) => after.unjudged))];
+  return {
+    caption: "Limit",
+    columns: ["Case", system === undefined ? "Load" : "Requests/s", "Today’s peak", "Taken out"],
+    rows: [whole, ...rows].map(({ name, limit, verdict, avoided }) => [name, limit, verdict, avoided]),
+    marks: [whole, ...rows].map(({ verdict }) => ({ tone: TONES[verdict] })),
+    notes: [
+      `Requests may be lost until the failed part is taken out. Goals count at the peak, from ${[...within].join(" to ")} after the failure.`,
+      ...(unjudged.length === 0 ? [] : [`Not judged after a failure: ${goalsText(unjudged)}.`]),
+    ],
+  };
+}
+
+/** Adds the failures that today's traffic does not survive. An answer is good only if all required failures are survived. */
+export function withFailures(result: CapacityResult, answer: SearchAnswer): SearchAnswer {
+  const { afterFailures = [], system } = result;
+  const fatal = afterFailures.filter((after) => verdictAfter(after) === "too much");
+  const isOpen = afterFailures.some((after) => after.isRequired && verdictAfter(after) !== "fits");
+  const lost = afterFailures.length === 0 && system?.lost?.holds === false ? system.lost : undefined;
+  return {
+    ...answer,
+    tone: isOpen && answer.tone === "good" ? "warn" : answer.tone,
+    but:
+      fatal.length > 0
+        ? `Today’s peak misses a goal after ${listText(
+            fatal.map(({ label }) => `“${label}”`),
+            3,
+          )}.`
+        : lost && `If the data centre ${lost.campus} is lost, ${answeredText(lost.answered)}.`,
+  };
+}

@@ -1,0 +1,94 @@
+import { SEEDS } from "../ask/base-run.ts";
+import { bracketOf, leapsBetween } from "../ask/limit/bracket.ts";
+import { searchNear } from "../ask/limit/search.ts";
+import { SearchAxis } from "../ask/limit/span.ts";
+import { SearchRuns } from "../ask/limit/tested.ts";
+import { overridesOf } from "../ask/overrides.ts";
+import type { Window } from "../execute/task.ts";
+import { LOAD } from "../result/capacity/axis.ts";
+import { architectureOf } from "../scenario/by-kind.ts";
+import { busyParts } from "./parts-full.ts";
+import { peakWindow } from "./peak.ts";
+import { measure, type SearchContext, trialsIn } from "./trying.ts";
+
+/** Two loads on both sides of the limit, which cheap runs have found and whole runs have confirmed. */
+export interface Guess {
+  /** It has the margin that a proof needs. */
+  readonly good: number;
+  readonly bad: number;
+  /** Whether a figure leaps at the limit. */
+  readonly isLeap: boolean;
+  /** The part of the run that was enough to find it. */
+  readonly window: Window;
+}
+
+/** With fewer events in a run, a search can afford many seeds on both sides of the limit. Beyond the maximum, it tries no load. */
+const EVENTS_MIN = 500_000;
+export const EVENTS_MAX = 30e6;
+/** The limit is looked for up to this multiple of the load at which a part should be full, and to this share. */
+const [REACH, CLOSE] = [1.5, 0.03];
+/** Factors on the limit: where a proof is likely to pass, if figures grow gradually and if they leap, and where a goal is clearly missed. */
+const [BELOW, BELOW_LEAP, ABOVE] = [0.95, 0.98, 1.03];
+/** A single run is enough to show a miss by this logarithm. */
+const FAR = Math.log(2);
+
+/** The load at which the busiest part of the run at a tested load would be full; infinite if no part has a limit. */
+export async function loadWhenFull(
+  { trials }: SearchContext,
+  { span }: SearchRuns,
+  load: number,
+): Promise<number> {
+  const parts = [...busyParts(await trials.result(overridesOf([LOAD], span.texts(load)))).values()];
+  return load / Math.max(0, ...parts.map(({ busy }) => busy));
+}
+
+/**
+ * Brackets the limit of long runs cheaply: from the utilisation, then with one seed and the peak alone. Undefined for short runs, if the
+ * command limits the number of runs, and if whole runs disagree.
+ *
+ * @param from a tested load
+ */
+export async function guessLimit(
+  searching: SearchContext,
+  tested: SearchRuns,
+  from: number,
+): Promise<Guess | undefined> {
+  const { trials, limits, runsMax, spareRuns } = searching;
+  const { span } = tested;
+  if (!spareRuns || span.grain !== undefined || !tested.holds(from)) return undefined;
+  const full = await loadWhenFull(searching, tested, from);
+  const events = ((tested.replications(from)[0]?.events ?? 0) * full) / from;
+  if (full > span.last || events < EVENTS_MIN || events > EVENTS_MAX) return undefined;
+  const setsAt = (load: number) => overridesOf([LOAD], span.texts(span.snap(load)));
+  const scenario =
+    trials.isValid(setsAt(ABOVE * REACH * full)) && architectureOf(trials.scenarioAt(setsAt(full)));
+  if (!scenario) return undefined;
+
+  const window = peakWindow(scenario, trials.setup.window);
+  const atPeak = { ...searching, trials: trialsIn(trials, window) };
+  const isWhole = window === trials.setup.window;
+  const near = new SearchAxis({
+    low: from,
+    high: span.snap(REACH * full),
+    step: undefined,
+    whole: false,
+    text: (x) => span.text(x),
+  });
+  const cheap = new SearchRuns(near, limits, runsMax, (wanted) => measure(atPeak, [LOAD], wanted, isWhole));
+  const pair = await searchNear(cheap, full, { seeds: 1, close: CLOSE });
+  if (isWhole) await tested.test(cheap.values, 1);
+  if (typeof pair === "string" || !cheap.breaks(pair.bad)) return undefined;
+
+  const { at } = bracketOf(cheap, pair.good, pair.bad);
+  const isLeap = leapsBetween(cheap, cheap.broken(pair.bad), pair.good, pair.bad);
+  const testedNear = (load: number) =>
+    tested.values.find((x) => span.areClose(x, load, CLOSE / 2)) ?? span.snap(load);
+  const [good, bad] = [
+    Math.max(from, testedNear((isLeap ? BELOW_LEAP : BELOW) * at)),
+    testedNear(ABOVE * at),
+  ];
+  await tested.test([good, bad], 1);
+  const misses = tested.broken(bad).map((goal) => tested.reading(goal, bad).excess.log);
+  if (misses.length > 0 && Math.max(...misses) < FAR) await tested.test([bad], SEEDS);
+  return tested.holds(good) && tested.breaks(bad) ? { good, bad, isLeap, window } : undefined;
+}

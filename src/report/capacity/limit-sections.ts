@@ -1,0 +1,88 @@
+import { sort } from "d3-array";
+import { firstText } from "../../answer/capacity/capacity-answer.ts";
+import { limitsTable } from "../../answer/capacity/failure-words.ts";
+import { assumedText, bottleneckText, DISTANT } from "../../answer/capacity/load-words.ts";
+import { busyText, numbersOf, sureText } from "../../answer/capacity/search-words.ts";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import type { System } from "../../result/capacity/system.ts";
+import { theLimit } from "../../result/capacity/the-limit.ts";
+import { capitalised } from "../../result/message.ts";
+import { Clock } from "../clock.ts";
+import { html, type Markup } from "../markup.ts";
+import { escapeControls } from "../safe-text.ts";
+import { tableMarkup } from "../table-markup.ts";
+import { withNbsp } from "../words.ts";
+import { type CapacityLine, demandChart } from "./demand-chart.ts";
+
+/** Maximum number of failures with a line in the chart, and of parts in the table of bottlenecks. */
+const [LINES_MAX, PARTS_MAX] = [4, 4];
+
+/** The page of the largest load, below its headline. */
+export function limitSections(result: CapacityResult, system: System): Markup {
+  const bottleneck = result.gap === undefined ? bottleneckText(result, system) : [];
+  return html`${limitsMarkup(result)}<div class="two">${[
+    demandSection(result, system),
+    section("What is full first", bottleneck, partsTable(result, system)),
+    section("How sure this is", [...sureText(result), ...periodText(system), ...firstText(result)]),
+    section("What it assumes", assumedText(result)),
+  ]}</div>`;
+}
+
+const section = (title: string, sentences: readonly string[], figure?: Markup | null): Markup | null =>
+  sentences.length === 0
+    ? null
+    : html`<section><h2>${title}</h2>${figure}${sentences.map((text) => html`<p>${withNbsp(escapeControls(text))}</p>`)}</section>`;
+
+/** The chart has all traffic, of which the runs may cover only a part. */
+function periodText({ demand }: System): string[] {
+  if (demand === undefined) return [];
+  const clock = new Clock(demand.start);
+  return [
+    `The simulations cover ${clock.second(demand.simulated.fromMs)} to ${clock.second(demand.simulated.toMs)}.`,
+  ];
+}
+
+export function limitsMarkup(result: CapacityResult): Markup | null {
+  const table = limitsTable(result);
+  return table === undefined ? null : tableMarkup({ ...table, caption: "", look: "list limits" });
+}
+
+function demandSection(result: CapacityResult, { demand, own }: System): Markup | null {
+  if (demand === undefined) return null;
+  const rateAt = (load: number) => (own.perSecond * load) / own.load;
+  const limit = result.gap === undefined ? theLimit(result) : undefined;
+  const failures = (result.afterFailures ?? []).flatMap(({ id, label, met }): CapacityLine[] =>
+    met === null
+      ? []
+      : [{ label, short: id.split("/").slice(1).join(" "), perSecond: rateAt(met.load), look: "next" }],
+  );
+  const lines: CapacityLine[] = [
+    ...(limit === undefined
+      ? []
+      : [{ label: "Limit", short: "Limit", perSecond: rateAt(limit.number), look: "today" } as const]),
+    ...sort(failures, ({ perSecond }) => perSecond).slice(0, LINES_MAX),
+  ];
+  return html`<section><h2>Demand and capacity</h2><p class="note">Today’s traffic and what the system can carry, in requests a second</p>${demandChart(demand, lines)}</section>`;
+}
+
+/** The utilisation of the parts that are full first: today, if that load was tested, and at the limit. */
+function partsTable(result: CapacityResult, { parts, loads, own }: System): Markup | null {
+  const limit = theLimit(result)?.number ?? 0;
+  const numbers = numbersOf(result);
+  const columns = [
+    { name: "Busy today", run: loads[numbers.indexOf(own.load)] },
+    { name: "At the limit", run: loads[numbers.findLastIndex((load) => load <= limit)] },
+  ].filter(({ run }) => run !== undefined);
+  const rows = parts.flatMap(({ name, full }, part) =>
+    full !== null && full.load < DISTANT * limit
+      ? [[capitalised(name), ...columns.map(({ run }) => busyText(run?.busy[part] ?? null))]]
+      : [],
+  );
+  if (rows.length === 0) return null;
+  return tableMarkup({
+    caption: "",
+    columns: ["Part", ...columns.map(({ name }) => name)],
+    rows: rows.slice(0, PARTS_MAX),
+    look: "list numbers",
+  });
+}

@@ -1,0 +1,6 @@
+import { z } from "zod";
+
+/** The scale 1/k of a search, if its answer needs the finer scale 1/decidingK. Nothing is proven or ordered then. */
+export const tooCoarseSchema = z.strictObject({ k: z.number(), decidingK: z.number() });
+
+export type TooCoarse = z.infer<typeof tooCoarseSchema>;

@@ -1,0 +1,113 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { capacityAnswer } from "../../src/answer/capacity/capacity-answer.ts";
+import { main } from "../../src/cli/main.ts";
+import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
+import { optionsOf, setsOf } from "../../src/result/command-text.ts";
+import { decodeResult } from "../../src/result/decode.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+
+/** Each server carries 25 requests a second. Its long queue hides an overload in a short run. */
+const SHOP = `version: 1
+name: shop
+defaults: neutral
+run: {to: 50s, scale: 1/1}
+client: {retries: 0}
+traffic: {page: {background: [{from: 0s, to: 50s, rate: 80/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 4, cores: 1, threads: 10, queue: 1000, does: [logic: 40ms]}}
+budgets: [{id: up, figure: availability, min: 97%}]
+`;
+
+let folder = "";
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), "hongbao-failures-"));
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function search(name: string, text: string, ...words: string[]) {
+  const [file, out] = [join(folder, `${name}.yaml`), join(folder, name)];
+  writeFileSync(file, text);
+  const terminal = fakeTerminal();
+  const code = await main(
+    ["capacity", file, "--quiet", "--workers", "1", "--json", "--out", out, ...words],
+    terminal,
+  );
+  const found = capacityResultSchema.parse(JSON.parse(terminal.printed.stdout));
+  return { code, file, found, page: readFileSync(join(out, "report.html"), "utf8") };
+}
+
+test("Each failure that must be survived has its limit, which overloads no server, and its command repeats it.", async () => {
+  const { code, file, found, page } = await search(
+    "survive",
+    `${SHOP}failures: {survive: [server/web/down, service/web/down]}`,
+  );
+  const [server, service] = found.afterFailures ?? [];
+  expect(80 * (server?.met?.load ?? 0)).toBeGreaterThan(66);
+  expect(80 * (server?.met?.load ?? 0)).toBeLessThan(75);
+  expect(service).toMatchObject({ met: null, missed: { load: 0.5 } });
+  expect([code, capacityAnswer(found).tone]).toEqual([0, "warn"]);
+  expect(/<header.*<\/header>/s.exec(page)?.[0]).toContain(server?.label);
+  for (const { command, met } of found.afterFailures ?? []) {
+    const words = [
+      ...setsOf(command).flatMap((set) => ["--set", set]),
+      ...optionsOf(command, ["scale", "from", "to", "seed"]).flatMap((option) => option.split(" ")),
+    ];
+    await main(
+      ["run", file, "--quiet", "--no-report", "--no-why", "--out", join(folder, "run"), ...words],
+      fakeTerminal(),
+    );
+    const { goals } = decodeResult(readFileSync(join(folder, "run", "result.json"), "utf8"));
+    expect(goals).toMatchObject([{ isKept: met !== null }]);
+  }
+});
+
+test("A failure for which --runs leaves no runs has no limit.", async () => {
+  const { found } = await search("few", `${SHOP}failures: {survive: [server/web/down]}`, "--runs", "10");
+  expect(found.afterFailures).toMatchObject([{ met: null, unknown: "too few runs" }]);
+});
+
+test("A size is searched for the file's plan.", async () => {
+  const { found } = await search(
+    "plan",
+    `${SHOP}plan: 2`,
+    "--vary",
+    "services.web.servers=4..12",
+    "--runs",
+    "20",
+  );
+  expect([found.system?.own.perSecond, found.limit?.at.number]).toEqual([160, 7]);
+});
+
+test("A slightly too coarse --scale is refined. A far too coarse one proves and orders nothing.", async () => {
+  const near = await search("near", SHOP, "--scale", "1/3", "--runs", "10");
+  expect(near.found.tested.plan.flags).toEqual(["--scale", "1/1"]);
+  expect(near.found.tooCoarse).toBeUndefined();
+  const { code, found, page } = await search(
+    "far",
+    SHOP.replace("97%", "80%"),
+    "--scale",
+    "1/5",
+    "--plan",
+    "2",
+  );
+  expect(code).toBe(3);
+  expect(found).toMatchObject({ status: "found", proven: null, tooCoarse: { k: 5, decidingK: 1 } });
+  expect(found).not.toHaveProperty("order");
+  expect(/<h1.*<\/h1>/s.exec(page)?.[0]).toContain("No order");
+});
+
+test("With long runs, only the proof has many seeds, and it lies just below the known limit.", async () => {
+  // 40 threads that a request holds for 20 ms, without a queue, lose 3 % of 1,620 requests a second (Erlang B).
+  const text = SHOP.replaceAll("50s", "100s").replace(
+    /services: .*/,
+    "services: {web: {servers: 1, threads: 40, queue: 0, does: [wait: 20ms]}}",
+  );
+  const { found } = await search("long", text);
+  expect(80 * (found.proven?.at.number ?? 0)).toBeGreaterThan(0.92 * 1620);
+  expect(80 * (found.proven?.at.number ?? 0)).toBeLessThan(1620);
+  expect(80 * (found.limit?.high.number ?? 0)).toBeGreaterThan(1620);
+  expect(found.tested.points.map(({ runs }) => runs.length)).toEqual([1, found.proven?.seeds, 3]);
+});
