@@ -184,3 +184,9 @@ test.each([
     expect(found).toMatchObject({ code, rows: [{ verdict: "no data" }] });
   },
 );
+
+test("a run notes that it does not judge the gate", async () => {
+  const terminal = fakeTerminal();
+  await main(["run", SHOP, "--to", "10s", "--no-why", "--no-report", "--out", join(folder, "run")], terminal);
+  expect(terminal.printed.stdout).toContain("note[gate]");
+});

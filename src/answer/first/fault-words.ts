@@ -176,6 +176,12 @@ export const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boo
     (one) => one.kind === "failover" && one.atMs === atMs && part.startsWith(`${one.part}/`),
   );
 
+/** Whether a fault's number of servers applies to several regions. A database counts its instances across regions. */
+const isInEachRegion = (result: Result, incident: Incident): boolean =>
+  keysOf(result, incident).region === undefined &&
+  scenarioList(result, "regions").length > 1 &&
+  scenarioValue(result, "databases", incident.part) === undefined;
+
 /** What happened, with a star for the part: "servers of * are lost". */
 function happensText(result: Result, incident: Incident): string {
   const keys = keysOf(result, incident);
@@ -186,7 +192,7 @@ function happensText(result: Result, incident: Incident): string {
   if (isOfPrimary(result, incident))
     return `the primary of the ${partLabel(result, incident.part.split("/")[0] ?? "")} crashes`;
   if (incident.kind === "loseServers" && keys.servers === 1)
-    return happens.replace("servers of * are", "a server of * is");
+    return `${happens.replace("servers of * are", "a server of * is")}${isInEachRegion(result, incident) ? " in each of its regions" : ""}`;
   // A part may be called "database set-01".
   return /^database\b/.test(partLabel(result, incident.part))
     ? happens.replace("the database of *", partLabel(result, incident.part) === "database" ? "the *" : "*")

@@ -17,7 +17,16 @@ interface Effect {
 /** Reads effects from the result's events and series. */
 type Source = (result: Result, fault: FaultGroup) => Effect[];
 
-const SOURCES: readonly Source[] = [routes, maskedSets, healthChecks, failovers, replicaLag, queueLag, users];
+const SOURCES: readonly Source[] = [
+  routes,
+  maskedSets,
+  healthChecks,
+  failovers,
+  brokerFailover,
+  replicaLag,
+  queueLag,
+  users,
+];
 
 export const effectsOf: Source = (result, fault) => SOURCES.flatMap((source) => source(result, fault));
 
@@ -50,6 +59,14 @@ function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
       text: msg`taken out of use after ${lasting(sumAt(result, "incidents", place, "avoidedAfterMs"), 2)}`,
     },
   ];
+}
+
+/** A lost broker's replica takes over, unless the broker is back first. */
+function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): Effect[] {
+  const lost = result.incidents?.find(({ kind }, place) => kind === "loseBroker" && places.includes(place));
+  const time = lost && sumAt(result, "scenario", "resolved", "queues", lost.part, "brokers", "failover");
+  if (!time?.value || atMs + time.value >= (untilMs ?? result.clock.endedMs)) return [];
+  return [{ event: "failover", text: msg`a replica of the broker takes over after ${lasting(time, 2)}` }];
 }
 
 function failovers(result: Result, fault: FaultGroup): Effect[] {

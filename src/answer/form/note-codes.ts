@@ -38,6 +38,7 @@ export const NOTE_LEVELS = {
   cost: "note",
   assumed: "note",
   default: "note",
+  gate: "note",
   scale: "note",
   search: "note",
 } as const satisfies Record<string, Note["level"]>;

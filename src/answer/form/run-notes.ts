@@ -9,6 +9,7 @@ import {
   needsTold,
   whenSlowedText,
 } from "../../result/parts/needs.ts";
+import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { caveatsOf } from "../findings/caveat.ts";
@@ -101,6 +102,8 @@ function assumptionNotes(result: Result): Note[] {
       ...note(kind, text),
       isDetail: kind === "default" && isBad,
     })),
+    scenarioValue(result, "failures") !== undefined &&
+      note("gate", "a run does not judge the key `failures`; `hongbao check` does"),
     k > 1 && note("scale", `counts are rough: 1 in ${wholeText(k)} requests was simulated`),
   ]);
 }
