@@ -77,8 +77,8 @@ describe("the engine in a real Chromium", () => {
     expect(await main(["run", "-", "--out", folder, "--no-report", "--quiet"], terminal)).toBe(0);
     const ran = decodeResult(readFileSync(join(folder, "result.json"), "utf8"));
     const parts = await answersTo(1, SHOP);
-    expect(parts.map(({ kind }) => kind)).toEqual(["read", "result", "causes", "fixes"]);
-    const [, simulated, , mended] = parts;
+    expect(parts.map(({ kind }) => kind)).toEqual(["read", "result", "strips", "causes", "fixes"]);
+    const [, simulated, , , mended] = parts;
     if (simulated?.kind !== "result" || mended?.kind !== "fixes")
       throw new Error("The answer is not complete.");
     const { command: _, findings, reruns, cures, search, ...figures } = ran;

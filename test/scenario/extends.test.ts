@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { givenFiles } from "../../src/open/given-files.ts";
 import { inheritedValue } from "../../src/open/page/changes/inherited.ts";
-import { otherFiles } from "../../src/open/server/other-files.ts";
+import { OtherFiles } from "../../src/open/server/other-files.ts";
 import { EditedText } from "../../src/scenario/edit/edited-text.ts";
 import { FilesRead } from "../../src/scenario/files-read.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
@@ -224,7 +224,7 @@ test.each(["", "replace: [regions]"])(
 test("the page of `open` gets the gallery's files, and reads the same scenario from them", () => {
   const own = `${CITIES}\nreplace: [regions, lines, routes]`;
   const scenario = loadedIn("own.yaml", own);
-  const others = otherFiles(join(folder, "own.yaml"));
+  const others = new OtherFiles(join(folder, "own.yaml")).list();
   const files = Object.fromEntries(
     others.map(({ name, path, why }) => [name, why ?? readFileSync(path, "utf8")]),
   );

@@ -67,7 +67,7 @@ export class RunView {
             <button type="button" id="more-charts" aria-expanded=${this.isTall} @click=${resize}>Charts ${this.isTall ? "▾" : "▴"}</button>
           </div>
         </div>
-        <div id="strips">${fromReport(raw(strips))}</div>`,
+        <div id="strips" @click=${(event: Event) => this.seekFault(event)}>${fromReport(raw(strips))}</div>`,
       byId("run"),
     );
     this.bars.draw(timeline);
@@ -76,6 +76,13 @@ export class RunView {
     const [fromMs, toMs] = [Number(root.dataset.from), Number(root.dataset.to)];
     const middleMs = figures.startMs(window) + figures.windowMs / 2;
     root.style.setProperty("--now", String((middleMs - fromMs) / (toMs - fromMs)));
+  }
+
+  private seekFault(event: Event): void {
+    const { at } = (event.target as Element).closest<HTMLElement>("[data-at]")?.dataset ?? {};
+    if (at === undefined || this.shown.figures === undefined) return;
+    event.preventDefault();
+    this.seek(this.shown.figures.windowAt(Number(at)));
   }
 
   /** Plays the run, or pauses it. With `rest`, it plays from the start, and then shows that window. */

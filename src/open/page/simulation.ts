@@ -5,7 +5,7 @@ import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { EditedText } from "../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt } from "../../scenario/failures/catalogue.ts";
-import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
+import type { AnswerPart, PageScale, TextProblem } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { type Answer, drawAnswer } from "./answer-view.ts";
 import { applySets, collectLater } from "./changes/fixes.ts";
@@ -65,8 +65,6 @@ export class Simulation {
   run: Run | undefined;
   /** The window of the run that the map shows. */
   window = 0;
-  clock: RunClock | undefined;
-  bars: readonly TimelineBar[] = [];
   private readonly engine: Engine;
   private readonly page: EditingPage;
   private readonly runView: RunView;
@@ -90,8 +88,6 @@ export class Simulation {
   /** Forgets the run of the system before. */
   begin(): void {
     this.run = undefined;
-    this.clock = undefined;
-    this.bars = [];
     this.shown = {};
     this.results.clear();
     this.survey.clear();
@@ -102,9 +98,8 @@ export class Simulation {
     const { scenario } = this.page.draft;
     if (scenario !== undefined) {
       const { from, begin, to } = scenario.run;
-      this.clock = new RunClock({ start: from, fromMs: begin, toMs: to });
-      this.bars = timelineBars(scenario);
-      this.shown = { ...this.shown, timeline: { clock: this.clock, bars: this.bars } };
+      const clock = new RunClock({ start: from, fromMs: begin, toMs: to });
+      this.shown = { ...this.shown, timeline: { clock, bars: timelineBars(scenario) } };
     }
     // A preview would hide a fault that the change has added.
     this.simulate(undefined);
@@ -137,7 +132,7 @@ export class Simulation {
   }
 
   /** Shows a part of the engine's answer. */
-  show(part: AnswerPart): void {
+  private show(part: AnswerPart): void {
     switch (part.kind) {
       case "problems":
         this.showProblems(part.problems);

@@ -1,6 +1,6 @@
 import { withPlaces } from "../../report/map/system.ts";
 import type { Path } from "../../scenario/edit/edited-text.ts";
-import type { AnswerPart, GivenFiles, TextProblem } from "../messages.ts";
+import type { GivenFiles, TextProblem } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { drawAddBar } from "./add-bar.ts";
 import { partPath } from "./changes/calls.ts";
@@ -97,11 +97,6 @@ export class SystemPage implements EditingPage {
 
   play(): void {
     this.simulation.play();
-  }
-
-  /** Shows a part of the engine's answer. */
-  show(part: AnswerPart): void {
-    this.simulation.show(part);
   }
 
   showProblems(problems: readonly TextProblem[]): void {

@@ -39,11 +39,11 @@ export function possibleSecrets({ scenario, file }: Draft, random: () => number)
   return shuffled([...failures, ...rushes]);
 }
 
-/** The text of a system in which nothing breaks. */
+/** The text without its faults, and without the goals that name them. */
 export function withoutFaults(text: string, files: GivenFiles): string {
-  const { file } = new Draft(text, files);
-  file.remove(["faults"]);
-  return file.text;
+  const outcome = new Draft(text, files).after((file) => file.remove(["faults"]), { isRemoval: true });
+  // The engine reports the problems of an invalid text.
+  return "draft" in outcome ? outcome.draft.text : text;
 }
 
 /** Players may change the timeout of any call, but only calls with an entry in the file have one. An empty entry changes no figure. */
