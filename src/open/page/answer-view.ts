@@ -1,3 +1,4 @@
+import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import { brief, type Form } from "../../answer/form/form.ts";
 import { isFact } from "../../answer/form/tables.ts";
 import { EVENT_LABELS } from "../../answer/form/timeline.ts";
@@ -69,8 +70,9 @@ export function drawAnswer({ answer, paragraphs, notes }: Shown, acts: AnswerAct
 function goals({ result, findings }: Answer, { chooseGoal }: AnswerActs): TemplateResult {
   const rows = (result.goals ?? []).map((goal) => {
     const { isKept, isByChance } = findings.goals.find(({ id }) => id === goal.id) ?? {};
-    const state = isKept === false ? "missed" : isKept && !isByChance ? "met" : "undecided";
-    const row = html`<button type="button" class="goal ${state}" data-goal=${goal.id} title=${goal.text} @click=${() => chooseGoal(goal.id)}>
+    const isDecided = findings.form.verdict !== "noVerdict" && isKept !== null && !(isKept && isByChance);
+    const state = isDecided ? (isKept ? "met" : "missed") : "undecided";
+    const row = html`<button type="button" class="goal ${state}" data-goal=${goal.id} title=${goal.text} @click=${() => chooseGoal(budgetIdOf(goal))}>
       <span role="img" aria-label=${state}>${MARKS[state]}</span> <span>${goal.id}</span> <b>${goalFigure(goal, goal.value)}</b> <span class="meaning">needs ${needsText(goal)}</span>
     </button>`;
     return { isMet: state === "met", row };

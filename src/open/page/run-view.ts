@@ -1,12 +1,7 @@
-import { max } from "d3-array";
-import { guard } from "lit-html/directives/guard.js";
 import { live } from "lit-html/directives/live.js";
 import type { MapFigures } from "../../report/map/figures.ts";
 import { raw } from "../../report/markup.ts";
-import { rateText } from "../../result/number-text.ts";
-import { stepsOf } from "../../result/steps.ts";
-import { unansweredForChart } from "../../result/unanswered.ts";
-import { byId, fromReport, html, render, styled, svg, type TemplateResult } from "./dom.ts";
+import { byId, fromReport, html, render } from "./dom.ts";
 import { type BarActs, FaultBars, type Timeline } from "./fault-bars.ts";
 import { type Notice, noticeLine } from "./notices.ts";
 
@@ -17,6 +12,7 @@ interface Shown {
   readonly window: number;
   /** The strips of the report, as HTML. */
   readonly strips?: string | undefined;
+  readonly areStripsOld?: boolean;
   /** How this run differs from `hongbao run` of the file, by topic. */
   readonly notices?: Readonly<Record<string, Notice | undefined>>;
 }
@@ -39,7 +35,7 @@ export class RunView {
 
   draw(shown = this.shown): void {
     this.shown = shown;
-    const { timeline, figures, window, strips = "", notices = {} } = shown;
+    const { timeline, figures, window, strips = "", areStripsOld = true, notices = {} } = shown;
     const { clock } = timeline ?? {};
     const count = windowCount(figures);
     const nowMs = figures?.startMs(window);
@@ -49,7 +45,7 @@ export class RunView {
       this.draw();
     };
     render(
-      html`${Object.entries(notices).map(([topic, notice]) => notice && noticeLine(notice, topic))}
+      html`<div class="notices">${Object.entries(notices).map(([topic, notice]) => notice && noticeLine(notice, topic))}</div>
         <div class="player">
           <div class="controls">
             <button type="button" id="play" @click=${() => this.play()}>${this.playing === undefined ? "Play" : "Pause"}</button>
@@ -57,17 +53,16 @@ export class RunView {
           </div>
           <div class="track">
             ${this.bars.element}
-            <div class="chart">${guard([figures], () => figures && chart(figures))}<i id="now" ${styled({ left: `${(100 * (window + 0.5)) / count}%` })}></i></div>
             <input id="slider" type="range" min="0" max=${count - 1} .value=${live(String(window))} aria-label="Time that the map shows" aria-valuetext=${time}
               @input=${({ target }: Event) => this.seek((target as HTMLInputElement).valueAsNumber)}>
-            <div class="hours"><span>${clock?.text(clock.fromMs)}</span><span class="key"><i class="answered"></i>answered <i class="lost"></i>unanswered</span><span>${clock?.text(clock.toMs)}</span></div>
+            <div class="hours"><span>${clock?.text(clock.fromMs)}</span><span>${clock?.text(clock.toMs)}</span></div>
           </div>
           <div class="controls">
             <button type="button" id="rehearse" title="Something breaks, and you are not told what">Rehearse</button>
             <button type="button" id="more-charts" aria-expanded=${this.isTall} @click=${resize}>Charts ${this.isTall ? "▾" : "▴"}</button>
           </div>
         </div>
-        <div id="strips" @click=${(event: Event) => this.seekFault(event)}>${fromReport(raw(strips))}</div>`,
+        <div id="strips" aria-busy=${areStripsOld} @click=${(event: Event) => this.seekFault(event)}>${fromReport(raw(strips))}</div>`,
       byId("run"),
     );
     this.bars.draw(timeline);
@@ -114,32 +109,4 @@ function windowCount(figures: MapFigures | undefined): number {
   if (figures === undefined) return 1;
   const windows = Math.ceil((figures.result.clock.toMs - figures.startMs(0)) / figures.windowMs);
   return Math.max(1, Math.min(figures.count, windows));
-}
-
-function chart(figures: MapFigures): TemplateResult {
-  const counts = countsOf(figures).slice(0, windowCount(figures));
-  const most = max(counts, ({ all }) => all) || 1;
-  const column = (kind: string, x: number, count: number) =>
-    svg`<rect class=${kind} x=${x} width="1" y=${1 - count / most} height=${count / most}></rect>`;
-  return html`<svg id="chart" viewBox="0 0 ${counts.length} 1" preserveAspectRatio="none" aria-hidden="true">
-      ${counts.map(({ all, lost }, i) => [column("answered", i, all), column("lost", i, lost)])}
-    </svg>
-    <span id="most">${rateText((1000 * most) / figures.windowMs, 2)}</span>`;
-}
-
-/** Requests of all kinds in each window of the map, and those that went unanswered. */
-function countsOf({ result, count, windowMs }: MapFigures): { all: number; lost: number }[] {
-  const each = Math.max(1, Math.round(windowMs / result.series.stepWindowMs));
-  const counts = Array.from({ length: count }, () => ({ all: 0, lost: 0 }));
-  for (const step of stepsOf(result)) {
-    const lost = unansweredForChart(result, step);
-    const { full, degraded } = result.series.steps[step];
-    for (const [i, unanswered] of lost.entries()) {
-      const window = counts[Math.floor(i / each)];
-      if (window === undefined) continue;
-      window.lost += unanswered;
-      window.all += unanswered + (full[i] ?? 0) + (degraded[i] ?? 0);
-    }
-  }
-  return counts;
 }

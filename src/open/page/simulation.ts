@@ -52,6 +52,8 @@ type Preview = FailureRow & Pick<FailureSurvey, "atMs">;
 interface Shown {
   readonly timeline?: Timeline;
   readonly strips?: string;
+  /** Strips arrive a moment after their run. */
+  readonly areStripsOld?: boolean;
   readonly notes?: readonly string[];
   readonly scale?: PageScale;
   /** Takes the place of the verdict. */
@@ -128,7 +130,7 @@ export class Simulation {
       TYPING_MS,
     );
     document.body.classList.add("old");
-    this.draw({ activity: "Simulating …" });
+    this.draw({ activity: "Simulating …", areStripsOld: true });
   }
 
   /** Shows a part of the engine's answer. */
@@ -156,7 +158,7 @@ export class Simulation {
         this.showResult(part.result, part.findings);
         break;
       case "strips":
-        this.draw({ strips: part.markup });
+        this.draw({ strips: part.markup, areStripsOld: false });
         break;
       case "causes":
       case "fixes":
