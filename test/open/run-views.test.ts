@@ -50,6 +50,11 @@ test("only large traffic is scaled down, and if possible no further than a verdi
   expect(pageScale(large).k).toBeGreaterThan(1);
 });
 
+test.each(["night.yaml", "spring-festival-2015.yaml"])("%s keeps the scale of hongbao run", (name) => {
+  const { k, ownK } = pageScale(scenarioOf(`version: 1\nextends: ${name}`));
+  expect(k).toBe(ownK);
+});
+
 test("a million requests a second get an answer, with the scale and the notes of validate", async () => {
   const page = await openLink("system", system("1000000/s"));
   await simulated(page);
