@@ -44,6 +44,7 @@ const SEARCHES = [
 const SLOW = [
   "ask/duration",
   "ask/edge/partner-storm",
+  "ask/failures/survey",
   "ask/plan",
   "ask/settings",
   "ask/suspects",
@@ -51,7 +52,11 @@ const SLOW = [
   "capacity/search",
   "cells/verdicts",
   "check/scale-table",
+<<<<<<< HEAD
   "cli/capacity-failures",
+=======
+  "cli/ask-failures",
+>>>>>>> 6cc38fc5 (Watch all requests when a survey tests recovery, and document the survey)
   "cli/capacity-least",
   "cli/capacity-load",
   "cli/capacity-own",

@@ -49,6 +49,8 @@ export interface Trouble {
   overMs: number;
   /** How long the system must stay well to have recovered [ms]. */
   steadyMs: number;
+  /** The requests that must recover; by default the core requests. */
+  steps?: "core" | "whole";
 }
 
 export interface Progress {

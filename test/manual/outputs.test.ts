@@ -16,6 +16,7 @@ test.each([
   "docs/how-to/causes-and-fixes.md",
   "docs/how-to/changes.md",
   "docs/how-to/ci.md",
+  "docs/how-to/failures.md",
   "docs/how-to/many-machines.md",
   "docs/how-to/recovery.md",
   "docs/how-to/traces.md",

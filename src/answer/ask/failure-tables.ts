@@ -57,7 +57,7 @@ const rangeText = (values: readonly number[], text: (value: number) => string): 
 /** The duration of the failures, the time for spares, and the scale. */
 const termsOf = (rows: readonly FailureRow[]): string => {
   const of = (key: "forMs" | "withinMs" | "k") => rows.map((row) => row[key]);
-  return `${rangeText(of("forMs"), secondsText)}, goals count after ${rangeText(of("withinMs"), secondsText)}, scale ${rangeText(of("k"), (k) => `1/${k}`)}`;
+  return `${rangeText(of("forMs"), secondsText)}. Goals count after ${rangeText(of("withinMs"), secondsText)}. Scale ${rangeText(of("k"), (k) => `1/${k}`)}`;
 };
 
 /** The conditions of a survey, and the goals about which its rows say nothing. */
@@ -92,8 +92,8 @@ const amountText = (count: number): string =>
   count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
 
 function endText({ lossesEndMs: endMs, forMs, recovery }: FailureRow): string {
-  if (recovery?.how === "down") return "never";
-  if (recovery?.how === "unknown") return `not in ${durationText(recovery.afterMs, 2)}`;
+  if (recovery?.how === "down") return `never (watched ${secondsText(recovery.afterMs)})`;
+  if (recovery?.how === "unknown") return `not in ${secondsText(recovery.afterMs)}`;
   if (recovery !== undefined && !endMs) return `repair + ${secondsText(recovery.afterMs)}`;
   if (endMs === null) return "not in the run";
   if (endMs === 0) return "";

@@ -14,7 +14,15 @@ export function recoveryTask({
   timing: { atMs, forMs },
 }: FailureExperiment): Task {
   const run = runOf(scenario, { kind: "faults", faults: scenario.faults, atMs, lastsMs: forMs }, 1, forMs);
-  return { ...run, seed, k, toMs: run.trouble.overMs + FOLLOWED_MS + run.trouble.steadyMs, withResult: true };
+  const trouble = { ...run.trouble, steps: "whole" } as const;
+  return {
+    ...run,
+    trouble,
+    seed,
+    k,
+    toMs: trouble.overMs + FOLLOWED_MS + trouble.steadyMs,
+    withResult: true,
+  };
 }
 
 /** What the test says about harm that has outlasted an experiment. */

@@ -85,7 +85,7 @@ export class RecoveryWatch {
     const endMs = world.nowMs;
     if (endMs < this.lastMs + STRETCH_MS) return undefined;
     this.lastMs = endMs;
-    const now = { ...lookAt(world), messages: this.messagesSinceLastLook(world) };
+    const now = { ...lookAt(world, trouble), messages: this.messagesSinceLastLook(world) };
     if (endMs <= trouble.atMs) {
       seen.push(now);
       return undefined;
@@ -150,11 +150,11 @@ export class RecoveryWatch {
 }
 
 /** Measurements at the end of a stretch. */
-function lookAt(world: World): Omit<StretchCounts, "messages"> {
+function lookAt(world: World, trouble: Trouble): Omit<StretchCounts, "messages"> {
   // Counts that are updated lazily are brought up to date.
   for (const edge of world.edges) edge.catchUp();
   const counts = world.edges.flatMap(({ tallies }) => tallies.countsOf());
-  const steps = stepNumbers("core", world);
+  const steps = stepNumbers(trouble.steps ?? "core", world);
   const since = (fromMs: number) => countIn(counts, steps, { fromMs, toMs: world.nowMs });
   const all = since(0);
   const requests = { ...since(Math.max(0, world.nowMs - STRETCH_MS)), underWay: all.offered - all.ended };

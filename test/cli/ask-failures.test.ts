@@ -1,0 +1,89 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { sum } from "d3-array";
+import { afterAll, expect, test } from "vitest";
+import { main } from "../../src/cli/main.ts";
+import { renderAskResult } from "../../src/report/ask/asked-report.ts";
+import { askedSchema } from "../../src/result/ask/asked.ts";
+import { decodeResult } from "../../src/result/decode.ts";
+import type { Step } from "../../src/result/result.ts";
+import { unansweredRequests } from "../../src/result/unanswered.ts";
+import { SHOP, TWO_REGIONS } from "../ask/failures/surveyed.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "hongbao-failures-"));
+const file = join(folder, "our shop.yaml");
+writeFileSync(file, SHOP);
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function hongbao(out: string, ...words: string[]) {
+  const terminal = fakeTerminal();
+  const code = await main([...words, "--quiet", "--out", join(folder, out)], terminal);
+  const text = (name: string) => readFileSync(join(folder, out, name), "utf8");
+  return {
+    code,
+    ...terminal.printed,
+    text,
+    answer: () => askedSchema.parse(JSON.parse(text("failures.json"))),
+  };
+}
+
+const ask = (out: string, ...words: string[]) => hongbao(out, "ask", file, "failures", ...words);
+const each = (option: string, values: readonly string[]) => values.flatMap((value) => [option, value]);
+
+test.each([
+  ["one region", each("--only", ["partner", "server/stock"])],
+  ["two regions", [...each("--set", TWO_REGIONS), ...each("--only", ["region/us", "database/db/hangs"])]],
+])("in %s, each printed command gives the figures of its row", async (out, words) => {
+  const { code, stdout, answer } = await ask(out, "--workers=1", "--seed=7", ...words);
+  const { rows = [], atMs = 0 } = answer().failures ?? {};
+  const commands = stdout.match(/(?<=hongbao )run .*/g) ?? [];
+  expect([code, commands.length]).toEqual([0, rows.length]);
+  expect(sum(rows, ({ data }) => data.lost)).toBeGreaterThan(0);
+  for (const [i, row] of rows.entries()) {
+    const typed = (commands[i]?.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ""));
+    const result = decodeResult(
+      (await hongbao("run", ...typed, "--no-why", "--no-report")).text("result.json"),
+    );
+    const { series, books, databases, goals = [] } = result;
+    expect(row).toMatchObject({
+      lostRequests: unansweredRequests(result).value,
+      rtoMs: databases?.db?.rtoMs ?? null,
+      data: { lost: databases?.db?.lostWrites ?? books?.mails?.dead, late: books?.mails?.late ?? 0 },
+    });
+    expect(goals.flatMap(({ id, isKept }) => (isKept === false ? id : []))).toEqual(
+      expect.arrayContaining(row.missed.settled),
+    );
+    const during = (values: readonly (number | null)[] | undefined, windowMs: number) =>
+      sum(
+        values?.slice((atMs - series.fromMs) / windowMs, (atMs + row.forMs - series.fromMs) / windowMs) ?? [],
+      );
+    for (const { step, during: lost } of row.steps) {
+      const answered = during(series.latency[step as Step].answered, series.partWindowMs);
+      const offered = during(series.steps[step as Step].offered, series.stepWindowMs);
+      expect(lost, `${row.id} ${step}`).toBeCloseTo(1 - answered / offered, 5);
+    }
+  }
+});
+
+test("with too few runs the answer is undecided; resumed, it has the same bytes as on two workers", async () => {
+  const partial = await ask("resumed", "--only=server/web", "--workers=1", "--runs=2");
+  expect(partial.code).toBe(3);
+  expect(partial.text("failures.csv").match(/,not run,/g)).toHaveLength(2);
+  const resumed = await ask("resumed", "--only=server/web", "--workers=1");
+  const parallel = await ask("parallel", "--only=server/web", "--workers=2");
+  expect(resumed.code).toBe(0);
+  for (const name of ["failures.json", "failures.csv", "failures.html"])
+    expect(resumed.text(name)).toBe(parallel.text(name));
+  expect(renderAskResult(resumed.answer())).toBe(resumed.text("failures.html"));
+});
+
+test.each([
+  ["failures", "servers", '"server"'],
+  ["failures", "server/stok/down", '"server/stock/down"'],
+  ["why", "server", "failures"],
+])("ask %s --only %s is refused", async (question, pattern, hint) => {
+  const { code, stderr } = await hongbao("bad", "ask", file, question, "--only", pattern);
+  expect([code, stderr]).toEqual([2, expect.stringContaining(hint)]);
+});
