@@ -35,7 +35,7 @@ type Button = DrawnSpot & { readonly item: MapItem };
 /** Movement until which a pressed mouse button is a click [px]. */
 const CLICK_PX = 4;
 /** Widths for which the map is laid out [px]. The layout that fits the frame at the largest scale is shown. */
-const ROOMS = { desk: [940, 1400], phone: [358] };
+const ROOMS = { desk: [940, 1080, 1400], phone: [358] };
 const ZOOM_STEP = 1.4;
 /** Movement of the wheel for one step [px]. */
 const WHEEL_PX = 200;

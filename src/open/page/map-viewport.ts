@@ -26,7 +26,6 @@ export class MapViewport {
 
   show(size: Size): void {
     this.size = size;
-    this.svg.parentElement?.style.setProperty("--map-ratio", String(size.width / size.height));
     this.apply();
   }
 

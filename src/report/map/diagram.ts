@@ -6,6 +6,7 @@ import {
   type MapPart,
   partsOfKind,
   type SystemParts,
+  titleOf,
 } from "./parts.ts";
 
 /**
@@ -122,6 +123,7 @@ function regionOf(system: SystemParts, parts: readonly MapPart[], frame: MapPart
   // A partner is drawn in the regions that call it, and in all if it has no caller yet.
   const isElsewhere = ({ shape, part }: MapNode) =>
     shape === "stub" ||
+    (part.id === BUILT_IN_DATABASE && frame !== undefined) ||
     (part.kind === "partner" && [...system.links.values()].some(({ to }) => to === part.id));
   const sets = partsOfKind(system, "set").map((set) => setOf(set, parts));
   const tiles = [...sets, ...instancesOf(system)];
@@ -137,7 +139,7 @@ function regionOf(system: SystemParts, parts: readonly MapPart[], frame: MapPart
 function callerOf({ parts }: SystemParts, part: MapPart, region: string | undefined): MapNode {
   if (part.campus !== undefined) return nodeOf(part, "stub", region);
   if (region === undefined || part.regions?.includes(region) !== false) return nodeOf(part, "box", region);
-  const hosts = part.regions.map((host) => parts.get(`regions/${host}`)?.label ?? host);
+  const hosts = part.regions.flatMap((host) => parts.get(`regions/${host}`) ?? []).map(titleOf);
   return { ...nodeOf(part, "stub", region), detail: `in ${hosts.join(", ")}` };
 }
 
@@ -164,9 +166,7 @@ const instancesOf = (system: SystemParts): MapNode[] =>
 
 function campusOf(campus: MapPart, tiles: readonly MapNode[], parts: readonly MapPart[]): MapNode {
   const inside = tiles.filter(({ part }) => part.campus === campus.name);
-  const names = parts
-    .filter((part) => !isInCells(part) && part.campuses?.includes(campus.name))
-    .map(({ name, label = name }) => label);
+  const names = parts.filter((part) => !isInCells(part) && part.campuses?.includes(campus.name)).map(titleOf);
   const listed = names.length > NAMES_MAX ? `${names.length} of these parts` : names.join(", ");
   const [sets, drawn] = [
     campus.members?.length ?? 0,

@@ -25,8 +25,6 @@ export const BADGE_WIDTH = 19;
 export const BAR_HEIGHT = 9;
 const ROW = 16;
 const SPACE = 7;
-/** The room of "100 %", so that a name stays in its place when its figure changes [px]. */
-const FIGURE_WIDTH = 36;
 
 /** `style/system-map.css` has the same sizes and weights. */
 const widthOf = (text: string, tone: Note["tone"]): number =>
@@ -64,7 +62,7 @@ export function labelOf(item: MapItem, { name, figure, notes }: Look, width: num
   const isQuiet = kind === "campus" || (shape === "tag" && kind !== "line");
   const title: Note = { text: name, tone: isQuiet ? "detail" : "name" };
   const icon = iconOf(item) === undefined ? 0 : ICON_WIDTH;
-  const figureWidth = SPACE + Math.max(FIGURE_WIDTH, widthOf(figure, "plain"));
+  const figureWidth = SPACE + widthOf(figure, "plain");
   const isRight = !isCentred && figure !== "" && icon + widthOf(name, title.tone) + figureWidth <= room;
   const reserved = (row: number) => (row === 0 && isRight ? figureWidth : 0);
 

@@ -4,6 +4,7 @@ import type { Span } from "../../result/span.ts";
 import { type Condition, overlaps } from "./condition.ts";
 import { isOneOfMany, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
 import { type Load, type MapFigures, shareText } from "./figures.ts";
+import { titleOf } from "./parts.ts";
 import { sizeText } from "./size-text.ts";
 
 /** A text on a part, perhaps after the number of a fault. Its tone is a class of the style. */
@@ -98,7 +99,7 @@ function conditionsOf({ part, region, set, instance }: MapNode, moment: Moment |
 
 function nodeLook(node: MapNode, moment: Moment | undefined): Look {
   const { part, shape, instance } = node;
-  const name = part.kind === "campus" ? `Data centre ${part.name}` : (part.label ?? part.name);
+  const name = part.kind === "campus" ? `Data centre ${part.name}` : titleOf(part);
   const load = shape === "stub" ? {} : loadOf(node, moment);
   // A stub has the conditions of a whole database, and its instances have their own.
   const isOfWhole = ({ kind }: Condition) => kind === "warning" || kind === "breaker";
@@ -156,9 +157,10 @@ function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
 
 /** What the loss of a region or of campuses means for a part that stands there. */
 function lostPlaces({ part, region, set, shape }: MapNode, load: Load, moment: Moment | undefined) {
-  const lossOf = (id: string) => during(moment, id).find(({ kind }) => kind === "down");
+  const lossOf = (...ids: string[]) => during(moment, ...ids).find(({ kind }) => kind === "down");
   const campus = shape === "stub" ? undefined : (set ?? part).campus;
-  const loss = lossOf(`regions/${region}`) ?? lossOf(`campuses/${campus}`);
+  const regions = part.kind === "line" ? (part.members ?? []) : [region];
+  const loss = lossOf(...regions.map((name) => `regions/${name}`), `campuses/${campus}`);
   if (moment === undefined || part.kind === "users") return { isDown: false, notes: [] };
   if (loss !== undefined) {
     const movedMs = loss.fromMs + Number(scenarioValue(moment.figures.result, "sets", "elsewhere"));

@@ -61,6 +61,11 @@ export interface SystemParts {
 /** The part for the sets of a system that uses `read` and `write`, but describes no database of its own. */
 export const BUILT_IN_DATABASE = "sets";
 
+/** A longer label is a description, and would fill the map. */
+const TITLE_MAX = 60;
+
+export const titleOf = ({ name, label = name }: MapPart): string => (label.length > TITLE_MAX ? name : label);
+
 export const partsOfKind = ({ parts }: SystemParts, kind: MapPartKind): MapPart[] =>
   [...parts.values()].filter((part) => part.kind === kind);
 

@@ -58,16 +58,14 @@ function inRegions({ parts, links }: SystemParts, count: number): SystemParts {
     { id: `regions/${region}`, kind: "region", name: region },
     { id: `access/${region}`, kind: "access", name: region, region },
     { id: `campuses/${region}`, kind: "campus", name: NAMES[i] ?? "", region },
-    ...regions
-      .slice(0, i)
-      .map(
-        (other): MapPart => ({
-          id: `lines/${other}-${region}`,
-          kind: "line",
-          name: NAMES[i] ?? "",
-          members: [other, region],
-        }),
-      ),
+    ...regions.slice(0, i).map(
+      (other): MapPart => ({
+        id: `lines/${other}-${region}`,
+        kind: "line",
+        name: NAMES[i] ?? "",
+        members: [other, region],
+      }),
+    ),
   ]);
   return { parts: byIds([...places, ...parts.values()]), links };
 }
