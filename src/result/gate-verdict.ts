@@ -50,7 +50,8 @@ export interface JudgedGate {
 export const isAccepted = ({ verdict, accepted }: GateVerdict): boolean =>
   verdict === "pass" && accepted?.isNeeded === true;
 
-const recordsText = (records: number | null): string => (records ? ` and ${wholeText(records)} records` : "");
+const recordsText = (records: number | null): string =>
+  records ? ` and ${wholeText(records)} record${records === 1 ? "" : "s"}` : "";
 
 const lossText = ({ loss, lostRecords, accepted }: GateVerdict): string =>
   loss === null
