@@ -52,11 +52,8 @@ const SLOW = [
   "capacity/search",
   "cells/verdicts",
   "check/scale-table",
-<<<<<<< HEAD
   "cli/capacity-failures",
-=======
   "cli/ask-failures",
->>>>>>> 6cc38fc5 (Watch all requests when a survey tests recovery, and document the survey)
   "cli/capacity-least",
   "cli/capacity-load",
   "cli/capacity-own",
