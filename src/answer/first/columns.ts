@@ -43,32 +43,19 @@ export function columnsOf(result: Result, step: Step, untilMs: number): Columns 
     fromMs: series.fromMs,
     toMs: series.fromMs + Math.ceil(windows / width) * width * windowMs,
     columnMs: width * windowMs,
-    whole: perSecond(full, width, windows, windowMs),
-    reduced: perSecond(degraded, width, windows, windowMs),
-    lost: perSecond(lost, width, windows, windowMs),
-  };
-}
-
-/** Another run of the same hours, in the same columns. */
-export function columnsLike(
-  { columnMs, ...like }: Columns,
-  eachMs: number,
-  counts: Pick<Columns, "whole" | "reduced" | "lost">,
-): Columns {
-  const width = columnMs / eachMs;
-  const inColumns = (counts_: readonly number[]) =>
-    perSecond(counts_, width, width * like.whole.length, eachMs);
-  return {
-    ...like,
-    columnMs,
-    whole: inColumns(counts.whole),
-    reduced: inColumns(counts.reduced),
-    lost: inColumns(counts.lost),
+    whole: ratesInColumns(full, width, windows, windowMs),
+    reduced: ratesInColumns(degraded, width, windows, windowMs),
+    lost: ratesInColumns(lost, width, windows, windowMs),
   };
 }
 
 /** Counts per window, as requests a second in columns of `width` windows. */
-function perSecond(counts: readonly number[], width: number, windows: number, eachMs: number): number[] {
+export function ratesInColumns(
+  counts: readonly number[],
+  width: number,
+  windows: number,
+  eachMs: number,
+): number[] {
   return Array.from({ length: Math.ceil(windows / width) }, (_, column) => {
     const from = column * width;
     const to = Math.min(windows, from + width);

@@ -55,7 +55,7 @@ export function missingFeatureText(result: Result, step: Step): Sentence {
   const steps = stepsOf(result).filter((other) => (other === "shake") === (step === "shake"));
   const all = steps.reduce((sum, other) => sum + result.totals[other].answered.degraded, 0);
   return first !== undefined && others.length === 0 && first.requests >= NEARLY_ALL * all
-    ? ["without ", { name: first.gives }]
+    ? ["without ", { name: first.where === "services" ? first.rung : first.gives }]
     : ["with something left out"];
 }
 

@@ -1,7 +1,8 @@
 import { aboutOf } from "../../answer/first/about.ts";
+import { countIn, quotedList } from "../../answer/form/cells.ts";
 import { brief } from "../../answer/form/form.ts";
 import { titleOf } from "../../answer/form/title.ts";
-import { peakText } from "../../answer/form/verdict.ts";
+import { peakText, verdictOf } from "../../answer/form/verdict.ts";
 import type { Explanation, Line } from "../../result/form.ts";
 import { dividedBy, msg, plainText, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { percentText } from "../../result/number-text.ts";
@@ -39,17 +40,35 @@ export function header(view: View, form: Explanation): Markup {
   const { result, clock, seeds } = view;
   const title = titleOf(result);
   const { length: warnings } = brief(form).notes.filter(({ level }) => level === "warning");
-  // With a verdict, the title begins with the count of goals.
-  const stressed = form.verdict === "noVerdict" || form.verdict === "noGoals" ? 0 : 1;
+  // The headline has the number of goals already.
+  const lines = form.lines.map((line) =>
+    line.kind === "goals" ? { ...line, text: quotedList(line.goals ?? []) } : line,
+  );
   return html`<header class="top"><p class="kicker"><b>A simulation: ${scenarioName(view)},</b> ${clock.date()}. <bdi>${shorten(aboutOf(result), TEXT_MAX)}</bdi></p>
-<h1 class="headline ${form.tone}${plainText(title).length > HEADLINE_MAX ? " long" : ""}"><em>${sentence(title.slice(0, stressed))}</em>${sentence(title.slice(stressed), TEXT_MAX)}</h1>
+<h1 class="headline ${form.tone}${plainText(title).length > HEADLINE_MAX ? " long" : ""}">${stressed(title, form)}</h1>
 <p class="stand">${sentence(leadOf(result))}${seeds.length > 0 && html` ${sentence(judge(view), TEXT_MAX)}.`}${warnings > 0 && html` <a href="#harm"><bdi>${counted(warnings, "warning")}</bdi></a>`}</p>
-${linesMarkup(form, (line) => tryLink(form, line))}${published(view)}</header>`;
+${linesMarkup({ ...form, lines }, (line) => tryLink(form, line))}${published(view)}</header>`;
+}
+
+/** Colours the count of goals, with which a verdict begins. Without goals, or if met goals hide a harm, it colours the count of the harm. */
+function stressed(title: Sentence, { verdict, tone }: Explanation): Markup[] {
+  const isOfHarm = verdict === "noGoals" || (verdict === "met" && tone === "bad");
+  const at = isOfHarm ? title.findIndex((part) => typeof part === "object" && "value" in part) : 0;
+  return title.map((part, i) =>
+    i === at && verdict !== "noVerdict"
+      ? html`<em${verdict === "undecided" && html` class="late"`}>${sentence([part])}</em>`
+      : sentence([part], TEXT_MAX),
+  );
 }
 
 function leadOf(result: Result): Sentence {
   const offered = sumAt(result, "totals", "*", "offered");
   if (offered.value === 0) return ["The system got no requests."];
   const answered = withText(dividedBy(sumAt(result, "totals", "*", "answered", "*"), offered), percentText);
-  return msg`The system got ${peakText(result)}. It answered ${answered} of all requests.`;
+  // Without faults, the headline of met goals has the peak.
+  const peak =
+    (result.incidents ?? []).length === 0 && verdictOf(result) === "met"
+      ? []
+      : msg`, with ${peakText(result)}`;
+  return msg`The system got ${countIn(result, offered)} requests${peak}. It answered ${answered} of them.`;
 }

@@ -39,14 +39,18 @@ function badgesOf({ axis, faults }: RunStrips, widthPx: number) {
     freePx = px + BADGE_PX + 1;
     return { fault, number: i + 1, px };
   });
-  return placed.map((badge, i) => {
-    const roomPx = (placed[i + 1]?.px ?? widthPx) - badge.px - BADGE_PX - 2 * SPACE_PX;
+  const named = placed.map((badge, i) => ({
+    ...badge,
+    name: capitalised(badge.fault.short),
     // On a phone, the axis must leave the screen to the strips, which name the faults, too.
-    return {
-      ...badge,
-      lines: widthPx === WIDTHS.small ? [] : wrapped(capitalised(badge.fault.short), roomPx),
-    };
-  });
+    roomPx:
+      widthPx === WIDTHS.small ? 0 : (placed[i + 1]?.px ?? widthPx) - badge.px - BADGE_PX - 2 * SPACE_PX,
+  }));
+  const isRoomy = named.every(({ name, roomPx }) => textWidth(name, TEXT_PX) <= roomPx);
+  return named.map(({ name, roomPx, ...badge }) => ({
+    ...badge,
+    lines: isRoomy ? [name] : wrapped(name, roomPx),
+  }));
 }
 
 /** How long each fault lasted. Faults that overlap get rows of their own. */

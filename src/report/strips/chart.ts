@@ -9,6 +9,7 @@ const COLOURS: Readonly<Record<Tone, string>> = {
   degraded: "var(--ok)",
   late: "var(--late)",
   lost: "var(--lost)",
+  waiting: "var(--grid)",
 };
 
 const x = { field: "left", type: "quantitative", scale: { domain: [0, 1] }, axis: null };

@@ -8,13 +8,14 @@ import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { plainText } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { breakerStrips, serverStrips } from "./kinds/calls.ts";
+import { breakerStrips } from "./kinds/breakers.ts";
 import { databaseStrips, leaderStrips } from "./kinds/failover.ts";
 import { lagStrips } from "./kinds/lag.ts";
 import { latencyStrips } from "./kinds/latency.ts";
 import { maskingStrips } from "./kinds/masking.ts";
 import { routeStrips } from "./kinds/routes.ts";
 import { scalingStrips } from "./kinds/scaling.ts";
+import { serverStrips } from "./kinds/servers.ts";
 import { trafficStrips } from "./kinds/traffic.ts";
 import { type Fact, faultsIn, type Strip, type StripSource } from "./strip.ts";
 

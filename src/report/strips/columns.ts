@@ -111,7 +111,7 @@ export function barLanes(all: readonly Bars[]): Lane[] {
     ({ spans }) => extentOf(spans).fromMs,
   )) {
     const row = rows.find((others) =>
-      others.every(({ spans }) => extentOf(spans).toMs < extentOf(bars.spans).fromMs),
+      others.every(({ spans }) => extentOf(spans).toMs <= extentOf(bars.spans).fromMs),
     );
     if (row === undefined) rows.push([bars]);
     else row.push(bars);

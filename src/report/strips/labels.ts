@@ -17,6 +17,8 @@ export const [TEXT_PX, LINE_PX, SPACE_PX, BADGE_PX] = [13, 16, 4, 18];
 /** Distance between the places that are tried, and how far a label may stand from its period [px]. */
 const [STEP_PX, REACH_PX] = [4, 16];
 
+/** Heights of an area in which a label has plenty of room, and just enough [px]. */
+const AREAS_PX = [2 * LINE_PX, LINE_PX - 1];
 /** Space between a label and the area below it [px]. */
 const LIFT_PX = 2;
 
@@ -136,11 +138,12 @@ export class LaneLabels {
 
   private placeLabel(label: Label): void {
     const { texts, tone } = label;
-    for (const isInside of tone === undefined ? [false] : [true, false])
+    for (const areaPx of tone === undefined ? [0] : [...AREAS_PX, 0])
       for (const text of texts) {
+        const isInside = areaPx > 0;
         const places = this.sidesNear(label, this.widthOf(plainText(text), tone !== undefined));
         const box = this.take(places, (sides) =>
-          isInside ? this.boxInside(sides, tone) : this.boxAbove(sides, tone),
+          isInside ? this.boxInside(sides, tone, areaPx) : this.boxAbove(sides, tone),
         );
         if (box === undefined) continue;
         this.labels.push({ box, text, tone, isInside });
@@ -150,14 +153,18 @@ export class LaneLabels {
   }
 
   /** In the middle of an area, if that is high enough over the whole width. */
-  private boxInside(sides: Pick<Box, "left" | "right">, tone: Tone | undefined): Box | undefined {
+  private boxInside(
+    sides: Pick<Box, "left" | "right">,
+    tone: Tone | undefined,
+    heightPx: number,
+  ): Box | undefined {
     const pieces = this.shape.areas.filter((area) => area.tone === tone && sharesColumns(sides, area));
     const covered = sum(
       pieces,
       ({ left, right }) => Math.min(right, sides.right) - Math.max(left, sides.left),
     );
     const [top, bottom] = [max(pieces, (area) => area.top) ?? 0, min(pieces, (area) => area.bottom) ?? 0];
-    if (covered < sides.right - sides.left - EPSILON || bottom - top < TEXT_PX + 1) return undefined;
+    if (covered < sides.right - sides.left - EPSILON || bottom - top < heightPx) return undefined;
     return { ...sides, top: (top + bottom - LINE_PX) / 2, bottom: (top + bottom + LINE_PX) / 2 };
   }
 

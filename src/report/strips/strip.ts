@@ -4,7 +4,7 @@ import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 
 /** What a colour means, in the order in which areas are stacked. */
-export const TONES = ["context", "served", "degraded", "late", "lost"] as const;
+export const TONES = ["context", "served", "degraded", "late", "lost", "waiting"] as const;
 export type Tone = (typeof TONES)[number];
 
 /** The stacked values of a period. */

@@ -1,6 +1,6 @@
 import { maxIndex } from "d3-array";
 import { partLabel } from "../../../answer/first/words.ts";
-import { countIn, lasting } from "../../../answer/form/cells.ts";
+import { countIn, lasting, present } from "../../../answer/form/cells.ts";
 import { hits } from "../../../answer/form/reactions.ts";
 import { msg, sumAt } from "../../../result/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
@@ -56,8 +56,15 @@ export const databaseStrips: StripSource = (result, faults) =>
         {
           value: countIn(result, figure("lostWrites")),
           tone: lostWrites > 0 ? "lost" : "served",
-          what: msg`acknowledged writes lost${lostWrites > 0 ? msg` (RPO ${lasting(figure("rpoMs"), 2)})` : []}`,
+          what: ["acknowledged writes lost"],
         },
+        ...present<Fact>([
+          lostWrites > 0 && {
+            value: lasting(figure("rpoMs"), 2),
+            tone: "lost",
+            what: ["of lost writes (RPO)"],
+          },
+        ]),
       ],
     };
   });

@@ -19,7 +19,7 @@ import type { Result } from "../../../result/result.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import { combined, extentOf, inTone, levelsOf, spanOf, splitAt, type Values, wholeRun } from "../columns.ts";
 import type { Fact, Label, Lane, StripSource } from "../strip.ts";
-import { faultsAt } from "./reaction.ts";
+import { faultsAt, faultsWith } from "./reaction.ts";
 
 /** Users notice a replica that is further behind [ms]. */
 const REPLICA_LAG_MS = 1000;
@@ -58,7 +58,7 @@ export const lagStrips: StripSource = (result, faults) => {
       ...extentOf(lanes.flatMap(({ columns }) => columns.filter(({ late }) => late))),
       kind: "lag",
       title: "Eventual-consistency lag",
-      about: ["How far the slowest replica or the oldest message is behind"],
+      about: ["How far replicas and queues are behind"],
       lanes,
       figure: { value: worst.peak, tone: "late", what: worst.what },
       facts: lags.flatMap(({ facts }) => facts),
@@ -69,6 +69,7 @@ export const lagStrips: StripSource = (result, faults) => {
 /** The replicas of each named database, and those of all sets together. */
 function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   const { replicas = {} } = result.series.parts;
+  const crashes = faultsWith(result, faults, ({ kind }) => kind === "crashReplica");
   const databaseOf = (part: string) =>
     Object.keys(result.databases ?? {}).find((name) => part.startsWith(`${name}/`));
   return groups(Object.keys(replicas), databaseOf).flatMap(([database, parts]) => {
@@ -90,7 +91,7 @@ function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
       what: ["of replica lag"],
       faults:
         database === undefined
-          ? faults.filter((fault) => hasReplicaFault(result, fault))
+          ? faults.filter((fault) => hasReplicaFault(result, fault) || crashes.includes(fault))
           : faultsAt(
               faults,
               starts.map(({ atMs }) => atMs),

@@ -7,7 +7,7 @@ import { maxAt, msg } from "../../../result/message.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
-import { clippedRates, extentOf, highestOf, inTone, overlaps, spanOf, wholeRun } from "../columns.ts";
+import { clippedRates, highestOf, inTone, lengthMs, overlaps, spanOf, wholeRun } from "../columns.ts";
 import type { EventStrip, Lane, StripSource } from "../strip.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
 
@@ -129,7 +129,6 @@ function pathLane(
 ): Lane {
   const used = uses.filter(({ path }) => path === name);
   const idle = [...cuts, ...uses.filter(({ path }) => path !== name)];
-  const span = used.length === 0 ? wholeRun(result) : extentOf(used);
   const busy = maxAt(result, "series", "parts", "lines", part, "utilisation");
   const called = msg`${{ name: partLabel(result, name) }}`;
   return {
@@ -141,7 +140,7 @@ function pathLane(
     outages: cuts,
     labels: [
       {
-        ...span,
+        ...((isBackup ? greatest(used, lengthMs) : used[0]) ?? wholeRun(result)),
         tone: "served",
         texts:
           isBackup && busy.value >= BUSY_MIN

@@ -8,7 +8,7 @@ import { wholeText } from "../../../result/number-text.ts";
 import { isJsonRecord, scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Fact, Label, StripSource } from "../strip.ts";
-import { calleeOf } from "./calls.ts";
+import { calleeOf } from "./callees.ts";
 
 const LANE_PX = 52;
 
@@ -71,7 +71,7 @@ export const scalingStrips: StripSource = (result) =>
 const totalOf = (servers: unknown): number =>
   isJsonRecord(servers) ? sum(Object.values(servers), Number) : Number(servers);
 
-function sizesOf(result: Result, name: string): Size[] {
+export function sizesOf(result: Result, name: string): Size[] {
   const initial = totalOf(scenarioValue(result, "services", name, "servers") ?? 1);
   const byRule = result.timeline
     .filter(({ kind, part }) => kind === "scale" && calleeOf(part) === name)

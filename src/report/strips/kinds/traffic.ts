@@ -2,7 +2,7 @@ import { greatest, groups, max, sum } from "d3-array";
 import { kinds, perSecond } from "../../../answer/findings/count-text.ts";
 import { momentsOf } from "../../../answer/findings/findings.ts";
 import { rungOffText } from "../../../answer/findings/moments/events.ts";
-import { type Columns, columnsLike, columnsOf } from "../../../answer/first/columns.ts";
+import { type Columns, columnsOf, ratesInColumns } from "../../../answer/first/columns.ts";
 import { degradedAnswers, missingFeatureText, mostReduced } from "../../../answer/first/left-out.ts";
 import { peakOf } from "../../../answer/first/peak.ts";
 import { countIn, lasting, percent, present } from "../../../answer/form/cells.ts";
@@ -28,13 +28,17 @@ import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";
 
 const LANE_PX = 84;
 /** A thinner area is hardly visible. */
-const VISIBLE_PX = 3;
+const VISIBLE_PX = 4;
+/** Columns are joined until each has this many simulated requests, so that chance hardly shows, or until this few are left. */
+const [SMOOTH_COUNT, COLUMNS_MIN] = [800, 60];
+/** Requests pile up if a smaller share of the offered ones ends. */
+const ENDED_MIN = 0.7;
 /** Height of the lane that enlarges such losses. */
 const LOSSES_PX = 20;
 /** Maximum number of bars for rungs, for overloaded parts, and for operators' actions. */
 const BARS_MAX = 3;
 
-type Counts = Pick<Columns, "whole" | "reduced" | "lost">;
+type Counts = Pick<Columns, "whole" | "reduced" | "lost"> & { readonly offered?: readonly number[] };
 
 /** Another run of the same hours. */
 interface Twin extends Pick<Strip, "title" | "about" | "facts"> {
@@ -55,7 +59,7 @@ export function trafficStrips(
 ): { axis: Span; traffic: Strip; twins: Strip[] } {
   const steps = shownSteps(result);
   const grid = columnsOf(result, steps[0], untilMs);
-  const columnsIn = (counts: readonly Counts[]) => columnsFrom(grid, result.series.stepWindowMs, counts);
+  const columnsIn = (counts: readonly Counts[]) => columnsFrom(result, grid, counts);
   const own = columnsIn(countsOf(result, steps));
   const others = [...besides(result, steps), ...beforeChange(result, steps, before)].map((twin) => ({
     ...twin,
@@ -83,7 +87,10 @@ export function trafficStrips(
         msg`${noun} a second, by the answer that they got${before ? ". B, after the change" : ""}`,
       ),
       lanes: [
-        { ...lane, level: { value: peak.value, texts: [msg`peak: ${peak} a second`, msg`peak: ${peak}/s`] } },
+        {
+          ...lane,
+          level: { value: peak.value, texts: [msg`peak load: ${peak} a second`, msg`peak: ${peak}/s`] },
+        },
         ...enlargedLosses(own, highest),
         ...barLanes(
           [rungs, overloadBars(result), actionBars(result)].flatMap((bars) => bars.slice(0, BARS_MAX)),
@@ -113,7 +120,7 @@ function shownSteps(result: Result): [Step, ...Step[]] {
     );
     return [most, ...others];
   }
-  const hurt = who.steps.filter((step) => step === who.step || coreStepsOf(result).includes(step));
+  const hurt = [who.step, ...coreStepsOf(result)];
   return [
     mostReduced(result)?.step ?? greatest(hurt, (step) => unansweredRequests(result, step).value) ?? who.step,
   ];
@@ -121,24 +128,39 @@ function shownSteps(result: Result): [Step, ...Step[]] {
 
 const countsOf = (result: Result, steps: readonly Step[]): Counts[] =>
   steps.map((step) => {
-    const { full, degraded } = result.series.steps[step];
-    return { whole: full, reduced: degraded, lost: unansweredForChart(result, step) };
+    const { offered, full, degraded } = result.series.steps[step];
+    return { offered, whole: full, reduced: degraded, lost: unansweredForChart(result, step) };
   });
 
-function columnsFrom(grid: Columns, windowMs: number, counts: readonly Counts[]): Column[] {
-  const total = (name: keyof Counts) =>
-    combined(
-      counts.map((one) => one[name]),
-      sum,
+/** A request counts when it ends. Waiting requests fill the gap up to the offered rate, or else a standstill would look like a pause. */
+function columnsFrom(
+  { series: { stepWindowMs }, scale }: Result,
+  grid: Columns,
+  counts: readonly Counts[],
+): Column[] {
+  const { length } = grid.whole;
+  const simulated = (sum([...grid.whole, ...grid.reduced, ...grid.lost]) * grid.columnMs) / 1000 / scale.k;
+  const joined = Math.max(
+    1,
+    Math.floor(Math.min((SMOOTH_COUNT * length) / (simulated || 1), length / COLUMNS_MIN)),
+  );
+  const columnMs = joined * grid.columnMs;
+  const rates = (name: keyof Counts) =>
+    ratesInColumns(
+      combined(
+        counts.map((one) => one[name] ?? []),
+        sum,
+      ),
+      columnMs / stepWindowMs,
+      lengthMs(grid) / stepWindowMs,
+      stepWindowMs,
     );
-  const { whole, reduced, lost } = columnsLike(grid, windowMs, {
-    whole: total("whole"),
-    reduced: total("reduced"),
-    lost: total("lost"),
-  });
-  return whole.map((served, i) => {
-    const fromMs = grid.fromMs + i * grid.columnMs;
-    return { fromMs, toMs: fromMs + grid.columnMs, served, degraded: reduced[i] ?? 0, lost: lost[i] ?? 0 };
+  const [offered, reduced, lost] = [rates("offered"), rates("reduced"), rates("lost")];
+  return rates("whole").map((served, i) => {
+    const fromMs = grid.fromMs + i * columnMs;
+    const column = { fromMs, toMs: fromMs + columnMs, served, degraded: reduced[i] ?? 0, lost: lost[i] ?? 0 };
+    const [ended, begun] = [totalOf(column), offered[i] ?? 0];
+    return { ...column, waiting: ended < ENDED_MIN * begun ? begun - ended : 0 };
   });
 }
 
@@ -157,6 +179,7 @@ function laneOf(columns: readonly Column[], highest: number, lacking: Sentence):
   const degraded = label("degraded", lacking, ["degraded"]);
   const labels = [
     label("lost", ["unanswered"]),
+    sum(columns, ({ waiting }) => waiting) > highest && label("waiting", ["waiting"]),
     degraded,
     degraded ? label("served", ["whole answers"], ["whole"]) : label("served", ["answered"]),
   ];
