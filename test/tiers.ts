@@ -19,7 +19,7 @@ const WITH_PROGRAMS = [
   "open/page",
   "open/run-views",
   "report/browser",
-  "report/first/layout",
+  "report/labels",
   "what-if/browser",
 ];
 
@@ -117,6 +117,7 @@ const SLOW = [
   "report/quiet-charts",
   "report/report-beside",
   "report/several",
+  "report/strips",
   "run/headline",
   "run/observe/lost-messages",
   "run/observe/recovery",

@@ -12,5 +12,5 @@ export const STORED = readdirSync(FOLDER).flatMap((file) => /^(.+)\.json\.gz$/.e
  * The result of a run with its searches, so that tests of the form simulate nothing. These files are never renewed, because older results
  * have to render: those without `search` are of version 0.50.0. To add one, gzip its result.json.
  */
-export const stored = (name: string): Result =>
-  decodeResult(gunzipSync(readFileSync(join(FOLDER, `${name}.json.gz`))).toString());
+export const stored = (name: string, folder = FOLDER): Result =>
+  decodeResult(gunzipSync(readFileSync(join(folder, `${name}.json.gz`))).toString());

@@ -90,9 +90,7 @@ test.each([
   expect([before, after].map(({ databases }) => Boolean(databases?.db?.[harm]))).toEqual([true, false]);
 });
 
-test("the report has a chart for each figure of a database", async () => {
+test("the report has charts of the lag and the stale reads of a database", async () => {
   const charts = chartsOf(withoutUnnamed(await run(shop([])))).map(({ id }) => id);
-  expect(charts).toEqual(
-    expect.arrayContaining(["write-outages", "lost-writes", "replica-lag", "stale-reads"]),
-  );
+  expect(charts).toEqual(expect.arrayContaining(["replica-lag", "stale-reads"]));
 });

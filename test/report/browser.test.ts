@@ -219,13 +219,13 @@ describe("the report in a real Chromium", () => {
     // Far from each other: two taps at one place are a double click, which shows the whole evening.
     for (const [id, x] of [
       ["evening", 100],
-      ["queue-age", 250],
+      ["stale-reads", 250],
     ] as const) {
       await page.locator(`#chart-${id} svg.phone`).tap({ position: { x, y: 100 } });
       expect(await page.locator(`#chart-${id} .tip`).textContent()).toMatch(/^\d\d:\d\d:\d\d/);
       expect(await page.locator(".tip").isVisible()).toBe(true);
     }
-    await page.locator("#chart-queue-age h3").tap();
+    await page.locator("#chart-stale-reads h3").tap();
     expect(await page.locator(".tip").isVisible()).toBe(false);
     expect(wrongs).toEqual([]);
   });
@@ -267,9 +267,22 @@ describe("the report in a real Chromium", () => {
     expect(wrongs).toEqual([]);
   });
 
+  test("a click on a fault moves the cursor and the map to it, and the axis stays in sight", async () => {
+    const { page, wrongs } = await open(1440, true);
+    const fault = page.locator(".strip-axis [data-at]:visible").first();
+    const before = await page.locator("#slider").inputValue();
+    await fault.locator(".number").click();
+    expect(await page.locator("#slider").inputValue()).toBe(await fault.getAttribute("data-at"));
+    expect(`#at=${await page.locator("#now").textContent()}`).toBe(await fault.getAttribute("href"));
+    await page.evaluate(`document.getElementById("map").scrollIntoView()`);
+    expect((await page.locator(".strip-axis").boundingBox())?.y).toBeCloseTo(0, 0);
+    await page.locator("#slider").fill(before);
+    expect(wrongs).toEqual([]);
+  });
+
   test("arrow keys read a chart's values", async () => {
     const { page, wrongs } = await open(1440, true);
-    await page.locator("#chart-queue-age .plots").focus();
+    await page.locator("#chart-stale-reads .plots").focus();
     await page.keyboard.press("ArrowRight");
     expect(await page.locator(".tip").textContent()).toMatch(/^22:[12]\d:\d\d/);
     expect(wrongs).toEqual([]);

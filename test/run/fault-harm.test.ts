@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { faultHarmsOf } from "../../src/answer/form/fault-harms.ts";
 import type { Incident, Result } from "../../src/result/result.ts";
+import { unansweredRequests } from "../../src/result/unanswered.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf, smallNight } from "../laws/small-night.ts";
 
@@ -76,4 +78,52 @@ faults: [{kind: grayPartner, partner: clearing, delay: 2s, at: "09:01:00", for: 
   const { incidents = [], books = {} } = await run(scenarioOf(bank));
   expect(books.transfers?.late).toBeGreaterThan(0);
   expect(incidents[0]?.harm).toMatchObject({ kind: "late", of: "transfers", count: books.transfers?.late });
+});
+
+test("the harm of a cut line ends when the backup has taken over, whatever fails later", async () => {
+  const cut = '{kind: cutLine, line: sz-sh-main, at: "20:00:05"}';
+  const down = '{kind: graySet, set: set-00, failures: 100%, at: "20:00:45", for: 10s}';
+  const [alone] = (await run(smallNight(`faults=[${cut}]`))).incidents ?? [];
+  const [first, second] = (await run(smallNight(`faults=[${cut}, ${down}]`))).incidents ?? [];
+  expect(second?.harm?.count).toBeGreaterThan(0);
+  expect(first?.harm).toEqual(alone?.harm);
+  expect(first?.recoveredAfterMs).toBeLessThan(10_000);
+});
+
+const SENDS = `
+version: 1
+name: sends
+run: {from: 2015-02-18 22:30, to: 3min, drain: 1min, scale: 1/1000}
+traffic: {send: {background: [{from: 0s, to: 3min, rate: 10.4k/s}]}}
+`;
+
+test("answers that are always slow are no harm of a fault with which the run begins", async () => {
+  const idle = scenarioOf(SENDS, ["faults=[{kind: cutLine, line: sz-sh-backup, at: 60s, for: 60s}]"]);
+  expect(faultHarmsOf(await run(idle, { fromMs: 60_000 }))).toEqual([]);
+});
+
+test("unanswered requests count beside a larger harm, and the recovery follows them", async () => {
+  const result = await run(
+    scenarioOf(SENDS, [
+      "faults=[{kind: grayPartner, partner: bank, silent: 100%, at: 30s, for: 60s}]",
+      "traffic.shake.background=[{from: 0s, to: 3min, rate: 100k/s}]",
+    ]),
+  );
+  expect(result.incidents?.[0]).toMatchObject({ harm: { kind: "late" }, unanswered: { of: "send" } });
+  expect(result.incidents?.[0]?.recoveredAfterMs).toBeGreaterThan(55_000);
+  expect(
+    faultHarmsOf(result)
+      .map(({ kind }) => kind)
+      .sort(),
+  ).toEqual(["late", "unanswered"]);
+});
+
+test("requests that overlapping faults have both counted stand once", async () => {
+  const { result, incidents } = await faultsOf(
+    SILENT,
+    '{kind: grayService, service: shop, failures: 90%, at: "09:00:45", for: 30s}',
+  );
+  const lost = unansweredRequests(result).value;
+  expect(sum(incidents.map(({ harm }) => harm?.count ?? 0))).toBeGreaterThan(lost);
+  expect(faultHarmsOf(result).map(({ faults, count }) => [faults.length, count.value])).toEqual([[2, lost]]);
 });

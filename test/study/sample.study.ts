@@ -9,7 +9,7 @@ import { launch, openPage } from "../report/chromium.ts";
 const SAMPLE = join(ROOT, "reports/sample");
 
 /** Draws the sample report and its picture anew, from the two nights that `npm start` shows, and copies the page of `hongbao open`. */
-test("the sample is the report of `npm start`, and its picture shows the top of the page", async () => {
+test("the sample is the report of `npm start`, and its picture shows the strips and the map", async () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
   const nights = ["scenarios/night.yaml", "--beside", "scenarios/unprotected.yaml"];
   execFileSync(process.execPath, ["bin/hongbao.js", "run", ...nights, "--quiet", "--out", folder], {
@@ -20,11 +20,11 @@ test("the sample is the report of `npm start`, and its picture shows the top of 
   copyFileSync(join(ROOT, "dist/browser/open.html"), join(SAMPLE, "open.html"));
   rmSync(folder, { recursive: true });
   const browser = await launch();
-  const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1200, height: 900 } });
-  const { height = 0, y = 0 } = (await page.locator("#map").boundingBox()) ?? {};
+  const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1280, height: 900 } });
+  const { height = 0, y = 0 } = (await page.locator(".strips").boundingBox()) ?? {};
   await page.screenshot({
     path: join(SAMPLE, "night.png"),
-    clip: { x: 0, y: 0, width: 1200, height: Math.ceil(y + height) },
+    clip: { x: 0, y: 0, width: 1280, height: Math.ceil(y + height) },
     fullPage: true,
   });
   await browser.close();

@@ -1,6 +1,5 @@
 /** How soon the system reacted to a fault, and how far it fell behind. The timeline and the strips of a report both show these figures. */
 import { greatest, groups } from "d3-array";
-import { withFacts } from "../../result/event-facts.ts";
 import {
   constant,
   type FormattedNumber,
@@ -40,6 +39,9 @@ export const isDuring = ({ atMs, untilMs }: FaultGroup, ms: number): boolean =>
 export const timeAfter = ({ atMs }: FaultGroup, at: SourcedNumber): FormattedNumber =>
   lasting(minus(at, constant(atMs)), 2);
 
+/** The path of a route without a working line, in `network.routes`. */
+const NO_LINE = "no line";
+
 /** The path that took over from a faulty line; null if no path was left. Each end of a route switches by itself, so the last end counts. */
 export function reroutingOf(
   result: Result,
@@ -50,17 +52,13 @@ export function reroutingOf(
     const to = switches[place]?.to;
     return to === undefined
       ? []
-      : { to, route, at: sumAt(result, "network", "routes", route, "switches", place, "atMs") };
+      : { to, at: sumAt(result, "network", "routes", route, "switches", place, "atMs") };
   });
   const last = greatest(switches, ({ at }) => at.value);
   if (last === undefined) return undefined;
-  const isCutOff = result.timeline.some(
-    (event) =>
-      event.kind === "switch" &&
-      result.network?.routes[last.route]?.id.startsWith(`${event.part}:`) &&
-      event.atMs === last.at.value &&
-      withFacts(event).to === null,
-  );
+  // A route may switch to a line that is cut, too.
+  const isCutOff =
+    incidentsOf(result, fault).every(({ avoidedAfterMs }) => avoidedAfterMs === null) || last.to === NO_LINE;
   return { to: isCutOff ? null : last.to, after: timeAfter(fault, last.at) };
 }
 

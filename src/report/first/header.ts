@@ -70,5 +70,5 @@ function leadOf(result: Result): Sentence {
     (result.incidents ?? []).length === 0 && verdictOf(result) === "met"
       ? []
       : msg`, with ${peakText(result)}`;
-  return msg`The system got ${countIn(result, offered)} requests${peak}. It answered ${answered} of them.`;
+  return msg`The system got ${countIn(result, offered)} requests${peak}. It answered ${answered} of all requests.`;
 }

@@ -10,8 +10,9 @@ import { shareOf } from "./shapes.ts";
 /** Height of a line of a fault's name, of a row of bars, and of the times [px]. */
 const [NAME_PX, BAR_PX, TIMES_PX] = [15, 4, 24];
 const BAR_ROWS_MAX = 3;
-/** Least distance between two times [px]. */
-const TICK_PX = 76;
+/** Least distance between two times, without seconds and with them [px]. */
+const [MINUTE_PX, SECOND_PX] = [50, 84];
+const TICKS_MAX = 9;
 
 /** A fault's number in a circle around the origin. */
 export const badgeSvg = (number: number): Markup =>
@@ -79,7 +80,9 @@ export function axisSvg(run: RunStrips, clock: Clock, widthPx: number): Markup {
     ({ fault, number, px, lines }) =>
       html`<svg x="${percent(px / widthPx)}" y="${BADGE_PX / 2 + 1}"><a href="#at=${clock.second(fault.atMs)}" data-at="${fault.atMs}" aria-label="${fault.text}">${badgeSvg(number)}${lines.map((line, i) => html`<text x="${BADGE_PX / 2 + SPACE_PX}" y="${3 + NAME_PX * i}"><tspan>${line}</tspan></text>`)}</a></svg>`,
   );
-  const ticks = clock.ticks(axis.fromMs, axis.toMs, widthPx / TICK_PX);
+  const ticksEvery = (px: number) => clock.ticks(axis.fromMs, axis.toMs, Math.min(TICKS_MAX, widthPx / px));
+  const areMinutes = ticksEvery(MINUTE_PX).every((ms) => (clock.startOfDayMs + ms) % 60_000 === 0);
+  const ticks = ticksEvery(areMinutes ? MINUTE_PX : SECOND_PX);
   const hasSeconds =
     new Set(ticks.map((ms) => clock.time(ms).length)).size > 1 && ticks.every((ms) => ms % 1000 === 0);
   const times = ticks.map((ms) => {

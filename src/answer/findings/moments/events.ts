@@ -1,6 +1,6 @@
 import { greatest, groups } from "d3-array";
 import { withFacts } from "../../../result/event-facts.ts";
-import { hasLateCredits, lateText } from "../../../result/late-messages.ts";
+import { hasLateCredits, lateCredits } from "../../../result/late-messages.ts";
 import type { Window } from "../../../result/loss-windows.ts";
 import { takesCampuses } from "../../../result/lost-places.ts";
 import {
@@ -22,7 +22,7 @@ import type { Result } from "../../../result/result.ts";
 import { mergedSpans } from "../../../result/span.ts";
 import { countIn } from "../../form/cells.ts";
 import { keepsConnections } from "../connections-text.ts";
-import { count } from "../count-text.ts";
+import { count, lateWords } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { failedChecksText, isOneOut } from "./left-out.ts";
 import { endsOf, eventAt, moment } from "./moment.ts";
@@ -230,6 +230,6 @@ export function money(result: Result): Moment[] {
   if (!hasLateCredits(result) || isOwned) return [];
   // For credits that were late before `fromMs` there is no event.
   const at = wrong < 0 ? sumAt(result, "clock", "fromMs") : eventAt(result, wrong);
-  const text = wrong < 0 ? msg`Credits are late from the beginning` : msg`Credits fall behind`;
-  return [moment(result, at, "queueLag", text, lateText(result), "wallet")];
+  const text = wrong < 0 ? msg`Credits are late from the beginning` : msg`Payments fall behind`;
+  return [moment(result, at, "queueLag", text, msg`${countIn(result, lateCredits(result))} payments ${lateWords(result)}`, "wallet")];
 }

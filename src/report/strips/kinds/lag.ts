@@ -170,13 +170,12 @@ function laneOf(result: Result, { name, values, limit, peak, faults, labels }: L
     })
     .flatMap((level) => inTone([level], level.value > limit ? "late" : "context"));
   const { fromMs, toMs } = greatest(columns, ({ late = 0 }) => late) ?? wholeRun(result);
-  const start = wholeRun(result).fromMs;
   return {
     heightPx: Math.max(LANE_PX, Math.round(share * LARGEST_PX)),
     columns,
     momentsMs: labels.map((label) => label.fromMs),
     labels: [
-      { fromMs: start, toMs: start, tone: "context", texts: [name] },
+      { ...wholeRun(result), prefers: "start", tone: "context", texts: [name] },
       { fromMs, toMs, tone: "late", texts: [[peak]] },
       ...labels,
     ],

@@ -58,7 +58,7 @@ export const maskingStrips: StripSource = (result, faults) => {
     outages: [...masked, ...unmasked],
     labels: [
       ...masked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["masked"]] })),
-      ...unmasked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["not masked"]] })),
+      ...unmasked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["failed"]] })),
       { ...wholeRun(result), prefers: "start", tone: "served", texts: [setsText(result, failed, "sets")] },
     ],
     faults: own,

@@ -32,7 +32,7 @@ const VISIBLE_PX = 4;
 /** Columns are joined until each has this many simulated requests, so that chance hardly shows, or until this few are left. */
 const [SMOOTH_COUNT, COLUMNS_MIN] = [800, 60];
 /** Requests pile up if a smaller share of the offered ones ends. */
-const ENDED_MIN = 0.7;
+const ENDED_MIN = 0.8;
 /** Height of the lane that enlarges such losses. */
 const LOSSES_PX = 20;
 /** Maximum number of bars for rungs, for overloaded parts, and for operators' actions. */
@@ -120,7 +120,7 @@ function shownSteps(result: Result): [Step, ...Step[]] {
     );
     return [most, ...others];
   }
-  const hurt = [who.step, ...coreStepsOf(result)];
+  const hurt = [who.step, ...usedSteps(result)];
   return [
     mostReduced(result)?.step ?? greatest(hurt, (step) => unansweredRequests(result, step).value) ?? who.step,
   ];

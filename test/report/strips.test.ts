@@ -1,0 +1,198 @@
+import { expect, test } from "vitest";
+import { timelineOf } from "../../src/answer/form/timeline.ts";
+import { titleOf } from "../../src/answer/form/title.ts";
+import { first } from "../../src/report/first/first.ts";
+import { stripsOf } from "../../src/report/strips/choose.ts";
+import { clippedRates } from "../../src/report/strips/columns.ts";
+import { LaneLabels } from "../../src/report/strips/labels.ts";
+import { runStrips } from "../../src/report/strips/run-strips.ts";
+import { shapesOf } from "../../src/report/strips/shapes.ts";
+import { faultsIn, type Lane, type Strip } from "../../src/report/strips/strip.ts";
+import { viewOf } from "../../src/report/view.ts";
+import type { Result, TimelineEvent } from "../../src/result/result.ts";
+import { unansweredRequests } from "../../src/result/unanswered.ts";
+import { STORED, stored } from "../answer/stored.ts";
+import { steady } from "../ask/small-system.ts";
+import { resultOf } from "../cases/small-result.ts";
+import { figuresIn } from "./first/figures-in.ts";
+import { workOut } from "./formula.ts";
+import { PAGES, simulated } from "./pages.ts";
+
+const night = await PAGES.night();
+const stripOf = (result: Result, kind: Strip["kind"]) =>
+  stripsOf(result).strips.find((strip) => strip.kind === kind);
+const kindsOf = (result: Result) => stripsOf(result).strips.map(({ kind }) => kind);
+
+const shop = (web: string, more: string) =>
+  resultOf(`traffic: {buy: ${steady(40, 1)}}
+requests: {buy: {does: [call: web]}}
+services: {web: {servers: 4, threads: 50, does: [logic: 5ms, call: bank], ${web}}}
+partners: {bank: {serviceTime: 20ms}}
+${more}`);
+
+test.each([
+  ["routes", "route"],
+  ["masking", "masking"],
+  ["lag", "queueLag"],
+] as const)("the strip of %s has the figure of the terminal's timeline", (kind, event) => {
+  expect(timelineOf(night).find((entry) => entry.event === event)?.text).toContainEqual(
+    stripOf(night, kind)?.figure.value,
+  );
+});
+
+test("each fault shows its own harm, once, although another fault misses a goal", async () => {
+  const result = await PAGES.cities();
+  const harms = stripsOf(result).strips.flatMap(({ kind, facts }) =>
+    facts.flatMap(({ faults, value }) => (faults ? [[kind, value]] : [])),
+  );
+  const [cut, down, lag] = (result.incidents ?? []).map(({ harm }) => ({ value: harm?.count }));
+  expect(harms).toMatchObject([
+    ["lag", lag],
+    ["routes", cut],
+    ["masking", down],
+  ]);
+});
+
+test("a harm that begins with a later fault belongs to that fault", async () => {
+  const { strips, faults } = stripsOf(await PAGES.regions());
+  expect(strips.flatMap(({ facts }) => facts.flatMap((fact) => fact.faults ?? []))).toEqual([faults[1]]);
+});
+
+test("a missed goal gives its strip one of the four places, and the displaced fault annotates the traffic", () => {
+  const failovers = [
+    {
+      set: "set-01",
+      from: "set-01/0",
+      to: "set-01/1",
+      atMs: night.clock.fromMs + 5000,
+      detectedAfterMs: 700,
+      servesAfterMs: 1000,
+    },
+  ];
+  const crowded = { ...night, reruns: [], failovers };
+  expect(kindsOf(crowded)).toEqual(["traffic", "routes", "masking", "lag"]);
+  const goals = (night.goals ?? [])
+    .slice(0, 1)
+    .map((goal) => ({ ...goal, id: "rto", figure: "rto", isKept: false }));
+  const { strips, faults } = stripsOf({ ...crowded, goals });
+  expect(strips.map(({ kind }) => kind)).toEqual(["traffic", "failover", "routes", "lag"]);
+  expect(strips.slice(0, 1).flatMap(faultsIn)).toContain(faults[2]);
+});
+
+test("the title of a missed goal does not name lateness that the goals allow", () => {
+  const goals = (night.goals ?? []).map((goal) => ({ ...goal, isKept: goal.id !== "core" }));
+  expect(titleOf({ ...night, goals })).toContainEqual(expect.objectContaining(unansweredRequests(night)));
+});
+
+test("a rung that flaps has a bar for each time, and the terminal counts them", () => {
+  const timeline = [10, 50, 90].map((s): TimelineEvent => {
+    const atMs = night.clock.fromMs + 1000 * s;
+    return {
+      kind: "rung",
+      part: `set-0${s / 10}`,
+      rung: "avatars",
+      state: "up",
+      text: "",
+      atMs,
+      untilMs: atMs + 5000,
+    };
+  });
+  const result = { ...night, timeline };
+  expect(stripOf(result, "traffic")?.lanes.find(({ isBar }) => isBar)?.columns).toHaveLength(3);
+  expect(timelineOf(result).find(({ event }) => event === "degradation")?.text).toContainEqual(
+    expect.objectContaining({ value: 3 }),
+  );
+});
+
+test("a window is clipped at a cut, and keeps its count", () => {
+  const { fromMs } = night.series;
+  const levels = clippedRates(night, [100, 40, 0], [{ fromMs: fromMs + 14_000, toMs: fromMs + 30_000 }]);
+  expect(levels.map((level) => [level.toMs - fromMs, level.value])).toEqual([
+    [10_000, 100],
+    [14_000, 100],
+    [20_000, 0],
+    [30_000, 0],
+  ]);
+});
+
+test("a lag is not drawn before its fault", () => {
+  const starts = stripOf(night, "lag")?.lanes.map(({ columns }) => columns.find(({ late }) => late)?.fromMs);
+  expect(starts).toEqual([3, 4].map((place) => night.incidents?.[place]?.atMs));
+});
+
+test("a label stands in its area, else above it, else in the margin", () => {
+  const span = { fromMs: 40, toMs: 60 };
+  const axis = { fromMs: 0, toMs: 100 };
+  const labels = [1, 20, 200].map((length) => ({
+    ...span,
+    tone: "served" as const,
+    texts: [["x".repeat(length)]],
+  }));
+  const lane: Lane = { heightPx: 40, columns: [{ ...span, served: 1 }], labels };
+  const [placed] = shapesOf([lane], axis).map((shape) => new LaneLabels(shape, axis, 320));
+  expect(placed?.labels.map(({ isInside }) => isInside)).toEqual([true, false]);
+  expect(placed?.margin).toEqual([{ label: labels[2] }]);
+});
+
+test("the strip of a breaker has the time until it opened, and a bar until it closed", async () => {
+  const result = await shop(
+    "calls: {bank: {timeout: 1s, breaker: {}}}",
+    "faults: [{kind: grayPartner, partner: bank, silent: 100%, at: 10s, for: 20s}]",
+  );
+  const [opened, closed] = result.timeline.filter(({ kind }) => kind === "breaker");
+  const strip = stripOf(result, "breaker");
+  expect(strip?.figure.value).toMatchObject({ value: Number(opened?.atMs) - 10_000 });
+  expect(strip?.lanes.at(-1)?.columns).toMatchObject([{ fromMs: opened?.atMs, toMs: closed?.atMs }]);
+});
+
+test("a lost server is in use until health checks take it out", async () => {
+  const result = await shop(
+    "health: {every: 2s}",
+    "faults: [{kind: loseServers, service: web, servers: 1, at: 10s}]",
+  );
+  const strip = stripOf(result, "failover");
+  expect(strip?.figure.value).toMatchObject({ value: result.incidents?.[0]?.avoidedAfterMs });
+  const inUseAt = (ms: number) => strip?.lanes[0]?.columns.find(({ toMs }) => ms < toMs)?.served;
+  expect([11_000, 40_000].map(inUseAt)).toEqual([4, 3]);
+});
+
+test("new servers serve after their start", async () => {
+  const result = await shop("start: {takes: 15s}", "actions: [{at: 10s, set: services.web.servers, to: 6}]");
+  expect(stripOf(result, "scaling")).toMatchObject({
+    figure: { value: { value: 15_000 } },
+    lanes: [
+      {
+        columns: [
+          { served: 4, degraded: 0 },
+          { fromMs: 10_000, served: 4, degraded: 2 },
+          { fromMs: 25_000, served: 6 },
+        ],
+      },
+    ],
+  });
+});
+
+test("a fault that only slows answers down brings the latency", async () => {
+  const result = await shop("", "faults: [{kind: grayService, service: web, delay: 2s, at: 20s, for: 20s}]");
+  expect(kindsOf(result)).toEqual(["traffic", "latency"]);
+});
+
+test("a failed cell that nothing masks has a red never", async () => {
+  const result = await simulated("bad-release-cells.yaml", "sets.health.maskedMax=0%", "budgets=[]");
+  expect(stripOf(result, "masking")?.figure).toMatchObject({ value: "never", tone: "lost" });
+});
+
+test("a cause and a fix stand once on the page", async () => {
+  const { text } = first(viewOf(await PAGES.shop()));
+  const lines = text.match(/<dd data-line="(?:cause|remedy)">.*?<\/dd>/g) ?? [];
+  expect(lines.length).toBeGreaterThan(1);
+  expect(lines).toEqual([...new Set(lines)]);
+});
+
+test.each(STORED)("the strips of the stored result %s have its figures, and need no inline style", (name) => {
+  const result = stored(name);
+  const html = runStrips(result);
+  expect(html).toContain('data-strip="latency"');
+  expect(html).not.toMatch(/ style=| id=|NaN|undefined/);
+  for (const { from, value } of figuresIn(html)) expect(workOut(result, from), from).toBeCloseTo(value, 6);
+});
