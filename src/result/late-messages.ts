@@ -15,10 +15,6 @@ export function hasLateCredits({ money, scale }: Result): boolean {
 export const lateCredits = (result: Result): SourcedNumber =>
   plus(sumAt(result, "money", "lateCredits"), sumAt(result, "money", "missingCredits"));
 
-/** "41 M credits came late, or are missing". */
-export const lateText = (result: Result): Sentence =>
-  msg`${withText(lateCredits(result), countText)} credits came late${result.money.missingCredits > 0 ? ", or are missing" : ""}`;
-
 /** A queue of the scenario's own, with its late and missing messages. */
 export interface LateQueue {
   readonly queue: string;

@@ -19,18 +19,6 @@ export function countWithDigits(count: number, digits: number): string {
   return wholeText(count < 100 ? Math.round(count) : rounded);
 }
 
-const MAGNITUDES = [
-  ...["dozens", "hundreds", "thousands", "tens of thousands", "hundreds of thousands", "millions"],
-  ...["tens of millions", "hundreds of millions", "billions", "tens of billions"],
-] as const;
-
-/** The order of magnitude: "hundreds of thousands" for 520,000, "about 130,000" for 130,000. */
-export function magnitudeText(count: number): string {
-  const power = Math.floor(Math.log10(count));
-  const words = count < 2 * 10 ** power ? undefined : MAGNITUDES[power - 1];
-  return words ?? `about ${roundedCountText(approximate(count))}`;
-}
-
 /** Denominators that a reader can picture. Shares near 0 or 1 are in hundredths. */
 const WHOLES = [2, 3, 4, 5, 6, 7, 8, 9, 10];
 /** For other denominators only one part, or all but one, is easy to picture: not 3 in 7. */

@@ -28,12 +28,3 @@ test("two counts differ significantly only if a few groups of events could not c
     [false, true, false],
   );
 });
-
-test("a count is rough only at a coarse scale, and only if it is a small share or a few simulated requests", () => {
-  expect([isRough(520_000, 3e9, 1060), isRough(520_000, 3e9, 1), isRough(520_000, 3e6, 100)]).toEqual([
-    true,
-    false,
-    false,
-  ]);
-  expect(isRough(1500, 6000, 50)).toBe(true);
-});

@@ -70,7 +70,7 @@ function stillDegradedText(result: Result): Sentence | undefined {
   const over = greatest(ends, ({ value }) => value);
   if (over === undefined || over.value + RECOVERY_MS > clock.toMs) return undefined;
   const found = optionalCalls(result).find((call) => {
-    const failures = failuresOf(result, call, 0, LOSS_SHARES.most);
+    const failures = failuresOf(result, call, LOSS_SHARES.most);
     const beganMs = min(failures, ({ toMs }) => toMs) ?? 0;
     return (
       incidents.some(({ atMs }) => atMs < beganMs) &&

@@ -19,11 +19,10 @@ export function optionalCalls(result: Result): OptionalCall[] {
   );
 }
 
-/** When calls between two services failed, in any region. Starts no earlier than the fault, which may begin within a window. */
+/** When calls between two services failed, in any region. */
 export function failuresOf(
   { series }: Result,
   { caller, to }: OptionalCall,
-  sinceMs = 0,
   shareMin: number = REPORTED_SHARE_MIN,
 ): Span[] {
   const { fromMs, partWindowMs, parts } = series;
@@ -35,7 +34,7 @@ export function failuresOf(
     failShare.flatMap((share, window) => {
       const atMs = fromMs + window * partWindowMs;
       const toMs = atMs + partWindowMs;
-      return (share ?? 0) > shareMin && toMs > sinceMs ? [{ fromMs: Math.max(sinceMs, atMs), toMs }] : [];
+      return (share ?? 0) > shareMin ? [{ fromMs: atMs, toMs }] : [];
     }),
   );
 }

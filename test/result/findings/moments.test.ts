@@ -183,7 +183,7 @@ test("events include late credits if at least 20 were simulated, and the time fr
   };
   expect(late(19)).toEqual([]);
   expect(late(20)).toEqual([
-    "90 Credits fall behind; 200 credits came late",
+    "90 Payments fall behind; 200 payments late",
     "120 All payments have arrived",
   ]);
 });

@@ -47,15 +47,3 @@ test("a limit is printed as a whole number of parts, and a figure beyond it diff
   expect(partsText(0.0251, 100)).toBe("2.5 in 100");
   expect(partsText(0.020_04, 100, 0.02)).toBe("2.004 in 100");
 });
-
-test("an order of magnitude is a word, or a round number", () => {
-  expect([52, 520, 130_000, 170_000, 520_000, 940_000, 3e6].map(magnitudeText)).toEqual([
-    "dozens",
-    "hundreds",
-    "about 130,000",
-    "about 170,000",
-    "hundreds of thousands",
-    "hundreds of thousands",
-    "millions",
-  ]);
-});

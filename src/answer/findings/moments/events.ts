@@ -231,5 +231,14 @@ export function money(result: Result): Moment[] {
   // For credits that were late before `fromMs` there is no event.
   const at = wrong < 0 ? sumAt(result, "clock", "fromMs") : eventAt(result, wrong);
   const text = wrong < 0 ? msg`Credits are late from the beginning` : msg`Payments fall behind`;
-  return [moment(result, at, "queueLag", text, msg`${countIn(result, lateCredits(result))} payments ${lateWords(result)}`, "wallet")];
+  return [
+    moment(
+      result,
+      at,
+      "queueLag",
+      text,
+      msg`${countIn(result, lateCredits(result))} payments ${lateWords(result)}`,
+      "wallet",
+    ),
+  ];
 }

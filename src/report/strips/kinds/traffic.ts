@@ -20,7 +20,7 @@ import {
 } from "../../../result/message.ts";
 import type { Result, Step } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
-import { coreStepsOf, hasPackets, usedSteps } from "../../../result/steps.ts";
+import { hasPackets, usedSteps } from "../../../result/steps.ts";
 import { unansweredForChart, unansweredRequests } from "../../../result/unanswered.ts";
 import { intervals, rungSpans } from "../../spans.ts";
 import { type Bars, barLanes, combined, highestOf, lengthMs, totalOf } from "../columns.ts";
