@@ -118,6 +118,7 @@ const SLOW = [
   "report/report-beside",
   "report/several",
   "report/strips",
+  "run/fault-harm",
   "run/headline",
   "run/observe/lost-messages",
   "run/observe/recovery",

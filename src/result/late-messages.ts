@@ -1,7 +1,6 @@
 import { budgetFigure } from "./figures/budget-figures.ts";
 import { REPORTED_MIN } from "./loss-windows.ts";
-import { msg, plus, type Sentence, type SourcedNumber, sumAt, withText } from "./message.ts";
-import { countText } from "./number-text.ts";
+import { plus, type SourcedNumber, sumAt } from "./message.ts";
 import { scenarioList, scenarioValue, textMember } from "./resolved.ts";
 import type { Result } from "./result.ts";
 import { hasPackets } from "./steps.ts";

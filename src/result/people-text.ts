@@ -1,6 +1,5 @@
 /** Numbers for sentences: two digits, and a word. */
 import { wholeText } from "./number-text.ts";
-import { approximate } from "./significance.ts";
 
 const SIZES = [
   [1e12, "trillion"],

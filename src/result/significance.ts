@@ -22,10 +22,6 @@ export const maxSeedDifference = (count: number, k = 1): number => SIGMAS * Math
 /** At a coarse scale, shares are within this of those at a nine times finer scale: `test/study/scale.study.ts`. */
 export const SCALE_ERROR = 0.013;
 
-/** Whether another seed or a finer scale, 1/k, could count half as many requests. */
-export const isRough = (count: number, of: number, k: number): boolean =>
-  k > 1 && SCALE_ERROR * of + maxSeedDifference(count, k) > count / 2;
-
 /** The roundest number within a tenth of the value: 50,000 for 53,300, 2.5 million for 2,630,000. */
 export function approximate(value: number): number {
   const size = 10 ** Math.ceil(Math.log10(Math.abs(value)));

@@ -79,7 +79,7 @@ test("a missed goal gives its strip one of the four places, and the displaced fa
   expect(strips.slice(0, 1).flatMap(faultsIn)).toContain(faults[2]);
 });
 
-test("the title of a missed goal does not name lateness that the goals allow", () => {
+test("the title of a missed goal does not name a harm that the goals allow", () => {
   const goals = (night.goals ?? []).map((goal) => ({ ...goal, isKept: goal.id !== "core" }));
   expect(titleOf({ ...night, goals })).toContainEqual(expect.objectContaining(unansweredRequests(night)));
 });

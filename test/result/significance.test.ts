@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { lossShareText } from "../../src/result/losses.ts";
-import { approximate, isRough, isSignificant } from "../../src/result/significance.ts";
+import { approximate, isSignificant } from "../../src/result/significance.ts";
 
 test("a rough number is the roundest within a tenth", () => {
   expect([53_300, 8200, 1.27e6, 26_300, 0.56, 0.818, 9].map(approximate)).toEqual([

@@ -5,6 +5,7 @@ import { numberWord } from "../../result/people-text.ts";
 import type { Result } from "../../result/result.ts";
 import { SLOW_WEIGHT } from "../findings/slow-answers.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
+import { budgetOf } from "../first/goal-words.ts";
 import { judgementOf } from "../judgement.ts";
 import { countIn } from "./cells.ts";
 import { type Harm, harmCount, harmsOf } from "./harm.ts";
@@ -45,10 +46,15 @@ const WEIGHTS: Partial<Record<Harm["kind"], number>> = {
   retries: -1,
 };
 
+/** Beside a missed goal, a harm that the goals allow would be taken for the reason. */
+function isAllowed(result: Result, { kind }: Harm): boolean {
+  if (kind === "late") return isLatenessWithinGoals(result);
+  const missed = (result.goals ?? []).filter(({ isKept }) => isKept === false);
+  return kind === "reduced" && missed.every((goal) => budgetOf(result, goal)?.answers !== "full");
+}
+
 function mainHarm(result: Result): Sentence {
-  // Beside a missed goal, a harm that the goals allow would be taken for the reason.
-  const isLateAllowed = verdictOf(result) === "missed" && isLatenessWithinGoals(result);
-  const harms = harmsOf(result).filter(({ kind }) => kind !== "late" || !isLateAllowed);
+  const harms = harmsOf(result).filter((harm) => verdictOf(result) !== "missed" || !isAllowed(result, harm));
   const main = greatest(harms, ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
   if (main === undefined || main.kind === "answered") return ["all requests answered"];
   return msg`${harmCount(result, main.count)}${main.count.value === 1 && main.of ? msg` of ${countIn(result, main.of)}` : []} ${main.what}`;

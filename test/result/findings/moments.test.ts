@@ -182,8 +182,5 @@ test("events include late credits if at least 20 were simulated, and the time fr
     return eventsIn(result);
   };
   expect(late(19)).toEqual([]);
-  expect(late(20)).toEqual([
-    "90 Payments fall behind; 200 payments late",
-    "120 All payments have arrived",
-  ]);
+  expect(late(20)).toEqual(["90 Payments fall behind; 200 payments late", "120 All payments have arrived"]);
 });

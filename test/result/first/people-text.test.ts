@@ -1,12 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import {
-  fractionText,
-  magnitudeText,
-  partsText,
-  roundedCountText,
-  wholeOf,
-} from "../../../src/result/people-text.ts";
+import { fractionText, partsText, roundedCountText, wholeOf } from "../../../src/result/people-text.ts";
 
 test.each([
   [0, "0"],
