@@ -34,9 +34,4 @@ export const styled: (styles: Styles) => unknown = directive(
   },
 );
 
-/** Replaces the content of an element. Only `Markup` can, so that users' texts stay texts. */
-export function fill(element: Element, { text }: Markup): void {
-  element.innerHTML = text;
-}
-
 export const isPhone = (): boolean => innerWidth < 700;

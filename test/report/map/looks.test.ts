@@ -87,8 +87,8 @@ test("a fault stays in its cell, whose set is masked", () => {
 services: {web: {shards: sets, servers: 3, threads: 50, does: [logic: 1ms]}}
 faults: [{kind: grayService, service: web, shards: 1, failures: 100%, at: 10s}]`);
   expect(having("faulty", "services/web", 30)).toEqual([true, true, false, false]);
-  expect(notes("sets/set-00", 30)[0]).toContain("(1) masked");
-  expect([...notes("sets/set-00", 5), ...notes("sets/set-01", 30)]).toEqual([[], []]);
+  expect(notes("sets/set-00", 40)[0]).toContain("(1) masked");
+  expect([...notes("sets/set-00", 5), ...notes("sets/set-01", 40)]).toEqual([[], []]);
 });
 
 test("a service shows its servers and its degradation of the moment", () => {
