@@ -53,8 +53,9 @@ export function effectsOf(
   const lostIn = (span: Span, step: string, answers: "any" | "full" = "any") => {
     const counter = counterId(answers, step);
     const [now, before] = [outcomesIn(run, counter, span), outcomesIn(baseline, counter, span)];
-    const isStuck = now.all === 0 && before.all >= SILENCE_MIN && isOfClosedClients(broken.scenario, step);
-    return isStuck ? 1 : moreLost(now, before);
+    const unsent = isOfClosedClients(broken.scenario, step) ? unsentShare(now, before) : 0;
+    // During the failure, fewer requests may only mean slower answers.
+    return Math.max(moreLost(now, before), unsent === 1 || span.fromMs >= during.toMs ? unsent : 0);
   };
   const more = (countOf: (of: Result) => number) =>
     beyondChance(countOf(result), countOf(usual), result.scale.k);
@@ -112,8 +113,14 @@ const lostShare = ({ all, lost }: Outcomes): number => (all === 0 ? 0 : lost / a
 
 /** Fewer simulated requests than this are chance, unless they are at least half of all. */
 const REQUESTS_MIN = 3;
-/** Closed clients that wait for ever send nothing. No request in place of this number is no chance. */
-const SILENCE_MIN = 20;
+/** Closed clients may send this many fewer requests by chance, or this share. */
+const UNSENT_MAX = { requests: 7, share: 0.1 };
+
+/** Closed clients that wait for ever send nothing that could fail. So the requests that they do not send count as lost. */
+function unsentShare(now: Outcomes, usual: Outcomes): number {
+  const unsent = beyondChance(usual.all, now.all, 1);
+  return unsent > Math.max(UNSENT_MAX.requests, UNSENT_MAX.share * usual.all) ? unsent / usual.all : 0;
+}
 
 /** The share that is lost beyond the usual share. */
 function moreLost(now: Outcomes, usual: Outcomes): number {

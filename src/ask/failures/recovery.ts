@@ -32,12 +32,13 @@ export function recoveryOf(
   { replication, result }: FinishedRun,
 ): NonNullable<FailureRow["recovery"]> {
   const { how = "neither", afterMs = null } = replication.recovery ?? {};
+  const { atMs = 0, overMs = 0 } = trouble ?? {};
   if (how === "down" || how === "neither") {
-    const watchedMs = Math.min(toMs, result.clock.endedMs) - (trouble?.overMs ?? 0);
+    const watchedMs = Math.min(toMs, result.clock.endedMs) - overMs;
     return { how: how === "down" ? how : "unknown", afterMs: watchedMs };
   }
   // The test overlooks some harm, such as a few stuck messages. So a quick recovery does not refute harm that the experiment has seen.
-  const isOver = lossesEndMs !== null && data.missing === 0;
+  const isOver = (lossesEndMs ?? 0) > overMs - atMs + WATCH_MS - JUDGED_MS && data.missing === 0;
   return afterMs !== null && (isOver || afterMs >= WATCH_MS - JUDGED_MS)
     ? { how: "back", afterMs }
     : { how: "unknown", afterMs: WATCH_MS };

@@ -9,7 +9,13 @@ import {
   type ShownRow,
   shownSteps,
 } from "../../answer/ask/failure-tables.ts";
-import { BAR_MS, type FailureRow, type FailureSurvey, isHarmedBystander, judgedGoals } from "../../result/ask/failures.ts";
+import {
+  BAR_MS,
+  type FailureRow,
+  type FailureSurvey,
+  isHarmedBystander,
+  judgedGoals,
+} from "../../result/ask/failures.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
@@ -28,9 +34,9 @@ export function failuresMarkup(given: FailureSurvey): Markup {
     CELL_NAMES.requests,
     "Losses over time",
     ...AFTER_STRIP.map((key) => CELL_NAMES[key]),
- CELL_NAMES.goals,
+    CELL_NAMES.goals,
   ];
- const peak = max(survey.rows, ({ strip }) => max(strip.overdue)) ?? 0;
+  const peak = max(survey.rows, ({ strip }) => max(strip.overdue)) ?? 0;
   const groups = failureGroups(survey).map(
     ({ verdict, count, meaning, isFolded, rows }) =>
       html`<details class="verdict-group quiet${isFolded ? "" : " attention"}"${!isFolded && html` open`}><summary><b>${verdict}: ${count}</b> <span>${meaning}</span></summary>
@@ -56,13 +62,13 @@ function cellsMarkup(row: ShownRow, steps: readonly string[], peak: number): (Ma
     ...steps.map((name) => {
       const step = row.steps.find((one) => one.step === name);
       if (!step?.during) return "";
- const text = `${lostText(step.during)}\u00a0%`;
- return isHarmedBystander(step) ? html`<mark>${text}</mark>` : text;
+      const text = `${lostText(step.during)}\u00a0%`;
+      return isHarmedBystander(step) ? html`<mark>${text}</mark>` : text;
     }),
     cells.requests,
     stripMarkup(row, peak),
     ...AFTER_STRIP.map((key) => cells[key]),
- missed > GOALS_MAX ? `${missed} goals` : cells.goals,
+    missed > GOALS_MAX ? `${missed} goals` : cells.goals,
   ];
 }
 
