@@ -95,6 +95,9 @@ test("a click after typing counts, also if the text renames the part or is refus
       servers: 1,
     })),
   });
+  await field(page, "Name").fill("api");
+  await choose(page, "services/front");
+  expect(await field(page, "Name").inputValue()).toBe("api");
 });
 
 test("a zone offers only its own failures, and a second region does not copy the database", async () => {

@@ -34,6 +34,8 @@ export class SystemPage implements EditingPage {
   private readonly tellEdit: () => void;
   /** The id of the open panel. */
   private chosen: string | undefined;
+  /** The id of the open panel before the last edit. */
+  private former: string | undefined;
   private nextFault: ChosenTime = {};
   private noteTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -43,8 +45,8 @@ export class SystemPage implements EditingPage {
     this.simulation = new Simulation(engine, this);
     this.editor = new FileEditor(byId("editor"), (text) => this.textChanged(text));
     this.map = new MapView(byId<SVGSVGElement>("map"), {
-      choose: (id, isByKey) => this.choose(id, isByKey ? "button" : undefined),
-      connect: (from, to) => this.valid && this.perform(connection(this.valid, from, to)),
+      choose: (id, isByKey) => this.choose(id && this.presentId(id), isByKey ? "button" : undefined),
+      connect: (from, to) => this.valid && this.perform(connection(this.valid, this.presentId(from), to)),
       remove: (id) => this.remove(id),
     });
     this.panel = new PanelView({
@@ -57,6 +59,7 @@ export class SystemPage implements EditingPage {
       say: (text) => this.say(text),
     });
     byId("name").addEventListener("click", () => this.choose("system", "name"));
+    addEventListener("resize", () => this.drawMap());
     startTabs();
   }
 
@@ -147,6 +150,15 @@ export class SystemPage implements EditingPage {
     this.remove(this.pathOfBar(place)?.join("/"));
   }
 
+  /** A press on the map enters a typed name, so the pressed part or arrow may have another id when it is released. */
+  private presentId(id: string): string {
+    if (this.panelOf(this.former) !== undefined) return id;
+    return id
+      .split(" > ")
+      .map((end) => (end === this.former ? (this.chosen ?? end) : end))
+      .join(" > ");
+  }
+
   private pathOfBar(place: number): Path | undefined {
     return this.valid && timelineBars(this.valid.scenario)[place]?.path;
   }
@@ -163,6 +175,7 @@ export class SystemPage implements EditingPage {
         this.say(outcome.refusal);
         return outcome.refusal;
       }
+      this.former = this.chosen;
       // A part with a new name keeps its panel open, and the focus in it.
       this.chosen = opens ?? this.chosen;
       this.draft = outcome.draft;

@@ -16,7 +16,7 @@ const ROUND: Readonly<Record<string, readonly number[]>> = {
   factor: decades(-1, 4, FINE),
 };
 
-/** The next round values below and above a value. A field without a number begins with `first`. */
+/** The next round values below and above a value. A field without a number, or a time of zero, begins with `first`. */
 export function stepsFrom(
   text: string,
   unit: Unit<number>,
@@ -24,6 +24,7 @@ export function stepsFrom(
 ): { less?: string | undefined; more?: string | undefined } {
   const amount = amountOf(text, unit);
   if (amount === undefined || amount === NO_LIMIT) return { less: first, more: first };
+  if (amount === 0 && unit.name.startsWith("duration")) return { more: first };
   const round = ROUND[unit.name.split(" ")[0] ?? ""] ?? COUNTS;
   const [less, more] = [round.findLast((value) => value < amount), round.find((value) => value > amount)].map(
     (value) => (value === undefined ? undefined : unit.print(value)),

@@ -33,7 +33,10 @@ const TARGETS: Readonly<Record<string, readonly string[]>> = {
 export const connection = ({ system }: ValidDraft, from: string, to: string): Action => ({
   edit(file) {
     const [caller, called] = [partPath(from), partPath(to)];
-    if (!TARGETS[caller[0]]?.includes(called[0]) || file.value(called) === undefined)
+    if (
+      !TARGETS[caller[0]]?.includes(called[0]) ||
+      [caller, called].some((part) => file.value(part) === undefined)
+    )
       throw new InputError("Arrows lead from users, services and queues to the parts that they call.");
     if (system.links.has(`${from} > ${to}`)) throw new InputError("They are connected already.");
     connect(file, caller, called);

@@ -10,8 +10,8 @@ import { databaseGoals } from "./goals.ts";
 import { allKeys, type Panel } from "./panel.ts";
 import { namedPart, workFields } from "./parts.ts";
 
-/** Without a limit, commits would wait forever once the synchronous replica is lost or promoted. */
-const ACK_TIMEOUT = "10s";
+/** Without a limit, commits would wait forever once the synchronous replica is lost or promoted. This is the `ttl` of Patroni. */
+const ACK_TIMEOUT = "30s";
 
 const failoverFields = (draft: ValidDraft, name: string): Field[] =>
   fieldsAt(

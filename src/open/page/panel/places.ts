@@ -95,7 +95,7 @@ export function zonePanel(draft: ValidDraft, id: string): Panel | undefined {
   const path = ["regions", index, "campuses", region.campuses.indexOf(id)];
   return {
     name: id,
-    kind: "Zone",
+    kind: "Zone (data centre)",
     path,
     rename: renaming(draft, "campuses", path, id),
     remove: region.campuses.length > 1 ? removal((file) => removeZone(file, draft, index, id)) : undefined,
