@@ -161,7 +161,7 @@ test("on a phone, people read and break with the width of the screen, also by ke
     reached.push(
       await page.evaluate("document.activeElement.dataset.part ?? document.activeElement.dataset.link"),
     );
-    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("ArrowRight");
   }
   expect(reached).toEqual(["requests/visit", "requests/visit > services/web", "services/web"]);
   await page.keyboard.press("Enter");
@@ -181,7 +181,7 @@ test("players of a shared evening see no fault in the file, act, and learn what 
   const screen = page.getByRole("dialog", { name: "Rehearsal" });
   await screen.getByText("Watch, and act").waitFor();
   expect(await fileIn(page)).not.toContain("slow payments");
-  await screen.getByRole("button", { name: "6 servers" }).click();
+  await screen.getByRole("button", { name: "6 servers", exact: true }).click();
   await screen.getByRole("listitem").getByText("shop: 6 servers").waitFor();
   expect(await violations(page)).toEqual([]);
   await screen.getByRole("button", { name: "End" }).click();
