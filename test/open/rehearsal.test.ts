@@ -6,15 +6,18 @@ import { rehearsedAlerts } from "../../src/cli/rehearsed-alerts.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import { answer } from "../../src/open/answer.ts";
 import type { AnswerPart } from "../../src/open/messages.ts";
+import { Draft } from "../../src/open/page/draft.ts";
 import { dashboardsAt } from "../../src/open/page/rehearsal/dashboards.ts";
 import { bestPlan, effectsOf } from "../../src/open/page/rehearsal/debrief.ts";
 import { Evening, type Played, unanswered } from "../../src/open/page/rehearsal/evening.ts";
+import { possibleSecrets, withoutFaults } from "../../src/open/page/rehearsal/secret.ts";
 import { RunClock } from "../../src/open/page/run-clock.ts";
 import { possibleActions } from "../../src/open/possible-actions.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { architectureOf } from "../../src/scenario/by-kind.ts";
 import { EditedText } from "../../src/scenario/edit/edited-text.ts";
+import { allFailures, faultsAt } from "../../src/scenario/failures/catalogue.ts";
 import { FilesRead } from "../../src/scenario/files-read.ts";
 import { loadAny } from "../../src/scenario/load.ts";
 import { randomSystem } from "../ask/contradictions/random-system.ts";
@@ -148,4 +151,24 @@ test("A slow payment provider is found on the dashboards, and the debriefing tel
   const loaded = loadAny({ text, name: "evening.yaml" });
   const scenario = loaded.ok ? architectureOf(loaded.scenario) : undefined;
   expect((await run(scenario ?? expect.fail("invalid"))).totals).toEqual(evening.result.totals);
+});
+
+test("A secret is a failure of the catalogue or a burst, and replaces the file's faults with the goals that name them.", () => {
+  const own = SHOP.replace(
+    /^budgets:\n/m,
+    "$&  - {id: back, figure: recovery, fault: slow payments, good: 95%, max: 1min}\n",
+  );
+  expect(new Draft(own)).toMatchObject({ problems: [], text: expect.stringContaining("id: back") });
+  const healthy = new Draft(withoutFaults(own, {}));
+  const scenario = healthy.scenario ?? expect.fail("invalid");
+  expect(scenario.faults).toEqual([]);
+  const known = allFailures(scenario).map((failure) => faultsAt(failure, "20:01:00", "1min"));
+  const written = possibleSecrets(healthy, () => 0).map((secret) => {
+    const outcome = healthy.after((file) => secret(file, { fromMs: 60_000, toMs: 120_000 }));
+    return "draft" in outcome ? outcome.draft.file.value(["faults"]) : expect.fail(outcome.refusal);
+  });
+  const faults = written.filter(Array.isArray);
+  expect(faults.length).toBeGreaterThan(10);
+  expect(faults.length).toBeLessThan(written.length);
+  expect(known).toEqual(expect.arrayContaining(faults));
 });

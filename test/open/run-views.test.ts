@@ -3,9 +3,12 @@ import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { answer } from "../../src/open/answer.ts";
+import type { AnswerPart } from "../../src/open/messages.ts";
 import { keyFigures } from "../../src/open/page/key-figures.ts";
 import { pageScale } from "../../src/open/page-scale.ts";
 import { run } from "../../src/run/run.ts";
+import { FilesRead } from "../../src/scenario/files-read.ts";
 import { loadAny } from "../../src/scenario/load.ts";
 import { coarsestScale } from "../../src/scenario/scale-notes.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -84,7 +87,8 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   await pressButton(page, "Failures");
   await press(page.locator("#start-survey"));
   await page.locator("#survey progress").waitFor();
-  const row = page.locator('[data-failure="server/web/hangs"]');
+  const row = page.locator('[data-failure="service/web/down"]');
+  await press(page.locator("#survey details", { has: row }).locator("summary"));
   await press(row);
   await simulated(page);
   expect(await row.innerText()).toContain(`Requests lost: ${await figure(page, "unanswered")}\n`);
@@ -99,9 +103,22 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   await pressButton(page, "Add it to the file");
   expect(scenarioOf(await fileIn(page)).faults).toMatchObject([
     { name: "mine" },
-    { frozen: true, servers: 1 },
+    { kind: "loseServers", service: "web" },
   ]);
   expect(await row.isDisabled()).toBe(true);
+});
+
+test("a survey that is stopped lists the failures that it has not run", async () => {
+  const work = new AbortController();
+  const parts: AnswerPart[] = [];
+  const tell = (part: AnswerPart) => {
+    parts.push(part);
+    if (part.kind === "surveying" && part.done >= 2) work.abort();
+  };
+  await answer({ text: WITH_FAULT, wanted: "survey", filesRead: new FilesRead(), signal: work.signal, tell });
+  const { rows, notRun } = parts.find((part) => part.kind === "survey")?.survey ?? expect.fail("no survey");
+  expect(rows.length).toBeGreaterThan(0);
+  expect(notRun.length).toBeGreaterThan(0);
 });
 
 test("a rehearsal's numbers stand beside their own labels, and its map has the servers that were added", async () => {

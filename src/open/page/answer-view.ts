@@ -6,6 +6,7 @@ import { goalFigure, needsText } from "../../answer/form/what-if.ts";
 import { explanationMarkup, notesMarkup } from "../../report/form-markup.ts";
 import { withCode } from "../../report/markup.ts";
 import { tableMarkup } from "../../report/table-markup.ts";
+import { withNbsp } from "../../report/words.ts";
 import type { Column, Line } from "../../result/form.ts";
 import { plainText } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
@@ -96,7 +97,7 @@ function findings(answer: Answer, acts: AnswerActs): TemplateResult {
         line,
         i,
       ) => html`${line.label === lines[i - 1]?.label ? nothing : html`<dt class=${isFact(line) ? "fact" : ""}>${line.label}</dt>`}
-        <dd data-line=${line.kind}>${cellText(line.text)}${buttons(answer, line, acts)}</dd>`,
+        <dd data-line=${line.kind}>${withNbsp(cellText(line.text))}${buttons(answer, line, acts)}</dd>`,
     )}</dl>`;
   return html`${list(main.lines.filter(({ kind }) => !omitted.includes(kind)))}
     <details ?hidden=${details.length + form.rows.length + notes.length === 0}>
@@ -128,7 +129,7 @@ const moments = ({ timeline }: Form, { seek }: AnswerActs): TemplateResult =>
   html`<h2 ?hidden=${timeline.length === 0}>What happened, step by step</h2>
     <ol id="moments">${timeline.map(
       ({ at, atMs, event, text }) =>
-        html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${EVENT_LABELS[event]}</b> ${plainText(text)}</span></li>`,
+        html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${EVENT_LABELS[event]}</b> ${withNbsp(plainText(text))}</span></li>`,
     )}</ol>`;
 
 function latencies(result: Result): TemplateResult {

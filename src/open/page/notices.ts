@@ -18,6 +18,10 @@ type Topic = "file" | "storage" | "system";
 export class Notices {
   private readonly shown = new Map<Topic, Notice>();
 
+  has(topic: Topic): boolean {
+    return this.shown.has(topic);
+  }
+
   show(topic: Topic, notice: Notice | undefined): void {
     if (notice === undefined) this.shown.delete(topic);
     else this.shown.set(topic, notice);

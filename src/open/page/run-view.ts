@@ -45,32 +45,43 @@ export class RunView {
       this.draw();
     };
     render(
-      html`<div class="notices">${Object.entries(notices).map(([topic, notice]) => notice && noticeLine(notice, topic))}</div>
+      html`<header>
+        ${Object.entries(notices).map(([topic, notice]) => notice && noticeLine(notice, topic))}
         <div class="player">
           <div class="controls">
             <button type="button" id="play" @click=${() => this.play()}>${this.playing === undefined ? "Play" : "Pause"}</button>
             <output id="clock">${time}</output>
           </div>
           <div class="track">
-            ${this.bars.element}
             <input id="slider" type="range" min="0" max=${count - 1} .value=${live(String(window))} aria-label="Time that the map shows" aria-valuetext=${time}
               @input=${({ target }: Event) => this.seek((target as HTMLInputElement).valueAsNumber)}>
             <div class="hours"><span>${clock?.text(clock.fromMs)}</span><span>${clock?.text(clock.toMs)}</span></div>
           </div>
           <div class="controls">
             <button type="button" id="rehearse" title="Something breaks, and you are not told what">Rehearse</button>
-            <button type="button" id="more-charts" aria-expanded=${this.isTall} @click=${resize}>Charts ${this.isTall ? "▾" : "▴"}</button>
+            <button type="button" id="more-charts" aria-expanded=${this.isTall} @click=${resize}>Charts</button>
           </div>
         </div>
+        </header>
+        <div class="fault-row" ?hidden=${this.isTall || !timeline?.bars.length}><b>What breaks</b><div class="track">${this.bars.element}</div></div>
         <div id="strips" aria-busy=${areStripsOld} @click=${(event: Event) => this.seekFault(event)}>${fromReport(raw(strips))}</div>`,
       byId("run"),
     );
+    this.alignWithStrips();
     this.bars.draw(timeline);
+  }
+
+  /** Moves the cursor of the strips. Their axis may go on after the traffic, and then the slider and the bars end earlier. */
+  private alignWithStrips(): void {
+    const { figures, window, areStripsOld } = this.shown;
     const root = byId("strips").querySelector<HTMLElement>(".strips");
-    if (root === null || figures === undefined) return;
-    const [fromMs, toMs] = [Number(root.dataset.from), Number(root.dataset.to)];
-    const middleMs = figures.startMs(window) + figures.windowMs / 2;
-    root.style.setProperty("--now", String((middleMs - fromMs) / (toMs - fromMs)));
+    if (root === null || figures === undefined || areStripsOld) return;
+    const shareAt = (ms: number) => {
+      const [fromMs, toMs] = [Number(root.dataset.from), Number(root.dataset.to)];
+      return String(Math.min(1, (ms - fromMs) / (toMs - fromMs)));
+    };
+    root.style.setProperty("--now", shareAt(figures.startMs(window) + figures.windowMs / 2));
+    byId("run").style.setProperty("--traffic-end", shareAt(figures.result.clock.toMs));
   }
 
   private seekFault(event: Event): void {

@@ -13,8 +13,7 @@ interface FileListener {
   readonly textChanged: () => void;
   /** Files that the system extends or measures have changed. */
   readonly filesChanged: () => void;
-  readonly saved: () => void;
-  /** Called without a notice when the trouble is over. */
+  /** Called without a notice when the file and the page agree again. */
   readonly tell: (trouble?: Notice) => void;
 }
 
@@ -69,7 +68,7 @@ export class ServedFile {
   async begin(template: string): Promise<void> {
     await this.inTurn(() => this.read(template));
     const poll = async (): Promise<void> => {
-      if (!document.hidden) await this.inTurn(() => this.read());
+      if (!document.hidden && this.unreachable === undefined) await this.inTurn(() => this.read());
       setTimeout(poll, POLL_MS);
     };
     setTimeout(poll, POLL_MS);
@@ -146,8 +145,8 @@ export class ServedFile {
   private take(text: string, tag: string): void {
     this.base = { text, tag };
     this.text = text;
-    this.listener.tell();
     this.listener.textChanged();
+    this.listener.tell();
   }
 
   private async readOthers(): Promise<void> {
@@ -179,6 +178,5 @@ export class ServedFile {
     this.base = { text, tag: reply.headers.get("etag") ?? "" };
     this.seenTag = this.tag;
     this.listener.tell();
-    this.listener.saved();
   }
 }

@@ -171,8 +171,8 @@ export class Session {
       text: "Your changes are not kept: this browser's storage is full or switched off. Save the file, or delete systems under “Open”.",
       actions: { "Save the file": () => this.saveFile() },
     };
-    // A served file reports its own failures.
-    this.notices.show("storage", isSafe || file !== undefined ? undefined : trouble);
+    const isBeingSaved = file !== undefined && !this.notices.has("file");
+    this.notices.show("storage", isSafe || isBeingSaved ? undefined : trouble);
     return isSafe;
   }
 
@@ -210,8 +210,10 @@ export class Session {
         else page.editor.change(file.text);
       },
       filesChanged: () => this.shownFile && page.useFiles(file.files),
-      saved: () => this.keep(),
-      tell: (trouble) => this.notices.show("file", trouble),
+      tell: (trouble) => {
+        this.notices.show("file", trouble);
+        this.keep();
+      },
     });
     return file;
   }

@@ -173,7 +173,10 @@ export class Simulation {
         this.draw({ message: part.answer });
         break;
       case "failed":
-        this.draw({ message: { headline: "The simulation failed.", tone: "bad" }, activity: part.message });
+        this.draw({
+          message: { headline: "The simulation failed.", tone: "bad", details: [part.message] },
+          activity: part.message,
+        });
     }
   }
 
@@ -256,7 +259,8 @@ export class Simulation {
     return {
       text: `This traffic is large, so it is scaled down: one simulated request stands for ${wholeText(k)}.`,
       actions: {
-        [`Simulate ${wholeText(Math.ceil(k / ownK))} times as many`]: () => this.simulate(this.preview, ownK),
+        [`Use scale 1/${ownK}: ${wholeText(Math.ceil(k / ownK))} times as slow`]: () =>
+          this.simulate(this.preview, ownK),
       },
     };
   }

@@ -7,7 +7,7 @@ import { showTab } from "./tabs.ts";
 /** What stands in the place of a run's verdict: a problem, or the answer of a lab. */
 export type Headline = Pick<LabAnswer, "headline" | "tone">;
 
-/** The two lines above the map: the verdict, then the key figures and what the engine is doing. */
+/** The two lines above the map: the verdict and what the engine is doing, then the key figures. */
 export function drawVerdict(answer: Answer | undefined, other: Headline | undefined, activity: string): void {
   const { headline = "Simulating …", tone = "" } = other ?? {
     ...answer?.findings,
@@ -16,7 +16,7 @@ export function drawVerdict(answer: Answer | undefined, other: Headline | undefi
   render(
     html`<h1 id="headline" class=${tone} aria-live="polite">${headline}</h1>
       <p id="change" aria-live="polite">${answer === undefined || other !== undefined ? nothing : figures(answer)}</p>
-      <p id="wait" role="status">${activity}</p>`,
+      <p id="wait" role="status" title=${activity}>${activity}</p>`,
     byId("verdict"),
   );
 }
