@@ -51,7 +51,7 @@ async function opened(): Promise<Page> {
 
 test("each kind of part, place and arrow can be chosen by mouse and reached by keys", async () => {
   const page = await opened();
-  expect(await violations(page)).toEqual([]);
+  expect.soft(await violations(page)).toEqual([]);
   for (const id of IDS) {
     await press(itemOf(page, id).locator("text").first());
     expect(await itemOf(page, id).getAttribute("aria-pressed"), id).toBe("true");

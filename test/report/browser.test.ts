@@ -252,7 +252,7 @@ describe("the report in a real Chromium", () => {
     expect(await page.locator("#now").textContent()).toBe("21:38:00");
     expect(await masked.count()).toBe(1);
     expect(await masked.getAttribute("data-part")).toBe("sets/set-07");
-    expect(await page.locator("#said").textContent()).toContain("database of set-07 crashed");
+    expect(await page.locator("#said").textContent()).toContain("set-07 is masked");
     await page.locator("#slider").fill("13080000");
     expect(await masked.count()).toBe(0);
     expect((await notes.allTextContents()).join()).not.toContain("masked");

@@ -21,10 +21,12 @@ export function callOrderOf({ callers, arrows }: RegionDiagram): CallOrder {
   graph.setGraph({});
   for (const { key } of callers) graph.setNode(key, { width: 10, height: 10 });
   for (const { from, to } of arrows) graph.setEdge(from.key, to.key, {});
-  // A bar has the first rank to itself.
-  for (const bar of callers.filter(({ shape }) => shape === "bar"))
-    for (const node of callers)
-      if (node !== bar && !arrows.some(({ to }) => to === node)) graph.setEdge(bar.key, node.key, {});
+  // A bar has the first rank to itself, so it comes even before the parts that no request reaches.
+  for (const bar of callers.filter(({ shape }) => shape === "bar")) {
+    const reached = new Set([bar]);
+    for (const node of reached) for (const { from, to } of arrows) if (from === node) reached.add(to);
+    for (const node of callers) if (!reached.has(node)) graph.setEdge(bar.key, node.key, {});
+  }
   if (callers.length > 0) layout(graph);
   const at = ({ key }: MapNode) => graph.node(key) as Point;
   const byHeight = sort(

@@ -126,6 +126,18 @@ test("in any system, boxes hold their whole names and do not overlap, and arrows
   fc.assert(property, { seed: 1, numRuns: 25 });
 });
 
+test("a cycle that no request reaches stands below the access servers", () => {
+  const system = servicesOf(
+    ["a", "a", "a", "a"],
+    [
+      [2, 1],
+      [2, 0],
+      [1, 2],
+    ],
+  );
+  expect(flawsOf(drawingOf(scenesOf(inRegions(system, 2)), 972))).toEqual([]);
+});
+
 test.each([
   ["a chain of 12 services", 12, (i: number) => i],
   ["a tree of 25 services", 25, (i: number) => Math.floor(i / 5)],
