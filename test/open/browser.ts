@@ -59,7 +59,7 @@ export const fileIn = (page: Page): Promise<string> =>
 
 /** Waits until the page shows the run of its present text. */
 export const simulated = (page: Page): Promise<void> =>
-  page.locator("body:not(.old) [data-figure]").first().waitFor({ state: "attached" });
+  page.locator("#strips[aria-busy=false]").waitFor({ state: "attached" });
 
 /** The rules of accessibility that the page breaks. */
 export async function violations(page: Page): Promise<unknown> {

@@ -94,7 +94,7 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   expect(await row.innerText()).toContain(`Requests lost: ${await figure(page, "unanswered")}\n`);
   expect(await page.innerText("#faults")).not.toContain("mine");
   expect(await fileIn(page)).toBe(WITH_FAULT);
-  expect(await violations(page)).toEqual([]);
+  expect.soft(await violations(page)).toEqual([]);
 
   await pressButton(page, "Back");
   await simulated(page);
@@ -125,7 +125,7 @@ test("a rehearsal's numbers stand beside their own labels, and its map has the s
   const page = await openLink("rehearse", WITH_FAULT);
   const screen = page.locator("#rehearsal");
   await pressButton(page, "8 servers");
-  await screen.getByRole("combobox").selectOption("30");
+  await screen.getByRole("combobox").selectOption("10");
   await eventually(() => screen.locator(".system-map").textContent()).toContain("8 servers");
   await pressButton(page, "Pause");
   // The boxes of the texts, because an element may be much wider than its text.

@@ -42,7 +42,7 @@ export class FaultBars {
 
   draw(timeline: Timeline | undefined): void {
     this.timeline = timeline;
-    const placed = timeline === undefined ? [] : inLanes(timeline, Math.max(1, this.element.clientWidth));
+    const placed = timeline === undefined ? [] : inLanes(timeline, this.element);
     this.element.style.height = `${(max(placed, ({ lane }) => lane + 1) ?? 0) * LANE_PX}px`;
     render(timeline && placed.map((one, place) => this.button(timeline, one, place)), this.element);
   }
@@ -118,12 +118,16 @@ interface PlacedBar {
 }
 
 /** A short bar has its text beside it. Bars share a lane if their texts have room. */
-function inLanes({ clock, bars }: Timeline, roomPx: number): PlacedBar[] {
+function inLanes({ clock, bars }: Timeline, track: HTMLElement): PlacedBar[] {
+  const roomPx = Math.max(1, track.clientWidth);
+  // Texts may reach into the margin of the row.
+  const row = track.closest(".fault-row") ?? track;
+  const end = (100 * (row.getBoundingClientRect().right - track.getBoundingClientRect().left)) / roomPx;
   const lanes: number[] = [];
   return bars.map((bar) => {
     const [left, right] = [percentOf(clock, bar.fromMs), percentOf(clock, bar.toMs)];
     const textShare = (100 * (textWidth(bar.text, BAR_TEXT.size) + BAR_TEXT.space)) / roomPx;
-    const rooms = { inside: right - left, after: 100 - right, before: left };
+    const rooms = { inside: right - left, after: end - right, before: left };
     const side = greatest(SIDES, (one) => Math.min(textShare, rooms[one])) ?? "inside";
     const textPx = rooms[side] < textShare ? (roomPx * rooms[side]) / 100 - BAR_TEXT.space : roomPx;
     const begin = side === "before" ? left - textShare : left;

@@ -1,6 +1,7 @@
 import { greatest } from "d3-array";
+import { countIn } from "../../answer/form/cells.ts";
+import { constant } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
-import { countWithDigits } from "../../result/people-text.ts";
 import type { Result } from "../../result/result.ts";
 import { usedSteps } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
@@ -13,9 +14,8 @@ export interface KeyFigure {
   readonly text: string;
 }
 
-const counted = (value: number) => ({ value, text: countWithDigits(value, 3) });
-
 function allFigures(result: Result): KeyFigure[] {
+  const counted = (value: number) => ({ value, text: countIn(result, constant(value)).text });
   const latencies = usedSteps(result).flatMap((step): KeyFigure[] => {
     const value = result.latencyMs[step].client.p99;
     return value === null ? [] : [{ kind: "p99", label: `p99 of ${step}`, value, text: durationText(value) }];

@@ -5,7 +5,7 @@ import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { EditedText } from "../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt } from "../../scenario/failures/catalogue.ts";
-import type { AnswerPart, PageScale, TextProblem } from "../messages.ts";
+import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { type Answer, drawAnswer } from "./answer-view.ts";
 import { applySets, collectLater } from "./changes/fixes.ts";
@@ -25,6 +25,7 @@ const SEARCHING = "Looking for causes and fixes …";
 /** The newest run, and what is known about it. */
 interface Run extends Answer {
   readonly figures: MapFigures;
+  readonly bars: readonly TimelineBar[];
 }
 
 /** What the views of a run ask of the page that edits the system. */
@@ -196,10 +197,15 @@ export class Simulation {
     const figures = new MapFigures(result);
     const { file } = this.page.draft;
     const skipped = optionalCalls(result).filter(({ to }) => file.value(["partners", to]) !== undefined);
-    this.run = { result, findings, earlier: this.results.get(preview?.id), skipped, figures };
+    const { bars = [] } = this.shown.timeline ?? {};
+    const known = this.run?.bars ?? bars;
+    const added = bars.find(
+      (bar) => !known.some(({ text, fromMs }) => text === bar.text && fromMs === bar.fromMs),
+    );
+    const earlier = this.results.get(preview?.id);
+    this.run = { result, findings, earlier, skipped, figures, bars };
     this.results.set(preview?.id, result);
-    // The picture agrees with the headline: it shows the moment at which most requests go unanswered.
-    this.window = figures.worstWindow() ?? figures.busiestWindow();
+    this.window = firstWindow(figures, added);
     document.body.classList.remove("old");
     this.draw({ message: undefined, activity: preview === undefined ? SEARCHING : "" });
     this.page.showMoment("run");
@@ -270,6 +276,15 @@ export class Simulation {
     this.drawRun();
     this.page.showMoment("seek");
   }
+}
+
+/** The picture agrees with the headline: it shows the worst moment. But a fault that was just added is always in sight. */
+function firstWindow(figures: MapFigures, added: TimelineBar | undefined): number {
+  const worst = figures.worstWindow() ?? figures.busiestWindow();
+  if (added === undefined) return worst;
+  const { fromMs, toMs } = added;
+  const isDuring = figures.windowAt(fromMs) <= worst && worst <= figures.windowAt(toMs - 1);
+  return isDuring ? worst : figures.windowAt((fromMs + toMs) / 2);
 }
 
 function hintOf({ form: { tone, notes } }: Answer["findings"]): string {
