@@ -36,11 +36,12 @@ export function worstWindows(view: View, fromMs: number, toMs: number): WorstWin
   return stepsOf(view.result)
     .flatMap((step) => {
       const windows = badShare(view, step);
+      const lost = unansweredByWindow(view.result, step);
       const from = Math.max(0, Math.floor((fromMs - windows.fromMs) / windows.windowMs));
       const to = Math.ceil((toMs - windows.fromMs) / windows.windowMs);
       const rates = windows.values.slice(from, to).map((value, i) => {
         const atMs = windows.fromMs + (from + i) * windows.windowMs;
-        return value !== null && value > 0 && hurtIn(view, step, atMs, atMs + windows.windowMs) < REPORTED_MIN
+        return value !== null && value > 0 && hurtIn(view, lost, atMs, atMs + windows.windowMs) < REPORTED_MIN
           ? null
           : value;
       });
@@ -52,9 +53,9 @@ export function worstWindows(view: View, fromMs: number, toMs: number): WorstWin
 }
 
 /** Simulated requests of a step that got no answer in the windows that overlap [fromMs, toMs). */
-function hurtIn({ result }: View, step: Step, fromMs: number, toMs: number): number {
+function hurtIn({ result }: View, lost: readonly number[], fromMs: number, toMs: number): number {
   const { stepWindowMs, fromMs: originMs } = result.series;
   const from = Math.max(0, Math.floor((fromMs - originMs) / stepWindowMs));
   const to = Math.max(from, Math.ceil((toMs - originMs) / stepWindowMs));
-  return sum(unansweredByWindow(result, step).slice(from, to)) / result.scale.k;
+  return sum(lost.slice(from, to)) / result.scale.k;
 }

@@ -1,5 +1,6 @@
 import { group } from "d3-array";
 import type { Result } from "../../result/result.ts";
+import { oncePerResult } from "../once.ts";
 import { causes } from "./causes/causes.ts";
 import { goalsLeft } from "./causes/unexplained.ts";
 import {
@@ -37,8 +38,9 @@ function withPartsInPlace(all: readonly Finding[]): Finding[] {
 }
 
 /** The findings on the course of the run, in order of time. */
-export const momentsOf = (result: Result): Moment[] =>
-  findingsOf(result, ["when"]).filter((finding) => finding.kind === "moment");
+export const momentsOf = oncePerResult((result): readonly Moment[] =>
+  findingsOf(result, ["when"]).filter((finding) => finding.kind === "moment"),
+);
 
 const SOURCES: Readonly<Record<Question, (result: Result) => Finding[]>> = {
   what: (result) => [lossesOf(result) ?? []].flat(),

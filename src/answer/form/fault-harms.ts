@@ -6,6 +6,7 @@ import { hasPackets } from "../../result/steps.ts";
 import { inNumber } from "../findings/count-text.ts";
 import { type HarmAtTime, harmAtTimeOf, harmText } from "../findings/harm-at-time.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
+import { oncePerResult } from "../once.ts";
 import { countIn, lasting } from "./cells.ts";
 
 /** What users suffered from the start of a fault until the recovery. Only a run without the fault proves it to be the cause. */
@@ -24,14 +25,10 @@ interface Counted extends HarmAtTime {
   readonly toMs: number;
 }
 
-const known = new WeakMap<Result, HarmOfFaults[]>();
-
 /** The harms of all faults. Requests that several faults have counted stand once. */
-export function faultHarmsOf(result: Result): HarmOfFaults[] {
-  const harms = known.get(result) ?? mergedHarms(result).map((one) => withWords(result, one));
-  known.set(result, harms);
-  return harms;
-}
+export const faultHarmsOf = oncePerResult((result): readonly HarmOfFaults[] =>
+  mergedHarms(result).map((one) => withWords(result, one)),
+);
 
 function mergedHarms(result: Result): Counted[] {
   const all = faultGroupsOf(result).flatMap((fault) => countedFor(result, fault));

@@ -44,7 +44,7 @@ export function first(view: View, map?: Markup): Markup {
   return html`${top}
 ${stripsMarkup(run, view.clock, map && { ...PLAYER, map })}
 ${harm(rest)}${why(view, rest)}${next(view)}
-<div class="below">${goals(view, run.faults, findingsOf(result))}${requests(view)}${parts(view)}</div>`;
+<div class="below">${goals(view, run.faults, findingsOf(result, ["why"]))}${requests(view)}${parts(view)}</div>`;
 }
 
 /** The harm of the whole run, and the warnings about it. */

@@ -94,7 +94,7 @@ function marginMarkup(all: readonly FaultGroup[], notes: readonly MarginNote[]):
   const items = notes.map((note) =>
     "fault" in note
       ? html`<li>${badges(all, [note.fault])}${sentence([{ name: capitalised(note.fault.text) }], TEXT_MAX)}</li>`
-      : html`<li>${note.label.tone && html`<i class="key-${note.label.tone}"></i>`}${sentence(note.label.texts[0] ?? [], TEXT_MAX)}</li>`,
+      : html`<li>${note.label.tone && html`<span class="key-${note.label.tone}"></span>`}${sentence(note.label.texts[0] ?? [], TEXT_MAX)}</li>`,
   );
   return html`<ul class="strip-margin">${items}</ul>`;
 }

@@ -111,7 +111,7 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
       const { kind, of } = harmAtTimeOf(result, fault)?.harm ?? {};
       return kind === "late" && of === queue;
     };
-    const caughtUp = sumAt(result, "books", queue, "rightAgainAtMs");
+    const caughtUp = sumAt(result, ...(hasPackets(result) ? ["money"] : ["books", queue]), "rightAgainAtMs");
     const time = withTimeText(result, caughtUp);
     const common = {
       faults: faults.filter((fault) => hits(result, fault, queue) || isDelayedBy(fault)),
