@@ -1,8 +1,12 @@
 import { describe, expect, test } from "vitest";
+import { serversByPlace } from "../../src/open/page/changes/servers.ts";
 import { Draft, type ValidDraft } from "../../src/open/page/draft.ts";
 import type { Action } from "../../src/open/page/fields/controls.ts";
 import { typedValue } from "../../src/open/page/fields/typed-values.ts";
 import { additionsTo } from "../../src/open/page/panel/additions.ts";
+import { systemOfResult } from "../../src/report/map/system.ts";
+import { run } from "../../src/run/run.ts";
+import { idcIds } from "../../src/scenario/names.ts";
 import { count, duration, rate, share } from "../../src/scenario/units/unit.ts";
 import { fromGallery, GALLERY, panelIn, SHOP, valid } from "./drafts.ts";
 
@@ -132,6 +136,24 @@ describe("places and databases", () => {
     );
     expect(scenario.regions.map(({ users }) => users)).toEqual([1, 0]);
     expect(scenario.services?.shop?.servers).toEqual({ "main-1": 2, "main-2": 1, eu: 4 });
+  });
+
+  test("the panel of a zone has the servers that a run puts there", async () => {
+    const draft = changed(
+      twoRegions(),
+      add("Service"),
+      enter("services/shop", "shards", "2"),
+      add("Service"),
+      add("Zone"),
+      enter("system", "Factor for all traffic", "0.01"),
+    );
+    const { parts } = systemOfResult(await run(draft.scenario));
+    for (const name of ["shop", "service", "service2"]) {
+      const counts = serversByPlace(draft.scenario, name);
+      expect(idcIds(draft.scenario).filter((zone) => counts.get(zone) !== 0)).toEqual(
+        parts.get(`services/${name}`)?.campuses,
+      );
+    }
   });
 
   test("a removed region takes its lines, replicas and faults with it", () => {

@@ -9,14 +9,23 @@ export function serversByPlace(scenario: Scenario, name: string): Map<string, nu
   if (service === undefined) return new Map();
   return new Map(
     scenario.regions.flatMap(({ id, campuses }, region) => {
-      const all = sum(serversIn(scenario, region, service));
       const named = new Map(namedCampuses(scenario, region, service));
-      const inZone = (zone: string, i: number) =>
-        named.size > 0
-          ? (named.get(zone) ?? 0)
-          : Math.floor((all + campuses.length - 1 - i) / campuses.length);
-      return [...campuses.map((zone, i) => [zone, inZone(zone, i)] as const), [id, all] as const];
+      const counts =
+        named.size > 0 ? campuses.map((zone) => named.get(zone) ?? 0) : spread(scenario, region, name);
+      return [...campuses.map((zone, i) => [zone, counts[i] ?? 0] as const), [id, sum(counts)] as const];
     }),
+  );
+}
+
+/** By zone of a region: the servers of a service that names no zones. As in the model, each shard of each service begins one zone later. */
+function spread(scenario: Scenario, region: number, name: string): number[] {
+  const { campuses = [] } = scenario.regions[region] ?? {};
+  const { length } = campuses;
+  const shards = Object.entries(scenario.services ?? {}).flatMap(([owner, service]) =>
+    serversIn(scenario, region, service).map((servers) => (owner === name ? servers : 0)),
+  );
+  return campuses.map((_, zone) =>
+    sum(shards, (servers, first) => Math.floor((servers + ((first + length - 1 - zone) % length)) / length)),
   );
 }
 
