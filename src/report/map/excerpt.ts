@@ -111,5 +111,8 @@ function neighbourhood(rated: readonly RatedPart[], links: readonly MapLink[]) {
     ids.add(link.from).add(link.to);
     drawn.add(link);
   }
+  // Calls between neighbours show how the trouble reaches the users.
+  for (const link of links)
+    if (drawn.size < EXCERPT_MAX.links && ids.has(link.from) && ids.has(link.to)) drawn.add(link);
   return { ids, links: links.filter((link) => drawn.has(link)) };
 }
