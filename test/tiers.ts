@@ -49,6 +49,7 @@ const SLOW = [
   "ask/settings",
   "ask/suspects",
   "bench/benches",
+  "capacity/order/order",
   "capacity/search",
   "cells/verdicts",
   "check/scale-table",

@@ -143,7 +143,7 @@ const alikeText = (result: Result, { key, what }: SizeParameter): string =>
   (key === "access.servers" ? familyWord(result, "clusters") : undefined) ?? what;
 
 /** "connections to payment provider"; "web servers" rather than "servers of web servers" */
-const namedText = (what: string, name: string, word: (part: string) => string): string =>
+export const namedText = (what: string, name: string, word: (part: string) => string): string =>
   what === "servers of *" && word(name).endsWith("servers") ? word(name) : withName(what, name, word);
 
 /** "a database with 12 logic servers" */

@@ -34,7 +34,7 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
   for (const room of headroomByPart(result, isSeen)) {
     if (hasNoHeadroom(room) && !own.has(idOf(room.load))) continue;
     const [name, busy] = [
-      nameOf(result, room),
+      partName(result, room),
       hasNoHeadroom(room) ? 1 : Math.max(room.full.value, steadyUse(result, room.load)),
     ];
     if (busy > (parts.get(name)?.busy ?? 0)) parts.set(name, { load: room.load, busy });
@@ -85,7 +85,7 @@ const withPeriod = (
 
 const idOf = ({ kind, part, metric }: PartLoad): string => `${kind.family} ${part} ${metric}`;
 
-function nameOf(result: Result, { load }: Headroom): string {
+export function partName(result: Result, { load }: Pick<Headroom, "load">): string {
   const { kind } = load;
   // Scenarios without packets do not use the word "set", so the logic servers have their own name.
   if (kind.metric === "logicUtilisation" && !hasPackets(result)) return kind.what ?? kind.one;

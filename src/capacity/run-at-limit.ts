@@ -7,7 +7,7 @@ import type { SearchContext } from "./trying.ts";
 
 /**
  * The run at the proven value, or else at the tested value next to the limit, where all goals are met; at the limit of the range if it has none. The search has done this
- * run already. Undefined for labs, and for an answer that leaves out the scenario's faults.
+ * run already. Undefined for labs, for an order, and for an answer that leaves out the scenario's faults.
  */
 export async function runAtLimit(
   found: CapacityResult,
@@ -15,7 +15,8 @@ export async function runAtLimit(
 ): Promise<{ at: Place; result: Result } | undefined> {
   const { axis, limit, find, status, from, to, system } = found;
   if (architectureOf(trials.scenarioAt([])) === undefined || status === "no data") return undefined;
-  if (system === undefined || system.withoutFaults !== undefined) return undefined;
+  if (found.order !== undefined || system === undefined || system.withoutFaults !== undefined)
+    return undefined;
   const numbers = numbersOf(found);
   const isWithin = (x: number) =>
     limit === null || (find === "largest" ? x <= limit.at.number : x >= limit.at.number);

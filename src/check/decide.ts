@@ -10,7 +10,7 @@ import { alphaOf, isJudged, type Limit, limitCount } from "./limit.ts";
 const SEEDS_MIN = 20;
 
 /** Runs with fewer events take about a second. */
-const SHORT_EVENTS = 1.5e6;
+export const SHORT_EVENTS = 1.5e6;
 
 /** Whether a run is short, and its retries or warnings suggest that a few other seeds fare far worse. */
 export const mayHideCollapse = ({ isRetrying, mayRetry, caveats, events }: Replication): boolean =>

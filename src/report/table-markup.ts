@@ -24,6 +24,8 @@ export interface PageTable extends Omit<ReportTable<PageCell>, "marks"> {
    * without the names of their columns. The last column of a "counted" table is aligned to the right.
    */
   readonly look?: string;
+  /** Heads in place of the names of the columns. Each cell then carries its name for phones, and the last cell of a short row fills it. */
+  readonly heads?: readonly Markup[];
 }
 
 const TEXT_MAX = 200;
@@ -46,15 +48,27 @@ const isFigure = (cell: PageCell): boolean => !(cell instanceof Markup) && isFig
  * sideways. The first column names the row. Cells and rows have no end tags, which would be a quarter of the text. There are no line breaks
  * between rows, because they would belong to the text of the last cell.
  */
-export function tableMarkup({ caption, columns, rows, marks = [], notes = [], look }: PageTable): Markup {
+export function tableMarkup({
+  caption,
+  columns,
+  rows,
+  marks = [],
+  notes = [],
+  look,
+  heads,
+}: PageTable): Markup {
   const hasOnlyFigures = rows.every((row) => row.slice(1).every(isFigure));
   const kind = look ?? (hasOnlyFigures ? "numbers" : columns.length > WIDE_MAX ? "words narrow" : "words");
-  const label = (i: number) =>
-    kind.startsWith("words") && look === undefined ? html` data-th="${columns[i]}"` : null;
+  const label = (i: number, cells: number) => {
+    if (heads && i === cells - 1 && cells < columns.length) return html` colspan="${columns.length - i}"`;
+    return heads || (kind.startsWith("words") && look === undefined) ? html` data-th="${columns[i]}"` : null;
+  };
   const body = rows.map((row, r) => {
     const { tone, more = [] } = marks[r] ?? {};
     const cells = row.map((cell, i) =>
-      i === 0 ? html`<th scope="row">${cellMarkup(cell)}` : html`<td${label(i)}>${cellMarkup(cell)}`,
+      i === 0
+        ? html`<th scope="row">${cellMarkup(cell)}`
+        : html`<td${label(i, row.length)}>${cellMarkup(cell)}`,
     );
     const below = more.map((text) => html`<tr class="more"><td colspan="${row.length}">${cellMarkup(text)}`);
     return html`<tr${tone === undefined ? null : html` class="${tone}"`}>${cells}${below}`;
@@ -62,7 +76,7 @@ export function tableMarkup({ caption, columns, rows, marks = [], notes = [], lo
   const head =
     columns.length === 0
       ? null
-      : html`<thead><tr>${columns.map((name) => html`<th scope="col">${cellMarkup(name)}`)}</thead>`;
+      : html`<thead><tr>${(heads ?? columns).map((name) => html`<th scope="col">${cellMarkup(name)}`)}</thead>`;
   const title =
     caption === "" ? null : html`<caption><span class="caption">${cellMarkup(caption)}</span></caption>`;
   const table = html`<table class="${kind}">${title}${head}<tbody>${body}</tbody></table>`;

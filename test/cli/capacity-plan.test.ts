@@ -6,6 +6,7 @@ import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { plannedLoad } from "../../src/scenario/parts/plan.ts";
+import { passes } from "../capacity/order/repeat.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
@@ -40,30 +41,33 @@ async function hongbao(command: string, ...words: string[]) {
 const search = async (...words: string[]) => {
   const out = join(folder, words.join("-").replaceAll("/", "") || "none");
   const found = await hongbao("capacity", "--workers", "1", "--runs", "24", "--out", out, ...words);
-  const { system, limit } = capacityResultSchema.parse(
+  const { system, limit, order } = capacityResultSchema.parse(
     JSON.parse(readFileSync(join(out, "capacity.json"), "utf8")),
   );
   if (system === undefined || limit === null) throw new Error(found.stdout);
-  return { ...found, system, limit, page: readFileSync(join(out, "report.html"), "utf8") };
+  return { ...found, order, system, limit, page: readFileSync(join(out, "report.html"), "utf8") };
 };
 
 test("If the system cannot handle the planned load, the answer names a size that can, with other seeds, too.", async () => {
-  const { stdout, system, limit, page } = await search(
+  const { stdout, system, limit, page, order } = await search(
     "--plan",
     "200/s",
     "--set",
     "costs.serviceServer=50 EUR/month",
   );
-  expect(stdout).toMatch(/^The plan does not fit: the first goal breaks at about \d+ requests\/s\./);
   expect(limit.at.number).toBeLessThan(1.6);
   expect(system).toMatchObject({ own: { load: 1, perSecond: 100 }, plan: { load: 2, perSecond: 200 } });
   expect(system.parts[0]).toMatchObject({ name: "web servers", size: { count: 10, each: 50 } });
   const { larger } = system;
   const count = larger?.to[0]?.count ?? 0;
   expect(larger).toMatchObject({ load: 2, holds: true, cost: 50 * (count - 10) });
-  expect(page).toMatch(
-    new RegExp(`>${count - 10} more web servers</text>[^w]*>${50 * (count - 10)} EUR/month<`),
-  );
+  expect(system.lost).toMatchObject({ campus: "eu-1", load: 2, holds: false });
+  const { items: [item] = [], cells = [] } = order?.choices[order.recommended ?? -1] ?? {};
+  expect(item?.to).toBeGreaterThan(count);
+  for (const text of [stdout, page]) expect(text).toContain(`${Number(item?.to) - 10} more web servers`);
+  expect(page.match(/value="(.)" checked/g)).toEqual(['value="C" checked']);
+  expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
+  for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
 
   const sets = [...(larger?.sets ?? []), "traffic.load=2"].flatMap((set) => ["--set", set]);

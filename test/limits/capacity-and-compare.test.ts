@@ -112,16 +112,6 @@ test("A change that is better says which goals it still misses, and a harmful on
   ]);
 });
 
-test("Only the region that lacks servers gets more.", async () => {
-  const regions = "regions: [{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
-  const { capacity } = await searched(
-    `${SHOP.replace("servers: 2", "servers: {east: 1, west: 8}")}${regions}`,
-  );
-  const { lines, refuted } = await capacity("--plan", "3");
-  expect(lines.join(" ")).toContain("One simulation carried 150 requests/s with 1 more server of web");
-  expect(await refuted()).toEqual([]);
-});
-
 test("If today's traffic does not fit, the limit is still a load that meets the goals.", async () => {
   const { lines, refuted } = await (await searched(SHOP.replace("50/s", "150/s"))).capacity();
   expect(lines[0]).toMatch(/^Today’s traffic does not fit: .+ met up to [\d.]+ requests\/s/);

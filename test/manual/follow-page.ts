@@ -78,7 +78,7 @@ function samePart(shown: string, lines: string[]): string[] {
 }
 
 /** A command's words, as a shell splits them. */
-function wordsOf(line: string): string[] {
+export function wordsOf(line: string): string[] {
   return [...line.replace(/ +# .*/, "").matchAll(/'([^']*)'|(\S+)/g)].map(
     ([, quoted, plain = ""]) => quoted ?? plain,
   );

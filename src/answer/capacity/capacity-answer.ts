@@ -6,6 +6,7 @@ import { clip, plainLine, wrapped } from "../../result/terminal-text.ts";
 import { sharesOfLimit } from "./budget-used.ts";
 import { limitsTable, withFailures } from "./failure-words.ts";
 import { faultsText, loadAnswer, proofCommand } from "./load-words.ts";
+import { orderLines } from "./order-lines.ts";
 import {
   atText,
   coarseAnswer,
@@ -53,6 +54,7 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
 
 /** The result of a search for a terminal, with the answer first. */
 export function capacityLines(result: CapacityResult): string[] {
+  if (result.order) return orderLines(result, result.order);
   const { system, notes, runs, axis, tested } = result;
   const { headline, details, more, but, hints = [] } = capacityAnswer(result);
   const { flags, points } = tested.plan;

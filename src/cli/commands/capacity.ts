@@ -65,14 +65,14 @@ export const capacityCommand: Command = {
       .option(
         "plan",
         oneValue(
-          "Planned traffic: 1.5 (times today's), or 120k/s (in the busiest second) [default: the scenario's plan]",
+          "Planned traffic to order for: 1.5 (times today's), or 120k/s (in the busiest second) [default: the scenario's plan]",
         ),
       )
       .options(WINDOW_OPTIONS)
       .option(
         "runs",
         oneValue(
-          `Maximum number of runs, at least 10 [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
+          `Maximum number of runs, at least 10, not counting those of an order [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
         ),
       )
       .option("seed", oneValue("First seed; the others derive from it"))
@@ -148,7 +148,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))
     await terminal.stderr.write(
-      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}\n`,
+      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}${plan && architecture ? ", then those of the order" : ""}\n`,
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
@@ -220,12 +220,13 @@ async function find(
   }
   const [{ path, range, ends }] = ranges;
   const { findLimit } = await import("../../capacity/find-limit.ts");
+  const { withOrder } = await import("../../capacity/order/with-order.ts");
   const { findLoad } = await import("../../capacity/find-load.ts");
   // A range between whole numbers includes fractions if the scenario accepts them: 1..3 times the load does, 1..3 servers do not.
   const hasFractions = range.step === undefined && trials.isValid(setsAt(ranges, [String(range.low + 0.5)]));
   const within = hasFractions ? { ...range, whole: false } : range;
   const found = await (path === LOAD
-    ? findLoad(isOpen ? undefined : within, searching)
+    ? withOrder(await findLoad(isOpen ? undefined : within, searching), searching)
     : findLimit(path, within, searching));
   const notes = [...found.notes, ...notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k)];
   const { runAtLimit } = await import("../../capacity/run-at-limit.ts");

@@ -56,7 +56,9 @@ export async function deliverMix(
 }
 
 const rangesOf = (result: CapacityResult | MixResult) =>
-  "axes" in result ? result.axes : [result.axis, result.from, result.to];
+  "axes" in result
+    ? result.axes
+    : [result.axis, result.from, result.to, result.order?.load, result.order?.reserve];
 
 /** The number of runs of the answer already in the folder, if it answers the same question with more runs; otherwise undefined. */
 async function runsOfBetterAnswer(

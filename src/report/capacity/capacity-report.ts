@@ -11,6 +11,7 @@ import { tableMarkup } from "../table-markup.ts";
 import { counted, figureWords, share } from "../words.ts";
 import { overloadSentence } from "./beyond.ts";
 import { limitSections, limitsMarkup } from "./limit-sections.ts";
+import { orderPage } from "./order-page.ts";
 import { searchPage, withKeys } from "./search-page.ts";
 import { valueRungs } from "./value-rungs.ts";
 
@@ -26,6 +27,7 @@ export interface LimitRun {
 
 /** A search for a limit as one HTML file: whether the load fits, which part is full first, and the cost of more capacity. */
 export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
+  if (result.order) return orderPage(result, result.order, valueTable(result));
   const { tested, runs, notes, system, axis } = result;
   const page = (picture: Markup | null, below: readonly (Markup | null)[], folded: Markup | null) =>
     searchPage(tested, capacityAnswer(result), {

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { searchedBudgetSchema, sweepResultSchema } from "../sweep/sweep-result.ts";
 import { failureLimitSchema } from "./failure-limit.ts";
+import { orderSchema } from "./order.ts";
 import { systemSchema } from "./system.ts";
 import { tooCoarseSchema } from "./too-coarse.ts";
 
@@ -61,6 +62,8 @@ export const capacityResultSchema = z.strictObject({
   notes: z.array(z.string()),
   /** Absent for labs whose clients wait for answers, and in older results. */
   system: systemSchema.optional(),
+  /** The purchases for a plan. Absent without a plan, for labs, at a scale that is too coarse, and in older results. */
+  order: orderSchema.optional(),
   /** The numbers of all tested values, in the order of `tested.points`; older results lack them. */
   values: z.array(z.number()).optional(),
   /** All runs, in the order of the values. */

@@ -1,0 +1,189 @@
+import { sum } from "d3-array";
+import { amountText } from "../../result/bill.ts";
+import {
+  CASES,
+  type Choice,
+  cellOf,
+  costOf,
+  type Order,
+  type OrderCell,
+  type Purpose,
+} from "../../result/capacity/order.ts";
+import { listText } from "../../result/listed.ts";
+import { capitalised } from "../../result/message.ts";
+import { percentText } from "../../result/number-text.ts";
+import type { ReportTable, Tone } from "../../result/report-table.ts";
+
+/** A cell or a head of the table of choices: a text, and smaller lines below it. */
+export interface Entry {
+  readonly text: string;
+  readonly below: readonly string[];
+  readonly tone?: Tone;
+/** The goals that are not met, if no lost requests explain it. */
+readonly goals?: string;
+  /** A utilisation, for a bar. */
+  readonly busy?: number;
+}
+
+export interface ChoiceColumn {
+  readonly head: Entry;
+  readonly isAmount?: boolean;
+/** The words after the shares below each entry: "lost". */
+readonly shares?: readonly string[];
+  entryOf(choice: Choice): Entry;
+}
+
+export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
+  nothing: "Do nothing",
+  minimum: "Minimum",
+  reserve: "With reserve",
+  survives: "Survives a failure",
+};
+
+export const letterOf = ({ choices }: Order, choice: Choice): string =>
+  "ABCD".charAt(choices.indexOf(choice));
+
+/** Of merged choices, doing nothing gives the name, or else the reserve. */
+export const purposeOf = ({ purposes }: Choice): Purpose =>
+  purposes.find((purpose) => purpose !== "minimum") ?? "minimum";
+
+/** "C With reserve" */
+export const choiceName = (order: Order, choice: Choice): string =>
+  `${letterOf(order, choice)} ${PURPOSE_NAMES[purposeOf(choice)]}`;
+
+export const recommendedOf = ({ choices, recommended }: Order): Choice | undefined =>
+  choices[recommended ?? -1];
+
+/** "20 % more work" */
+export function caseName({ reserve, assumption }: Order, kind: OrderCell["case"]): string {
+  const margin = (way: string) => `${percentText(reserve)} ${way} ${assumption ? "work" : "traffic"}`;
+  return {
+    planned: "As planned",
+    moreWork: margin("more"),
+    lessWork: margin("less"),
+    failure: "After a failure",
+  }[kind];
+}
+
+export const signedText = (amount: number): string =>
+  `${amount < 0 ? "−" : "+"}${amountText(Math.abs(amount))}`;
+
+const NO_PRICE = "no price";
+
+export function extraCostText(choice: Pick<Choice, "items">): string {
+  const cost = costOf(choice);
+  return cost === null ? NO_PRICE : signedText(cost);
+}
+
+/** Whether the cost of a choice leaves out a part that it enlarges. */
+export const isPartlyPriced = ({ items }: Choice): boolean =>
+  items.some(({ from, to, cost }) => to > from && cost === null);
+
+/** The table of choices, for the page and the terminal, without the names of the choices. */
+export function choiceColumns(order: Order): ChoiceColumn[] {
+  const { choices, bill, failures } = order;
+  const costs: ChoiceColumn[] =
+    bill === null
+      ? []
+      : [
+          {
+            head: { text: bill.unit, below: ["whole system"] },
+            isAmount: true,
+            entryOf: (choice) => ({
+              text: extraCostText(choice),
+              below: [
+                `${isPartlyPriced(choice) ? "≥ " : ""}${amountText(bill.total + (costOf(choice) ?? 0))}`,
+              ],
+            }),
+          },
+        ];
+  const failure =
+    failures.count > 1 ? `the worst of ${failures.count}` : cellOf(choices[0], "failure")?.failure?.label;
+  const isDegraded = choices.some(({ cells }) => cells.some(({ degraded = 0 }) => degraded >= SHARE_MIN));
+return [ ...sizeColumn(order),
+    ...costs,
+    {
+      head: { text: "Busy at peak", below: [] },
+      entryOf: ({ busy }) => ({ text: busy >= 1 ? "full" : percentText(busy, 2), below: [], busy }),
+    },
+    ...CASES.filter((kind) => cellOf(choices[0], kind)).map(
+      (kind): ChoiceColumn => ({
+        head: { text: caseName(order, kind), below: kind === "failure" && failure ? [failure] : [] },
+        shares: isDegraded ? ["lost", "degraded"] : ["lost"],
+entryOf: (choice) => cellEntry(cellOf(choice, kind) as OrderCell, isDegraded),
+      }),
+    ),
+  ];
+}
+
+/** The number of what is bought. Different things have no sum, so then the parts are counted. */
+function sizeColumn({ choices }: Order): ChoiceColumn[] {
+  const grownIn = ({ items }: Choice) => items.filter(({ from, to }) => to > from);
+  const sizes = [...new Map(choices.flatMap(grownIn).map((item) => [item.key, item])).values()];
+  const [first] = sizes;
+  if (first === undefined) return [];
+  const isOne = sizes.length === 1 && first.texts === undefined;
+  if (!isOne && !sizes.every(({ key }) => /^(?:access|services\..+)\.servers$/.test(key))) {
+    const entryOf = (choice: Choice) => ({
+      text: String(new Set(grownIn(choice).map(({ key }) => key)).size),
+      below: [],
+    });
+    return [{ head: { text: "Sizes raised", below: [] }, isAmount: true, entryOf }];
+  }
+  const entryOf = (choice: Choice) => {
+    const added = sum(grownIn(choice), ({ from, to }) => to - from);
+    return { text: signedText(added), below: [amountText(sum(sizes, ({ total }) => total) + added)] };
+  };
+  return [
+    {
+      head: { text: isOne ? capitalised(first.what) : `Servers of ${sizes.length} parts`, below: ["in all"] },
+      isAmount: true,
+      entryOf,
+    },
+  ];
+}
+
+const VERDICTS: Readonly<Record<OrderCell["verdict"], { text: string; tone: Tone }>> = {
+  met: { text: "Goals met", tone: "good" },
+  undecided: { text: "Undecided", tone: "warn" },
+  overloaded: { text: "Overloaded", tone: "bad" },
+  missed: { text: "Missed", tone: "bad" },
+};
+
+/** A smaller share is a handful of simulated requests. */
+const SHARE_MIN = 1e-4;
+
+export const shareText = (share: number): string =>
+  share === 0 ? "none" : share < SHARE_MIN ? `<${percentText(SHARE_MIN)}` : percentText(share, 2);
+
+export const goalIds = (goals: readonly string[]): string =>
+  listText(
+    goals.map((id) => `“${id}”`),
+    2,
+  );
+
+const cellEntry = ({ verdict, goals, lost, degraded = 0 }: OrderCell, isDegraded: boolean): Entry => ({
+...VERDICTS[verdict],
+...(lost < SHARE_MIN && goals.length > 0 && { goals: goalIds(goals) }),
+below: (isDegraded ? [lost, degraded] : [lost]).map(shareText),
+});
+
+/** What a choice buys, by part and region. With prices, the last row is the total. */
+export function itemsTable({ bill }: Order, choice: Choice): ReportTable {
+  const rows = choice.items.map(({ what, region, from, to, texts, cost }) => [
+    `${capitalised(what)}${region === undefined ? "" : ` in ${region}`}`,
+    (texts ?? [from, to].map(amountText)).join("\u00a0→\u00a0"),
+    texts ? `+${percentText(to / from - 1, 2)}` : signedText(to - from),
+    ...(bill
+      ? [
+          cost === null || texts ? "" : amountText(cost / (to - from)),
+          cost === null ? NO_PRICE : signedText(cost),
+        ]
+      : []),
+  ]);
+  return {
+    caption: "",
+    columns: ["Part", "Today → then", "Order", ...(bill ? ["Each", bill.unit] : [])],
+    rows: bill && rows.length > 0 ? [...rows, ["Total", "", "", "", extraCostText(choice)]] : rows,
+  };
+}

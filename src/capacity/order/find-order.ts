@@ -1,0 +1,178 @@
+import { sort } from "d3-array";
+import { regionName } from "../../answer/first/words.ts";
+import type { Trials } from "../../ask/trials.ts";
+import type { Window } from "../../execute/task.ts";
+import { type Order, PURCHASE_FACTOR_MAX } from "../../result/capacity/order.ts";
+import type { Headroom } from "../../result/parts/headroom.ts";
+import { scenarioList } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { roundFigure } from "../../result/round-figure.ts";
+import { billOf } from "../../scenario/bill.ts";
+import { DEFAULT_RESERVE } from "../../scenario/parts/plan.ts";
+import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { demandOf } from "../demand.ts";
+import { goalsOf } from "../findings.ts";
+import { partName } from "../parts-full.ts";
+import { faultlessOverrides } from "../trying.ts";
+import { Cells, FAILURE, type Outcome, PLANNED } from "./cells.ts";
+import { addLessWork, calmParts, choiceOf, type Row, rowsOf } from "./choices.ts";
+import { countIn, type Layout, Layouts, TODAY } from "./layout.ts";
+import { marginsOf } from "./more-work.ts";
+import { type Purchase, Purchases } from "./purchases.ts";
+import { type Size, sizesOf } from "./sizes.ts";
+
+/**
+ * The purchases for a plan, each judged in all cases.
+ *
+ * @param trials of an architecture at the planned load
+ * @param growth that load as a factor on today's
+ * @param command the command of the search
+ * @throws TooCoarse
+ */
+export async function findOrder(trials: Trials<Window>, growth: number, command: string): Promise<Order> {
+  const runsBefore = trials.runs;
+  const { purchases, minimum, withoutFaults } = await findMinimum(trials, growth, command);
+  const { cells, layouts } = purchases;
+  const scenario = cells.read([]);
+  const { reserve = DEFAULT_RESERVE, traffic } = scenario;
+  const { more, less, assumption } = marginsOf(
+    cells.read,
+    minimum.outcome,
+    bottlenecksOf(layouts, minimum),
+    reserve,
+  );
+  const failures = cells.failuresWith([]);
+  const isRequired = failures.some((failure) => failure.isRequired);
+  const harder = failures.length > 0 ? [more, FAILURE] : [more];
+
+  const tried = [minimum];
+  const found = () => tried.filter(({ outcome }) => outcome.isEnough);
+  const ceiling = purchases.times(minimum.layout, PURCHASE_FACTOR_MAX);
+  for (const column of harder) {
+    const last = found().at(-1);
+    if (last === undefined) break;
+    trials.options.onFinding?.(
+      `the ${last.purpose} needs ${layouts.overridesOf(last.layout).join(", ") || "no purchase"}`,
+    );
+    tried.push(await purchases.find(column === more ? "reserve" : "survives", column, last.layout, ceiling));
+  }
+
+  const rows = await rowsOf(purchases, found(), [PLANNED, ...harder]);
+  if (less && minimum.outcome.isEnough) await addLessWork(purchases, rows, less);
+  const recommended = rows.findLast(
+    ({ purposes, outcomes }) => outcomes[0]?.isEnough && (isRequired || purposes[0] !== "survives"),
+  );
+  const bought =
+    [recommended, rows.at(-1)]
+      .map((row) => grownIn(layouts, row?.layout ?? TODAY))
+      .find((sizes) => sizes.length > 0) ?? [];
+  const isClosed = curvesOf(traffic).some(([, { closed }]) => closed !== undefined);
+  const demand = isClosed ? null : demandOf(scenario, trials.setup.window);
+  const bill = billOf(scenario);
+  return {
+    load: traffic.load ?? 1,
+    growth: roundFigure(growth, "factor"),
+    demand,
+    start: scenario.run.from,
+    goals: requiredGoals(minimum.outcome),
+    bill: bill ? { unit: bill.unit, total: bill.total } : null,
+    reserve,
+    assumption,
+    failures: {
+      count: failures.length,
+      isRequired,
+      untested: cells.untested.map(({ label }) => label),
+      unjudged: [...new Set(failures.flatMap(({ unjudged }) => unjudged))],
+    },
+    choices: rows.map((row) => choiceOf(purchases, row, bought, demand)),
+    recommended: recommended ? rows.indexOf(recommended) : null,
+    unmet: tried
+      .filter(({ outcome }) => !outcome.isEnough)
+      .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
+    next: recommended ? nextBottleneck(layouts, recommended) : null,
+    ...(withoutFaults && { withoutFaults }),
+    runs: trials.runs - runsBefore,
+  };
+}
+
+/** The minimum with the file's own faults; if no purchase helps against them, without. */
+async function findMinimum(trials: Trials<Window>, growth: number, command: string) {
+  const search = async (cells: Cells) => {
+    const { result } = await cells.outcome([], PLANNED, "guess");
+    const purchases = new Purchases(cells, new Layouts(sizesOf(cells.read([]), result), cells.read));
+    // Today's system may be too small for today's traffic, too.
+    const ceiling = purchases.times(TODAY, PURCHASE_FACTOR_MAX * Math.ceil(growth));
+    return {
+      purchases,
+      minimum: await purchases.find("minimum", PLANNED, TODAY, ceiling),
+      withoutFaults: undefined,
+    };
+  };
+  const cells = new Cells(trials, command);
+  const written = await search(cells);
+  const faultless = faultlessOverrides(cells.read([]), trials.setup.window);
+  if (written.minimum.outcome.isEnough || faultless.length === 0) return written;
+  const calm = await search(new Cells(trials.on(faultless), command));
+  return calm.minimum.outcome.isEnough
+    ? { ...calm, withoutFaults: written.minimum.outcome.cell.goals }
+    : written;
+}
+
+const grownIn = ({ sizes }: Layouts, layout: Layout): Size[] =>
+  sizes.filter((size) => countIn(layout, size) > size.today);
+
+/** The parts that the minimum enlarges, the most enlarged first; without any, the busiest part. */
+function bottlenecksOf(layouts: Layouts, { layout, outcome }: Purchase) {
+  const parts = calmParts(outcome).map(({ load }) => load);
+  const grown = sort(
+    outcome.isEnough ? grownIn(layouts, layout) : [],
+    (size) => size.today / countIn(layout, size),
+  );
+  return grown.length === 0 ? parts.slice(0, 1) : grown.flatMap((size) => parts.find(size.relieves) ?? []);
+}
+
+function requiredGoals({ result }: Outcome): Order["goals"] {
+  const isRequired = (id: string) =>
+    result.goals?.some((goal) => goal.id === id && goal.severity === "error");
+  return Object.entries(goalsOf(result)).flatMap(([id, text]) => (isRequired(id) ? { id, text } : []));
+}
+
+function unmetOf(
+  { cells, layouts }: Purchases,
+  { purpose, outcome, column }: Purchase,
+  recommended: Layout,
+): Order["unmet"][number] {
+  const [full] = outcome.bottlenecks(1);
+  return {
+    purpose,
+    cell: outcome.cell,
+    // After a failure, parts are also full because they wait for the failed one.
+    full: full && purpose !== "survives" ? partName(outcome.result, full) : null,
+    command: cells.command(
+      "ask",
+      [purpose === "survives" ? "failures" : "cure"],
+      [...layouts.overridesOf(recommended), ...column.sets],
+    ),
+  };
+}
+
+/** A part that is less busy is too far from its limit for an estimate. */
+const NEXT_MIN = 0.02;
+
+function nextBottleneck(layouts: Layouts, { layout, outcomes }: Row): Order["next"] {
+  const [planned] = outcomes as [Outcome];
+  const grown = grownIn(layouts, layout);
+  const next = calmParts(planned).find(({ load }) => !grown.some((size) => size.relieves(load)));
+  return next && next.full.value >= NEXT_MIN
+    ? { part: placedName(planned.result, next), busy: roundFigure(next.full.value, "share") }
+    : null;
+}
+
+/** "service web in Europe", because the order may enlarge the same part in another region. */
+function placedName(result: Result, room: Headroom): string {
+  const { kind, part } = room.load;
+  const [campus = "", region = ""] = part.split(/[:/]/);
+  const place = { services: regionName(result, region), clusters: campus }[kind.family];
+  const name = partName(result, room);
+  return place && scenarioList(result, "regions").length > 1 ? `${name} in ${place}` : name;
+}

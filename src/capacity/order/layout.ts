@@ -1,0 +1,155 @@
+import { group, groups, sum } from "d3-array";
+import { resizeOverrides } from "../../ask/lacking.ts";
+import { mergeOverrides, type Overrides } from "../../ask/overrides.ts";
+import type { OrderItem } from "../../result/capacity/order.ts";
+import { roundFigure } from "../../result/round-figure.ts";
+import { parametersOf } from "../../scenario/assumptions.ts";
+import { billOf } from "../../scenario/bill.ts";
+import { estimateLoad } from "../../scenario/flow/flow.ts";
+import { distributeByShares } from "../../scenario/places/distribute.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { connectionDemands, exceedsLimit, fittingPools } from "../../scenario/services/connections.ts";
+import { serverCount } from "../../scenario/services/work.ts";
+import type { Place, Size } from "./sizes.ts";
+
+/** The sizes of a system. A size that is left out stays as it is today. */
+export type Layout = ReadonlyMap<Size, number>;
+
+export const TODAY: Layout = new Map();
+
+export const countIn = (layout: Layout, size: Size): number => layout.get(size) ?? size.today;
+
+export const withCounts = (layout: Layout, sizes: readonly Size[], countOf: (size: Size) => number): Layout =>
+  new Map([...layout, ...sizes.map((size) => [size, countOf(size)] as const)]);
+
+export const areEqual = (a: Layout, b: Layout): boolean =>
+  [...a.keys(), ...b.keys()].every((size) => countIn(a, size) === countIn(b, size));
+
+/** Turns layouts into overrides of a scenario, and into the lines of an order. */
+export class Layouts {
+  readonly sizes: readonly Size[];
+  private readonly today: Scenario;
+  private readonly read: (sets: Overrides) => Scenario;
+
+  constructor(sizes: readonly Size[], read: (sets: Overrides) => Scenario) {
+    this.sizes = sizes;
+    this.read = read;
+    this.today = read([]);
+  }
+
+  /** @throws InputError if the scenario does not accept the sizes */
+  overridesOf(layout: Layout): Overrides {
+    return this.written(this.completed(layout));
+  }
+
+  itemsOf(wanted: Layout): OrderItem[] {
+    const layout = this.completed(wanted);
+    const changed = this.changedIn(layout);
+    // The price of a size may depend on an earlier one: logic servers are bought for each set.
+    const billUpTo = (end: number) => {
+      const some = withCounts(TODAY, changed.slice(0, end), (size) => countIn(layout, size));
+      return billOf(this.read(this.written(this.withScalingRoom(some))))?.total ?? 0;
+    };
+    return changed.flatMap((size, i) => {
+      const { key, what, today, unit } = size;
+      const count = countIn(layout, size);
+      const each = (billUpTo(i + 1) - billUpTo(i)) / (count - today);
+      const textIn = (scenario: Scenario) =>
+        parametersOf(scenario).find(({ path }) => path === key)?.value ?? "";
+      return this.byRegion(size, count).map(
+        (line): OrderItem => ({
+          key,
+          what,
+          ...line,
+          total: sum(this.sizes, (other) => (other.key === key ? other.today : 0)),
+          ...(unit === 0 && { texts: [textIn(this.today), textIn(this.read(this.written(layout)))] }),
+          cost: each === 0 ? null : roundFigure(each * (line.to - line.from), "cost"),
+        }),
+      );
+    });
+  }
+
+  private byRegion(size: Size, count: number): Pick<OrderItem, "region" | "from" | "to">[] {
+    const { regions } = this.today;
+    if (size.places === undefined || regions.length === 1) return [{ from: size.today, to: count }];
+    return groups(placed(size, count), ({ region }) => region).map(([id, places]) => ({
+      region: regions.find((region) => region.id === id)?.name ?? id,
+      from: sum(places, ({ today }) => today),
+      to: sum(places, ({ servers }) => servers),
+    }));
+  }
+
+  private changedIn(layout: Layout): Size[] {
+    return this.sizes.filter((size) => countIn(layout, size) !== size.today);
+  }
+
+  /** Adds the sizes that follow from others. More servers need smaller pools, if they would open more connections than a database takes. */
+  private completed(wanted: Layout): Layout {
+    if (areEqual(wanted, TODAY)) return TODAY;
+    const layout = this.withScalingRoom(wanted);
+    const scenario = this.read(this.written(layout));
+    const pools = new Map(
+      connectionDemands(scenario, estimateLoad(scenario))
+        .filter(exceedsLimit)
+        .flatMap((demand) => fittingPools(demand, scenario))
+        .map((set) => set.split("=") as [string, string]),
+    );
+    return withCounts(
+      layout,
+      this.sizes.filter(({ key }) => pools.has(key)),
+      ({ key }) => Number(pools.get(key)),
+    );
+  }
+
+  /** Raises the maximum of each scaling rule to its minimum. */
+  private withScalingRoom(layout: Layout): Layout {
+    const maxima = this.sizes.filter(({ key }) => key.endsWith(".scaling.max"));
+    return withCounts(layout, maxima, ({ scales }) =>
+      Math.max(...this.sizes.filter((size) => size.scales === scales).map((size) => countIn(layout, size))),
+    );
+  }
+
+  private written(layout: Layout): Overrides {
+    const byKey = group(this.sizes, ({ key }) => key);
+    return this.changedIn(layout)
+      .map((size) => {
+        const { key, lever, places } = size;
+        const count = countIn(layout, size);
+        if (lever) return resizeOverrides(this.today, lever, count);
+        if (places === undefined) return [`${key}=${count}`, ...this.firstServers(size, count)];
+        const all = (byKey.get(key) ?? []).flatMap((one) => placed(one, countIn(layout, one)));
+        const isOnePlace = this.today.regions.length === 1 && all.every(({ id, region }) => id === region);
+        return [`${key}=${isOnePlace ? count : placesText(all.map(({ id, servers }) => [id, servers]))}`];
+      })
+      .reduce(mergeOverrides, []);
+  }
+
+  /** A service begins with at least the minimum of its scaling rule. */
+  private firstServers({ key, scales = "" }: Size, count: number): Overrides {
+    const service = this.today.services?.[scales];
+    if (!key.endsWith(".min") || service?.servers === undefined) return [];
+    const today = serverCount(service, this.today);
+    if (today >= count) return [];
+    const places = Object.entries(service.servers);
+    const counts = distributeByShares(
+      count,
+      places.map(([, servers]) => servers / today),
+    );
+    return [
+      `services.${scales}.servers=${places.length === 0 ? count : placesText(places.map(([id], i) => [id, counts[i] ?? 0]))}`,
+    ];
+  }
+}
+
+const placesText = (places: readonly (readonly [id: string, servers: number])[]): string =>
+  `{${places.map(([id, servers]) => `${id}: ${servers}`).join(", ")}}`;
+
+/** Divides the new servers of a size among its places, in proportion to today's. */
+function placed({ places = [], today }: Size, count: number): (Place & { servers: number })[] {
+  const added = distributeByShares(
+    count - today,
+    places.map((place) => place.today / today),
+    0,
+  );
+  return places.map((place, i) => ({ ...place, servers: place.today + (added[i] ?? 0) }));
+}

@@ -1,0 +1,171 @@
+import { sum } from "d3-array";
+import {
+  type ChoiceColumn, caseName,
+  choiceColumns,
+  choiceName,
+  type Entry,
+  extraCostText,
+  itemsTable,
+  letterOf,
+  PURPOSE_NAMES,
+  purposeOf,
+  recommendedOf,
+} from "../../answer/capacity/order-table.ts";
+import {
+  assumedText,
+  assumptionText,
+  methodOf,
+  metText,
+  nextText,
+  orderAnswer,
+  risksOf,
+  unmetText,
+  workText,
+} from "../../answer/capacity/order-words.ts";
+import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { type Demand, peakOf } from "../../result/capacity/demand.ts";
+import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
+import { theLimit } from "../../result/capacity/the-limit.ts";
+import { countText } from "../../result/number-text.ts";
+import { bar, html, type Markup } from "../markup.ts";
+import { escapeControls } from "../safe-text.ts";
+import { tableMarkup } from "../table-markup.ts";
+import { counted, withNbsp } from "../words.ts";
+import { type CapacityLine, demandChart } from "./demand-chart.ts";
+import { searchPage, withKeys } from "./search-page.ts";
+
+/**
+ * The order form. Choosing a row shows its order, without a script.
+ *
+ * @param tried the table of the search for today's limit
+ */
+export function orderPage(result: CapacityResult, order: Order, tried: Markup): string {
+  const isSignable = order.recommended !== null;
+  return searchPage(result.tested, orderAnswer(result, order), {
+    about: counted(result.runs + order.runs, "run"),
+    picture: html`${choicesTable(order)}
+<p class="note">${text(methodOf(order).join(" "))}</p>
+<div class="two">${order.demand && demandSection(result, order, order.demand)}${isSignable && assumptionSection(order)}</div>
+${isSignable && order.choices.map((choice) => orderForm(order, choice))}`,
+    below: [],
+    all: "repeat any cell",
+    table: html`${commands(order)}<h3>The limit of today’s system</h3>${tried}`,
+    notes: result.notes,
+  });
+}
+
+const text = (words: string): string => withNbsp(escapeControls(words));
+
+const SIGNS = { good: "✓", warn: "?", bad: "✕" };
+
+function entryMarkup({ text: words, below, tone, busy, goals }: Entry, { isAmount, shares = [] }: Partial<ChoiceColumn>): Markup {
+  if (busy !== undefined) return html`${text(words)}${bar(busy, busy >= 1 ? "var(--lost)" : "var(--l5)")}`;
+  const main = tone
+    ? html`<b class="tone ${tone}">${SIGNS[tone]} ${words}</b>`
+    : html`<b${isAmount && html` class="amount"`}>${text(words)}</b>`;
+  const lines = [...(goals ? [goals] : []), ...below.map((line, i) => [line, shares[i] ?? []].flat().join(" "))];
+return html`${main}${lines.map((line) => html` <small>${text(line)}</small>`)}`;
+}
+
+function choicesTable(order: Order): Markup {
+  const columns = choiceColumns(order);
+  return tableMarkup({
+    caption: "",
+    look: "choices",
+    columns: ["Choose one", ...columns.map(({ head }) => escapeControls(head.text))],
+    heads: [html`Choose one`, ...columns.map(({ head, isAmount = false }) => entryMarkup(head, { isAmount }))],
+    rows: [
+      ...order.choices.map((choice) => [
+        choiceLabel(order, choice),
+        ...columns.map((column) => entryMarkup(column.entryOf(choice), column)),
+      ]),
+      ...order.unmet.map((unmet) => [
+        html`<label><input type="radio" disabled><b>${PURPOSE_NAMES[unmet.purpose]}</b></label>`,
+        html`${withKeys(withNbsp(unmetText(order, unmet)))}`,
+      ]),
+    ],
+  });
+}
+
+function choiceLabel(order: Order, choice: Choice): Markup {
+  const isRecommended = choice === recommendedOf(order);
+  const merged = choice.purposes
+    .filter((purpose) => purpose !== purposeOf(choice))
+    .map((purpose) => PURPOSE_NAMES[purpose].toLowerCase());
+  return html`<label><input type="radio" name="choice" value="${letterOf(order, choice)}"${isRecommended && html` checked`}><span><b>${choiceName(order, choice).replace(" ", "\u2002")}</b>${isRecommended && html` <small><b>Recommended</b></small>`}${merged.length > 0 && html` <small>also: ${merged.join(", ")}</small>`}</span></label>`;
+}
+
+function demandSection(result: CapacityResult, order: Order, demand: Demand): Markup {
+  const { choices, next, load } = order;
+  const peak = peakOf(demand);
+  const limit = theLimit(result);
+  const lines = choices.flatMap((choice, i): CapacityLine[] => {
+    const perSecond = i === 0 && limit ? (peak * limit.number) / load : choice.fullAtPerSecond;
+    const look = i === 0 ? "today" : choice === recommendedOf(order) ? "chosen" : "other";
+    return perSecond === null
+      ? []
+      : [{ label: choiceName(order, choice), short: letterOf(order, choice), perSecond, look }];
+  });
+  // Without a purchase, the next bottleneck is today's limit.
+  if (next && order.recommended !== 0)
+    lines.push({
+      label: "Next bottleneck",
+      short: "Next",
+      perSecond: demand.simulated.peakPerSecond / next.busy,
+      look: "next",
+    });
+  return html`<section><h2>The plan peaks at ${countText(peak)} requests a second</h2>
+<p class="note">Planned demand${limit && ", today’s limit"}, and the estimated rates at which parts are full.</p>${demandChart(demand, lines)}</section>`;
+}
+
+function assumptionSection(order: Order): Markup {
+  const { assumption, reserve, choices, bill } = order;
+  const [title, origin] = assumptionText(order);
+  const next = nextText(order);
+  const rows = (["lessWork", "planned", "moreWork"] as const).flatMap((kind, i) => {
+    if (cellOf(choices[0], kind) === undefined) return [];
+    const enough = choices.find((choice) => cellOf(choice, kind)?.verdict === "met");
+    const time = assumption ? `: ${workText(assumption.meanMs * (1 + (i - 1) * reserve))}` : "";
+    return [
+      [
+        `${caseName(order, kind)}${time}`,
+        enough ? letterOf(order, enough) : "none",
+        ...(bill ? [enough ? extraCostText(enough) : ""] : []),
+      ],
+    ];
+  });
+  return html`<section><h2>${text(title)}</h2><p>${withKeys(origin)}</p>
+${tableMarkup({ caption: "", look: "list", columns: ["Case", "Enough", ...(bill ? [bill.unit] : [])], rows })}
+${next && paragraph(...next)}</section>`;
+}
+
+const paragraph = (opening: string, rest: string): Markup | null =>
+  rest === "" ? null : html`<p><b>${text(opening)}</b> ${text(rest)}</p>`;
+
+function orderForm(order: Order, choice: Choice): Markup {
+  const letter = letterOf(order, choice);
+  const table = itemsTable(order, choice);
+  const marks = table.rows.map((_, i) => (i < choice.items.length ? {} : { tone: "whole" as const }));
+  const [met, assumed] = [metText(order, choice), assumedText(choice)];
+  const runs = sum(choice.cells, (cell) =>
+    cell.verdict === "met" && cell.case !== "lessWork" ? cell.seeds : 0,
+  );
+  return html`<section class="order" id="order-${letter}"><div><h2>Order ${letter}: ${PURPOSE_NAMES[purposeOf(choice)].toLowerCase()}</h2>
+${choice.items.length === 0 ? html`<p>Nothing is bought.</p>` : tableMarkup({ ...table, marks, look: "list" })}</div>
+<div>${paragraph("Meets the goals", met && `${met} (${counted(runs, "simulation")}).`)}${paragraph("Accepted risk.", risksOf(order, choice).join(" "))}${paragraph("Assumes", assumed && `that ${assumed}.`)}
+<div class="signature note"><span>Approved by</span><span>Date</span></div></div></section>`;
+}
+
+function commands(order: Order): Markup {
+  const block = (title: string, command: string) =>
+    html`<p>${text(title)}</p><pre><code>${escapeControls(command)}</code></pre>`;
+  const ofChoices = order.choices.map(
+    (choice) =>
+      html`<h3>${choiceName(order, choice)}</h3>${choice.cells.map((cell) => block(`${cell.failure?.label ?? caseName(order, cell.case)} (${cell.verdict}, ${counted(cell.seeds, "seed")})`, cell.command))}`,
+  );
+  const ofUnmet = order.unmet.map(
+    ({ purpose, cell, command }) =>
+      html`<h3>${PURPOSE_NAMES[purpose]}</h3>${block("The largest purchase that was tried", cell.command)}${block("The next question", command)}`,
+  );
+  return html`<p>With <code>run</code> in place of <code>check</code>, a command writes the report of the first seed.</p>${ofChoices}${ofUnmet}`;
+}

@@ -1,0 +1,125 @@
+import { z } from "zod";
+import { needSchema } from "../parts/need.ts";
+import { demandSchema } from "./demand.ts";
+
+const amount = z.number().nonnegative();
+
+/** What a choice is the smallest purchase for. Each also serves the purposes before it. */
+const PURPOSES = ["nothing", "minimum", "reserve", "survives"] as const;
+export const CASES = ["planned", "moreWork", "failure"] as const;
+/** No size of a purchase is more than this multiple of the minimum. */
+export const PURCHASE_FACTOR_MAX = 4;
+
+/** How one choice fared in one case. Of several failures, it shows the worst. */
+const cell = z.strictObject({
+  case: z.enum([...CASES, "lessWork"]),
+  /** overloaded: no goal is missed yet, but a backlog grows, or a part is saturated at the end. */
+  verdict: z.enum(["met", "undecided", "overloaded", "missed"]),
+  /** Ids of the goals that are missed or undecided. */
+  goals: z.array(z.string()),
+  seeds: amount,
+  /** Shares of the requests of these runs, from their start: without an answer, and, if there is a ladder, with a degraded one. */
+  lost: amount,
+  degraded: amount.optional(),
+  failure: z
+    .strictObject({ id: z.string(), label: z.string(), atMs: amount, judgedFromMs: amount })
+    .optional(),
+  /** The check that repeats it. */
+  command: z.string(),
+});
+
+/** A line of an order: one size, in one region if the system has several. */
+const item = z.strictObject({
+  key: z.string(),
+  /** "access servers" */
+  what: z.string(),
+  region: z.string().optional(),
+  from: amount,
+  to: amount,
+  /** Today's number in all regions. */
+  total: amount,
+  /** Both values with their unit, if they are no counts. */
+  texts: z.tuple([z.string(), z.string()]).optional(),
+  /** The additional cost; null without a price. */
+  cost: z.number().nullable(),
+});
+
+const choice = z.strictObject({
+  /** Several, if they need the same sizes. */
+  purposes: z.array(z.enum(PURPOSES)).min(1),
+  items: z.array(item),
+  /** The sizes, in the form of `--set`. */
+  sets: z.array(z.string()),
+  /** Utilisation at the planned peak, of the busiest part that the order is about; 1 if it is saturated. */
+  busy: amount,
+  /** The rate at which that part would be full; null if its utilisation does not tell. */
+  fullAtPerSecond: amount.nullable(),
+  cells: z.array(cell),
+  /** Loads of parts without a limit in the file, and connections that it does not promise. */
+  needs: z.array(needSchema),
+  assumes: z.string().optional(),
+  /** The warning of a check about the plan with these sizes. */
+  caveat: z.string().optional(),
+});
+
+/** The purchases for a planned traffic. */
+export const orderSchema = z.strictObject({
+  /** The planned `traffic.load`, and its factor on today's. */
+  load: amount,
+  growth: amount,
+  /** Null for closed clients, whose rate depends on the answers. */
+  demand: demandSchema.nullable(),
+  start: z.string(),
+  /** The required goals. */
+goals: z.array(z.strictObject({ id: z.string(), text: z.string() })),
+  /** Today's cost; null without prices. */
+  bill: z.strictObject({ unit: z.string(), total: amount }).nullable(),
+  /** The share of more work in the case `moreWork`. */
+  reserve: amount,
+  /** The time on which the order depends most. Null if the load of a bottleneck follows no time: then `moreWork` has more traffic instead. */
+  assumption: z
+    .strictObject({ key: z.string(), part: z.string(), meanMs: amount, mark: z.string(), source: z.string() })
+    .nullable(),
+  failures: z.strictObject({
+    /** Number of failures in the case `failure`, and whether the file demands that they are survived. */
+    count: amount,
+    isRequired: z.boolean(),
+    /** Ids of the goals that do not apply to them. */
+    unjudged: z.array(z.string()),
+    /** Labels of further failures, which do not fit into the run, or need a far finer scale. */
+    untested: z.array(z.string()),
+  }),
+  /** From today's system to the largest purchase. */
+  choices: z.array(choice).min(1),
+  /** Index in `choices`; null if no purchase carries the plan. */
+  recommended: z.number().int().nullable(),
+  /** Purposes that no purchase serves, each with the largest one that was tried, and the part that was still full. */
+  unmet: z.array(
+    z.strictObject({
+      purpose: z.enum(PURPOSES).exclude(["nothing"]),
+      cell,
+      full: z.string().nullable(),
+      command: z.string(),
+    }),
+  ),
+  /** The busiest part that the recommended choice does not enlarge. */
+  next: z.strictObject({ part: z.string(), busy: amount }).nullable(),
+  /** The goals that the file's own faults break with any purchase. All cells then leave out these faults. */
+  withoutFaults: z.array(z.string()).optional(),
+  runs: amount,
+});
+
+export type Order = z.infer<typeof orderSchema>;
+export type Choice = z.infer<typeof choice>;
+export type OrderCell = z.infer<typeof cell>;
+export type OrderItem = z.infer<typeof item>;
+export type Purpose = (typeof PURPOSES)[number];
+
+export const cellOf = (choice: Choice | undefined, kind: OrderCell["case"]): OrderCell | undefined =>
+  choice?.cells.find((one) => one.case === kind);
+
+/** The additional cost of the items that have a price; null if none of several has one. */
+export const costOf = ({ items }: Pick<Choice, "items">): number | null =>
+  items.length > 0 && items.every(({ cost }) => cost === null)
+    ? null
+    : items.reduce((sum, { cost }) => sum + (cost ?? 0), 0);

@@ -1,0 +1,161 @@
+import { expect, test } from "vitest";
+import { TooCoarse } from "../../../src/capacity/order/cells.ts";
+import { CASES, cellOf, costOf } from "../../../src/result/capacity/order.ts";
+import { choiceFor, orderOf } from "./order-of.ts";
+
+const TWO_REGIONS = "regions=[{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
+
+test("Each purchase is the smallest for its case, and a queue that only a longer run would fill is not green.", async () => {
+  const order = await orderOf(
+    "client.timeout={wifi: 1min, cellular: 1min}",
+    "run.drain=1min",
+    "services.web.queue=10k",
+  );
+  const table = order.choices.map((choice) => [
+    choice.purposes,
+    costOf(choice),
+    ...CASES.map((kind) => cellOf(choice, kind)?.verdict),
+  ]);
+  expect(table).toEqual([
+    [["nothing"], 0, "overloaded", "overloaded", "missed"],
+    [["minimum"], 100, "met", "overloaded", "overloaded"],
+    [["reserve", "survives"], 150, "met", "met", "met"],
+  ]);
+  expect(order).toMatchObject({
+    recommended: 2,
+    assumption: { key: "services.web.does.0.logic", meanMs: 100 },
+  });
+  expect(cellOf(order.choices[2], "moreWork")?.seeds).toBeGreaterThanOrEqual(5);
+});
+
+test("A system that is large enough has a single choice, until the file asks for a larger reserve.", async () => {
+  const { choices, recommended } = await orderOf("services.web.servers=7");
+  expect(choices).toMatchObject([{ purposes: ["nothing", "minimum", "reserve", "survives"], items: [] }]);
+  expect(recommended).toBe(0);
+  expect(choiceFor(await orderOf("services.web.servers=7", "reserve=100%"), "reserve")?.sets).toEqual([
+    "services.web.servers=8",
+  ]);
+});
+
+test("The spare of a single server is recommended only if the file demands it.", async () => {
+  const idle = ["services.web.servers=1", "services.web.cores=16"];
+  const [free, required] = [
+    await orderOf(...idle),
+    await orderOf(...idle, "failures={survive: [server/web/down]}"),
+  ];
+  for (const order of [free, required])
+    expect(order.choices[1]).toMatchObject({ purposes: ["survives"], sets: ["services.web.servers=2"] });
+  expect([free.recommended, required.recommended]).toEqual([0, 1]);
+});
+
+test("Only the region that lacks servers gets more, and no purchase saves users who cannot leave a lost campus.", async () => {
+  const order = await orderOf(
+    TWO_REGIONS,
+    "services.web.servers={east: 1, west: 8}",
+    "services.web.does.0.logic=70ms",
+  );
+  expect(choiceFor(order, "minimum")?.items).toMatchObject([
+    { region: "east", from: 1, to: 2, total: 9, cost: 50 },
+  ]);
+  expect(order.unmet).toMatchObject([
+    { purpose: "survives", command: expect.stringContaining(" failures ") },
+  ]);
+});
+
+test("Access servers that a file gives as one number go to the region with most users.", async () => {
+  const order = await orderOf(
+    TWO_REGIONS,
+    "regions.east.users=80%",
+    "regions.west.users=20%",
+    "services.web.cores=16",
+    "access={servers: 2, workers: 1, serviceTime: 45ms}",
+  );
+  expect(choiceFor(order, "minimum")?.sets).toEqual(["access.servers={east: 2, west: 1}"]);
+});
+
+test("A service, its database and a queue without a goal grow together, and pools shrink to fit the database.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 90ms, call: db/get, publish: mails]",
+    "services.web.calls={db: {pool: 10, whenFull: wait}}",
+    "databases={db: {cores: 1, maxConnections: 24, reads: {get: [logic: 35ms]}}}",
+    "queues={mails: {consumers: 1, serviceTime: 60ms}}",
+  );
+  expect(choiceFor(order, "minimum")?.sets).toEqual([
+    "services.web.servers=4",
+    "databases.db.cores=2",
+    "queues.mails.consumers=3",
+    "services.web.calls.db.pool=6",
+  ]);
+});
+
+test("Each cell gets the same number of servers.", async () => {
+  const order = await orderOf("sets.count=3", "services.web.shards=sets", "services.web.servers=3");
+  expect(choiceFor(order, "minimum")?.sets).toEqual(["services.web.servers=6"]);
+});
+
+test("A scaling rule gets a higher maximum, and keeps its minimum.", async () => {
+  const order = await orderOf(
+    "services.web.scaling={by: cores, target: 50%, min: 2, max: 3, every: 2s}",
+    "services.web.does.0.logic=90ms",
+  );
+  expect(choiceFor(order, "minimum")?.items).toMatchObject([
+    { key: "services.web.scaling.max", from: 3, to: 4, cost: 50 },
+  ]);
+});
+
+test("Nothing is ordered if a partner is full.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 100ms, call: bank]",
+    "partners={bank: {serviceTime: 10ms, limit: 25/s, whenFull: refuse}}",
+  );
+  expect(order).toMatchObject({
+    recommended: null,
+    choices: [{ items: [] }],
+    unmet: [{ purpose: "minimum", full: "partner bank" }],
+  });
+});
+
+test("If threads wait for a partner, the reserve is for more traffic.", async () => {
+  const order = await orderOf(
+    "services.web.threads=1",
+    "services.web.does=[logic: 1ms, call: bank]",
+    "partners={bank: {serviceTime: 95ms}}",
+  );
+  expect(order.assumption).toBeNull();
+  expect(choiceFor(order, "reserve")?.sets).toEqual(["services.web.servers=5"]);
+});
+
+test("Faults that no purchase helps against are left out, and the order says so.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "faults=[{kind: grayService, service: web, failures: 100%, at: 5s, for: 5s}]",
+  );
+  expect(order).toMatchObject({ withoutFaults: ["up"], recommended: 0 });
+});
+
+test("With a ladder, each cell has its degraded share.", async () => {
+  const {
+    choices: [today],
+  } = await orderOf(
+    "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms]}]",
+    'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
+  );
+  for (const kind of CASES) expect(cellOf(today, kind)?.degraded).toBeGreaterThan(0.5);
+  expect(cellOf(today, "planned")?.verdict).toBe("met");
+});
+
+test("A goal that runs are too short to prove is not green, and buys no servers.", async () => {
+  const { choices } = await orderOf(
+    "services.web.servers=7",
+    "budgets.up.min=99.9999%",
+    "traffic.page.background.0.rate=2/s",
+  );
+  expect(choices).toHaveLength(1);
+  expect(cellOf(choices[0], "planned")).toMatchObject({ verdict: "undecided", goals: ["up"] });
+});
+
+test("A scale that is far too coarse gives no order.", async () => {
+  await expect(orderOf("traffic.page.background.0.rate=100k/s", "run.scale=1/1000")).rejects.toThrow(
+    TooCoarse,
+  );
+});

@@ -1,0 +1,52 @@
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { main } from "../../src/cli/main.ts";
+import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
+import { CASES, cellOf } from "../../src/result/capacity/order.ts";
+import { choiceFor } from "../capacity/order/order-of.ts";
+import { passes } from "../capacity/order/repeat.ts";
+import { fakeTerminal } from "../cli/fake-terminal.ts";
+
+/** `npm run study -- test/study/order.study.ts`. A second study reuses the runs of the orders, but not those of the checks. */
+test.each([
+  ["shop", "test/capacity/order/black-friday.yaml"],
+  ["gala", "scenarios/next-gala.yaml"],
+])(
+  "Checks agree with the order for the %s.",
+  async (name, file) => {
+    const terminal = fakeTerminal();
+    await main(
+      ["capacity", file, "--json", "--quiet", "--out", join(tmpdir(), `hongbao-order-${name}`)],
+      terminal,
+    );
+    const { order } = capacityResultSchema.parse(JSON.parse(terminal.printed.stdout));
+    if (order === undefined) throw new Error(terminal.printed.stderr);
+    const expectCheck = async (title: string, isMet: boolean, command = "", ...sets: string[]) => {
+      const hasPassed = await passes(command, ...sets);
+      process.stdout.write(`${name}, ${title}: ${hasPassed ? "passes" : "does not pass"}\n`);
+      expect.soft(hasPassed, title).toBe(isMet);
+    };
+
+    const recommended = order.choices[order.recommended ?? -1];
+    await expectCheck(
+      "recommended, more work, other seeds",
+      true,
+      cellOf(recommended, "moreWork")?.command,
+      "run.seed=other",
+    );
+
+    const minimum = choiceFor(order, "minimum");
+    const fewer = (servers: string) =>
+      String(Number(servers) - Math.max(1, Math.round(Number(servers) / 10)));
+    const smaller = minimum?.sets.map((set) => set.replace(/(?<=[= ])\d+/g, fewer)) ?? [];
+    await expectCheck(smaller.join(" "), false, cellOf(minimum, "planned")?.command, ...smaller);
+
+    for (const choice of order.choices)
+      for (const kind of CASES) {
+        const { verdict, command } = cellOf(choice, kind) ?? {};
+        await expectCheck(`${choice.purposes.join("+")}, ${kind}, ${verdict}`, verdict === "met", command);
+      }
+  },
+  3_600_000,
+);
