@@ -15,14 +15,18 @@ const RUSH_MIN = 0.25;
 const SHORT = 0.1;
 
 /** The requests of all kinds over time. Requests that follow other requests are added in proportion. */
-export function demandOf(scenario: Scenario, window: Window): Demand {
+export function demandOf(
+  scenario: Scenario,
+  window: Window,
+  peakPerSecond = begunTogether(scenario),
+): Demand {
   const curves = curvesOf(scenario.traffic).map(([, curve]) => curve);
   const { corners, rateAt } = outlineOf({
     background: curves.flatMap(({ background }) => background),
     rounds: curves.flatMap(({ rounds }) => rounds),
     measured: curves.flatMap(({ measured = [] }) => measured),
   });
-  const factor = begunTogether(scenario) / (max(corners, rateAt) || 1);
+  const factor = peakPerSecond / (max(corners, rateAt) || 1);
   const highestIn = (fromMs: number, toMs: number) => {
     // A jump at an end belongs to the neighbouring period.
     const times = [fromMs + 1e-3, toMs - 1e-3, ...corners.filter((ms) => fromMs < ms && ms < toMs)];

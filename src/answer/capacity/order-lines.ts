@@ -1,4 +1,3 @@
-
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { cellOf, type Order } from "../../result/capacity/order.ts";
 import type { ReportTable } from "../../result/report-table.ts";
@@ -67,11 +66,11 @@ function choicesTable(order: Order): ReportTable {
     const entries = choices.map(entryOf);
     return [
       [head.text, ...entries.map(({ text, tone }) => (tone === "bad" ? text.toUpperCase() : text))],
-      ...shares.map((name, i) => [
-        `\u00a0${name}`,
-        ...entries.map(({ below }) => below[i] ?? ""), ]),
-...(entries.some(({ goals }) => goals) ? [["\u00a0goals", ...entries.map(({ goals = "" }) => goals)]] : []),
-];
+      ...shares.map((name, i) => [`\u00a0${name}`, ...entries.map(({ below }) => below[i] ?? "")]),
+      ...(entries.some(({ goals }) => goals)
+        ? [["\u00a0goals", ...entries.map(({ goals = "" }) => goals)]]
+        : []),
+    ];
   });
   return {
     caption: "Choice",

@@ -7,6 +7,7 @@ import {
   costOf,
   type Order,
   type OrderCell,
+  type OrderItem,
   type Purpose,
 } from "../../result/capacity/order.ts";
 import { listText } from "../../result/listed.ts";
@@ -19,8 +20,8 @@ export interface Entry {
   readonly text: string;
   readonly below: readonly string[];
   readonly tone?: Tone;
-/** The goals that are not met, if no lost requests explain it. */
-readonly goals?: string;
+  /** The goals that are not met, if no lost requests explain it. */
+  readonly goals?: string;
   /** A utilisation, for a bar. */
   readonly busy?: number;
 }
@@ -28,8 +29,8 @@ readonly goals?: string;
 export interface ChoiceColumn {
   readonly head: Entry;
   readonly isAmount?: boolean;
-/** The words after the shares below each entry: "lost". */
-readonly shares?: readonly string[];
+  /** The words after the shares below each entry: "lost". */
+  readonly shares?: readonly string[];
   entryOf(choice: Choice): Entry;
 }
 
@@ -100,7 +101,8 @@ export function choiceColumns(order: Order): ChoiceColumn[] {
   const failure =
     failures.count > 1 ? `the worst of ${failures.count}` : cellOf(choices[0], "failure")?.failure?.label;
   const isDegraded = choices.some(({ cells }) => cells.some(({ degraded = 0 }) => degraded >= SHARE_MIN));
-return [ ...sizeColumn(order),
+  return [
+    ...sizeColumns(order),
     ...costs,
     {
       head: { text: "Busy at peak", below: [] },
@@ -110,36 +112,46 @@ return [ ...sizeColumn(order),
       (kind): ChoiceColumn => ({
         head: { text: caseName(order, kind), below: kind === "failure" && failure ? [failure] : [] },
         shares: isDegraded ? ["lost", "degraded"] : ["lost"],
-entryOf: (choice) => cellEntry(cellOf(choice, kind) as OrderCell, isDegraded),
+        entryOf: (choice) => cellEntry(cellOf(choice, kind) as OrderCell, isDegraded),
       }),
     ),
   ];
 }
 
-/** The number of what is bought. Different things have no sum, so then the parts are counted. */
-function sizeColumn({ choices }: Order): ChoiceColumn[] {
+const SIZE_COLUMNS_MAX = 2;
+
+/** A column for each size that is bought. Of many sizes, the servers are added up, and the others only counted. */
+function sizeColumns({ choices }: Order): ChoiceColumn[] {
   const grownIn = ({ items }: Choice) => items.filter(({ from, to }) => to > from);
-  const sizes = [...new Map(choices.flatMap(grownIn).map((item) => [item.key, item])).values()];
-  const [first] = sizes;
-  if (first === undefined) return [];
-  const isOne = sizes.length === 1 && first.texts === undefined;
-  if (!isOne && !sizes.every(({ key }) => /^(?:access|services\..+)\.servers$/.test(key))) {
-    const entryOf = (choice: Choice) => ({
-      text: String(new Set(grownIn(choice).map(({ key }) => key)).size),
-      below: [],
-    });
-    return [{ head: { text: "Sizes raised", below: [] }, isAmount: true, entryOf }];
-  }
-  const entryOf = (choice: Choice) => {
-    const added = sum(grownIn(choice), ({ from, to }) => to - from);
-    return { text: signedText(added), below: [amountText(sum(sizes, ({ total }) => total) + added)] };
-  };
-  return [
-    {
-      head: { text: isOne ? capitalised(first.what) : `Servers of ${sizes.length} parts`, below: ["in all"] },
-      isAmount: true,
-      entryOf,
+  const all = [...new Map(choices.flatMap(grownIn).map((item) => [item.key, item])).values()];
+  const addedBy = (choice: Choice, size: OrderItem) =>
+    sum(grownIn(choice), ({ key, from, to }) => (key === size.key ? to - from : 0));
+  const total = (text: string, sizes: readonly OrderItem[]): ChoiceColumn => ({
+    head: { text: capitalised(text), below: ["in all"] },
+    isAmount: true,
+    entryOf: (choice) => {
+      const added = sum(sizes, (size) => addedBy(choice, size));
+      return { text: signedText(added), below: [amountText(added + sum(sizes, (size) => size.total))] };
     },
+  });
+  if (all.length <= SIZE_COLUMNS_MAX && all.every(({ texts }) => texts === undefined))
+    return all.map((size) => total(size.what, [size]));
+  const servers = all.filter(({ key }) => /^(?:access|services\..+)\.servers$/.test(key));
+  const others = all.filter((size) => !servers.includes(size));
+  const counted: ChoiceColumn = {
+    head: { text: servers.length > 0 ? "Other sizes" : "Sizes", below: [] },
+    isAmount: true,
+    entryOf: (choice) => ({
+      text: `${others.filter((size) => addedBy(choice, size) > 0).length} raised`,
+      below: [],
+    }),
+  };
+  const [first] = servers;
+  return [
+    ...(first
+      ? [total(servers.length > 1 ? `Servers of ${servers.length} parts` : first.what, servers)]
+      : []),
+    ...(others.length > 0 ? [counted] : []),
   ];
 }
 
@@ -163,9 +175,9 @@ export const goalIds = (goals: readonly string[]): string =>
   );
 
 const cellEntry = ({ verdict, goals, lost, degraded = 0 }: OrderCell, isDegraded: boolean): Entry => ({
-...VERDICTS[verdict],
-...(lost < SHARE_MIN && goals.length > 0 && { goals: goalIds(goals) }),
-below: (isDegraded ? [lost, degraded] : [lost]).map(shareText),
+  ...VERDICTS[verdict],
+  ...(lost < SHARE_MIN && goals.length > 0 && { goals: goalIds(goals) }),
+  below: (isDegraded ? [lost, degraded] : [lost]).map(shareText),
 });
 
 /** What a choice buys, by part and region. With prices, the last row is the total. */

@@ -204,7 +204,7 @@ export function assumptionText({ assumption }: Order): [title: string, text: str
   const origin = mark === "yours" ? "It comes from your file" : `It is a default, not measured (${source})`;
   return [
     `The order hangs on ${workText(meanMs)} of work`,
-    `That time makes up most of the load of the ${part} (\`${key}\`). ${origin}. A load test of one server would settle it.`,
+    `That time is the largest share of the load of the ${part} (\`${key}\`). ${origin}. A load test of one server would settle it.`,
   ];
 }
 

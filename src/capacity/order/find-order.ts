@@ -8,8 +8,10 @@ import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/round-figure.ts";
 import { billOf } from "../../scenario/bill.ts";
+import { begunTogether } from "../../scenario/flow/rates.ts";
 import { DEFAULT_RESERVE } from "../../scenario/parts/plan.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
@@ -67,7 +69,9 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
       .map((row) => grownIn(layouts, row?.layout ?? TODAY))
       .find((sizes) => sizes.length > 0) ?? [];
   const isClosed = curvesOf(traffic).some(([, { closed }]) => closed !== undefined);
-  const demand = isClosed ? null : demandOf(scenario, trials.setup.window);
+  // Like all rates of a search, the peak is a multiple of today's.
+  const today = { ...scenario, traffic: { ...traffic, load: (traffic.load ?? 1) / growth } } as Scenario;
+  const demand = isClosed ? null : demandOf(scenario, trials.setup.window, growth * begunTogether(today));
   const bill = billOf(scenario);
   return {
     load: traffic.load ?? 1,

@@ -99,6 +99,7 @@ async function checked(trials: Trials<Window>, task: ScenarioTask): Promise<Judg
     }
     if (areConvincing(scenario, runs)) return { verdict: "met", goals: [], isEnough: true, runs };
     decision.see([...runs]);
+    if (areTooShort(scenario, runs, open())) break;
     // More seeds would only decide warnings, or a goal that is beyond its limit.
     if (
       open().length === 0
@@ -124,10 +125,25 @@ const areWithinLimits = (scenario: Scenario, runs: readonly Replication[]): bool
     ({ figures, limit }) => !figures.some((figure) => isBeyondLimit(figure, limit)),
   );
 
-/** Long runs need no further seeds if each meets the goals, and a check would pass with more runs like them. */
-function areConvincing(scenario: Scenario, runs: readonly Replication[]): boolean {
-  if (runs.some(({ events }) => events < SHORT_EVENTS) || !areWithinLimits(scenario, runs)) return false;
+/** The goals that a check would leave open with its last seed, if all its runs were like these. */
+function openAtLast(scenario: Scenario, runs: readonly Replication[]): string[] {
   const forecast = new Decision(limitsOf(scenario), LOOKS);
   forecast.see(Array.from({ length: Math.max(...LOOKS) }, (_, i) => runs[i % runs.length] as Replication));
-  return !forecast.all.some(isOpen);
+  return forecast.all.filter(isOpen).map(({ id }) => id);
+}
+
+/** Long runs need no further seeds if each meets the goals, and a check would pass with more runs like them. */
+const areConvincing = (scenario: Scenario, runs: readonly Replication[]): boolean =>
+  runs.every(({ events }) => events >= SHORT_EVENTS) &&
+  areWithinLimits(scenario, runs) &&
+  openAtLast(scenario, runs).length === 0;
+
+/** Whether further seeds would change nothing: the open goals have no loss at all, and would still stay open. */
+function areTooShort(scenario: Scenario, runs: readonly Replication[], open: readonly Verdict[]): boolean {
+  if (open.length === 0 || runs.some(mayHideCollapse)) return false;
+  const lasting = openAtLast(scenario, runs);
+  return open.every(
+    ({ id, unit, estimate }) =>
+      unit === "share" && (estimate === 0 || estimate === 1) && lasting.includes(id),
+  );
 }

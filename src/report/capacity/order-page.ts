@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import {
-  type ChoiceColumn, caseName,
+  type ChoiceColumn,
+  caseName,
   choiceColumns,
   choiceName,
   type Entry,
@@ -26,7 +27,7 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { type Demand, peakOf } from "../../result/capacity/demand.ts";
 import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
-import { countText } from "../../result/number-text.ts";
+
 import { bar, html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
@@ -58,13 +59,19 @@ const text = (words: string): string => withNbsp(escapeControls(words));
 
 const SIGNS = { good: "✓", warn: "?", bad: "✕" };
 
-function entryMarkup({ text: words, below, tone, busy, goals }: Entry, { isAmount, shares = [] }: Partial<ChoiceColumn>): Markup {
+function entryMarkup(
+  { text: words, below, tone, busy, goals }: Entry,
+  { isAmount, shares = [] }: Partial<ChoiceColumn>,
+): Markup {
   if (busy !== undefined) return html`${text(words)}${bar(busy, busy >= 1 ? "var(--lost)" : "var(--l5)")}`;
   const main = tone
     ? html`<b class="tone ${tone}">${SIGNS[tone]} ${words}</b>`
     : html`<b${isAmount && html` class="amount"`}>${text(words)}</b>`;
-  const lines = [...(goals ? [goals] : []), ...below.map((line, i) => [line, shares[i] ?? []].flat().join(" "))];
-return html`${main}${lines.map((line) => html` <small>${text(line)}</small>`)}`;
+  const lines = [
+    ...(goals ? [goals] : []),
+    ...below.map((line, i) => [line, shares[i] ?? []].flat().join(" ")),
+  ];
+  return html`${main}${lines.map((line) => html` <small>${text(line)}</small>`)}`;
 }
 
 function choicesTable(order: Order): Markup {
@@ -73,7 +80,10 @@ function choicesTable(order: Order): Markup {
     caption: "",
     look: "choices",
     columns: ["Choose one", ...columns.map(({ head }) => escapeControls(head.text))],
-    heads: [html`Choose one`, ...columns.map(({ head, isAmount = false }) => entryMarkup(head, { isAmount }))],
+    heads: [
+      html`Choose one`,
+      ...columns.map(({ head, isAmount = false }) => entryMarkup(head, { isAmount })),
+    ],
     rows: [
       ...order.choices.map((choice) => [
         choiceLabel(order, choice),
@@ -114,8 +124,8 @@ function demandSection(result: CapacityResult, order: Order, demand: Demand): Ma
       perSecond: demand.simulated.peakPerSecond / next.busy,
       look: "next",
     });
-  return html`<section><h2>The plan peaks at ${countText(peak)} requests a second</h2>
-<p class="note">Planned demand${limit && ", today’s limit"}, and the estimated rates at which parts are full.</p>${demandChart(demand, lines)}</section>`;
+  return html`<section><h2>Demand and capacity</h2>
+<p class="note">Requests a second: the plan${limit && ", today’s limit"}, and the estimated rates at which parts are full.</p>${demandChart(demand, lines)}</section>`;
 }
 
 function assumptionSection(order: Order): Markup {
@@ -124,12 +134,15 @@ function assumptionSection(order: Order): Markup {
   const next = nextText(order);
   const rows = (["lessWork", "planned", "moreWork"] as const).flatMap((kind, i) => {
     if (cellOf(choices[0], kind) === undefined) return [];
-    const enough = choices.find((choice) => cellOf(choice, kind)?.verdict === "met");
+    const [met, open] = ["met", "undecided"].map((verdict) =>
+      choices.find((choice) => cellOf(choice, kind)?.verdict === verdict),
+    );
+    const enough = met ?? open;
     const time = assumption ? `: ${workText(assumption.meanMs * (1 + (i - 1) * reserve))}` : "";
     return [
       [
         `${caseName(order, kind)}${time}`,
-        enough ? letterOf(order, enough) : "none",
+        enough ? `${met ? "" : "perhaps "}${letterOf(order, enough)}` : "none",
         ...(bill ? [enough ? extraCostText(enough) : ""] : []),
       ],
     ];

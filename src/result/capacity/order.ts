@@ -71,7 +71,7 @@ export const orderSchema = z.strictObject({
   demand: demandSchema.nullable(),
   start: z.string(),
   /** The required goals. */
-goals: z.array(z.strictObject({ id: z.string(), text: z.string() })),
+  goals: z.array(z.strictObject({ id: z.string(), text: z.string() })),
   /** Today's cost; null without prices. */
   bill: z.strictObject({ unit: z.string(), total: amount }).nullable(),
   /** The share of more work in the case `moreWork`. */
