@@ -21,15 +21,20 @@ export default {
   encodingExists(name) { try { return decoder(name) !== undefined; } catch { return false; } },
 };`;
 
+/** Vega registers all its transforms, also those for kinds of charts that no report has. */
+const UNUSED_TRANSFORMS = /^vega-(?:geo|force|hierarchy|voronoi|wordcloud|crossfilter)$/;
+const NOTHING = "\0nothing";
+
 const forBrowsers = {
   name: "for-browsers",
   resolveId(wanted, importer) {
     if (wanted === "node:path") return this.resolve("pathe", pathOf("./"));
     if (wanted === "vega" && importer?.endsWith("draw.js")) return pathOf("../what-if/vega.js");
     if (wanted === "iconv-lite") return CODE_PAGES;
+    if (UNUSED_TRANSFORMS.test(wanted)) return NOTHING;
     return inBrowsers(wanted, importer);
   },
-  load: (id) => (id === CODE_PAGES ? DECODER : undefined),
+  load: (id) => ({ [CODE_PAGES]: DECODER, [NOTHING]: "export {};" })[id],
 };
 
 /**

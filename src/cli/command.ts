@@ -100,7 +100,7 @@ export function setOption(subject: string) {
 export const QUIET = { type: "boolean", describe: "Show no progress" } as const;
 export const NO_WHAT_IF = {
   type: "boolean",
-  describe: 'Write the report without "What if", which saves 1 MB',
+  describe: 'Write the report without "What if", which saves 2 MB',
 } as const;
 
 /** A whole number from `least` to `most`. */

@@ -94,7 +94,7 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   expect(await row.innerText()).toContain(`Requests lost: ${await figure(page, "unanswered")}\n`);
   expect(await page.innerText("#faults")).not.toContain("mine");
   expect(await fileIn(page)).toBe(WITH_FAULT);
-  expect.soft(await violations(page)).toEqual([]);
+  expect(await violations(page)).toEqual([]);
 
   await pressButton(page, "Back");
   await simulated(page);
