@@ -182,6 +182,11 @@ test("a failed cell that nothing masks has a red never", async () => {
   expect(stripOf(result, "masking")?.figure).toMatchObject({ value: "never", tone: "lost" });
 });
 
+test("a cause of one of several missed goals names that goal", async () => {
+  const [cause] = /<dd data-line="cause">.*?<\/dd>/.exec(first(viewOf(await PAGES.cities())).text) ?? [];
+  expect(cause).toContain("“lag”");
+});
+
 test("a cause and a fix stand once on the page", async () => {
   const { text } = first(viewOf(await PAGES.shop()));
   const lines = text.match(/<dd data-line="(?:cause|remedy)">.*?<\/dd>/g) ?? [];

@@ -9,7 +9,7 @@ import { stripsOf } from "../strips/choose.ts";
 import { stripsMarkup } from "../strips/strips-markup.ts";
 import type { View } from "../view.ts";
 import { goals } from "./goals.ts";
-import { header, isOnTop, scenarioName } from "./header.ts";
+import { header, isOnTop, isWarningOn, scenarioName } from "./header.ts";
 import { next } from "./next.ts";
 import { parts } from "./parts.ts";
 import { requests } from "./requests.ts";
@@ -33,7 +33,11 @@ export function first(view: View, map?: Markup): Markup {
   const hasCure = view.answers.some(({ question }) => question === "cure");
   const form = explanationOf(result, hasCure ? ["why"] : ["why", "help"]);
   const onTop = before === undefined ? form.lines.filter((line) => isOnTop(form, line)) : [];
-  const rest = { ...form, lines: form.lines.filter((line) => !onTop.includes(line)) };
+  const rest = {
+    ...form,
+    lines: form.lines.filter((line) => !onTop.includes(line)),
+    notes: form.notes.filter((note) => !isWarningOn(onTop, note)),
+  };
   const top =
     before === undefined
       ? header(view, { ...form, lines: onTop })

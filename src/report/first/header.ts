@@ -1,13 +1,12 @@
 import { aboutOf } from "../../answer/first/about.ts";
 import { countIn, quotedList } from "../../answer/form/cells.ts";
-import { brief } from "../../answer/form/form.ts";
 import { titleOf } from "../../answer/form/title.ts";
 import { peakText, verdictOf } from "../../answer/form/verdict.ts";
-import type { Explanation, Line } from "../../result/form.ts";
+import type { Explanation, Line, Note } from "../../result/form.ts";
 import { dividedBy, msg, plainText, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { linesMarkup } from "../form-markup.ts";
+import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { judge } from "../sections/judgement.ts";
@@ -15,7 +14,7 @@ import { sentence } from "../sentence.ts";
 import type { View } from "../view.ts";
 import { counted } from "../words.ts";
 import { published } from "./published.ts";
-import { tryLink } from "./why.ts";
+import { isOnRun, tryLink } from "./why.ts";
 
 const NAME_MAX = 120;
 const TEXT_MAX = 400;
@@ -35,11 +34,25 @@ export function isOnTop({ verdict, tone, columns }: Explanation, line: Line): bo
   return !column.isDetail && ["cause", "tooSmall", "remedy"].includes(column.kind);
 }
 
+/** A warning about a cause or a fix stays with its line. */
+export const isWarningOn = (lines: readonly Line[], { level, columns }: Note): boolean =>
+  level === "warning" && lines.some(({ column = "" }) => columns.includes(column));
+
+/** Below several missed goals, a cause of only some of them would be taken for the cause of all. */
+function scopeOf({ rows, columns }: Explanation, { kind, column }: Line): Markup | null {
+  const at = columns.findIndex(({ id }) => id === column);
+  const missed = rows.filter(({ cells }) => cells[0]?.state === "missed");
+  const goals = missed.flatMap(({ about = "", cells }) => (cells[at]?.state === "met" ? about : []));
+  const isPartial =
+    (kind === "cause" || kind === "tooSmall") && goals.length > 0 && goals.length < missed.length;
+  return isPartial ? html`<span class="muted">; explains <bdi>${quotedList(goals)}</bdi></span>` : null;
+}
+
 /** @param form the answer, with only the lines for the first screen */
 export function header(view: View, form: Explanation): Markup {
   const { result, clock, seeds } = view;
   const title = titleOf(result);
-  const { length: warnings } = brief(form).notes.filter(({ level }) => level === "warning");
+  const { length: warnings } = form.notes.filter((note) => note.level === "warning" && isOnRun(note));
   // The headline has the number of goals already.
   const lines = form.lines.map((line) =>
     line.kind === "goals" ? { ...line, text: quotedList(line.goals ?? []) } : line,
@@ -47,7 +60,7 @@ export function header(view: View, form: Explanation): Markup {
   return html`<header class="top"><p class="kicker"><b>A simulation: ${scenarioName(view)},</b> ${clock.date()}. <bdi>${shorten(aboutOf(result), TEXT_MAX)}</bdi></p>
 <h1 class="headline ${form.tone}${plainText(title).length > HEADLINE_MAX ? " long" : ""}">${stressed(title, form)}</h1>
 <p class="stand">${sentence(leadOf(result))}${seeds.length > 0 && html` ${sentence(judge(view), TEXT_MAX)}.`}${warnings > 0 && html` <a href="#harm"><bdi>${counted(warnings, "warning")}</bdi></a>`}</p>
-${linesMarkup({ ...form, lines }, (line) => tryLink(form, line))}${published(view)}</header>`;
+${linesMarkup({ ...form, lines }, (line) => html`${scopeOf(form, line)}${tryLink(form, line)}`)}${notesMarkup({ ...form, notes: form.notes.filter((note) => isWarningOn(lines, note)) })}${published(view)}</header>`;
 }
 
 /** Colours the count of goals, with which a verdict begins. Without goals, or if met goals hide a harm, it colours the count of the harm. */

@@ -1,6 +1,5 @@
 import { least } from "d3-array";
 import { timesOf, timeText } from "../../answer/first/at-servers.ts";
-import { degradedAnswers } from "../../answer/first/left-out.ts";
 import { requestNoun } from "../../answer/first/words.ts";
 import { countIn, percent } from "../../answer/form/cells.ts";
 import { REPORTED_MIN, windowsOf } from "../../result/loss-windows.ts";
@@ -30,7 +29,10 @@ export function requests({ result }: View): Markup | null {
   if (steps.length === 0) return null;
   const rows = steps.map((step) => {
     const offered = sumAt(result, "totals", step, "offered");
-    const [degraded, lost] = [degradedAnswers(result, step), unansweredRequests(result, step)];
+    const [degraded, lost] = [
+      sumAt(result, "totals", step, "answered", "degraded"),
+      unansweredRequests(result, step),
+    ];
     return [
       capitaliseSentence(requestNoun(result, step)),
       [countIn(result, offered)],

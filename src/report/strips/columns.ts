@@ -101,7 +101,7 @@ export interface Bars {
   readonly texts: Lane["labels"][number]["texts"];
 }
 
-const BAR_PX = 16;
+const BAR_PX = 18;
 
 /** Lanes for bars. Bars that follow each other share a lane. */
 export function barLanes(all: readonly Bars[]): Lane[] {

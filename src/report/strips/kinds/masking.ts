@@ -32,9 +32,9 @@ const OF_SETS = ["setDatabaseDown", "graySet", "slowDatabase"];
 export const maskingStrips: StripSource = (result, faults) => {
   const sets = Object.keys(result.series.parts.sets ?? {});
   if (sets.length < 2) return [];
-  const masks = intervals(result, "mask", result.clock.endedMs, "unmask").filter(({ part }) =>
-    sets.includes(part),
-  );
+  const masks = intervals(result, "mask", result.clock.endedMs, "unmask")
+    .filter((mask) => overlaps(mask, wholeRun(result)))
+    .filter(({ part }) => sets.includes(part));
   const reactions = faults
     .map((fault) => ({
       fault,

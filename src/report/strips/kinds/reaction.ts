@@ -26,9 +26,11 @@ export const faultsAt = (faults: readonly FaultGroup[], timesMs: readonly number
   ...new Set(timesMs.flatMap((ms) => faults.findLast((fault) => isDuring(fault, ms)) ?? [])),
 ];
 
-/** A fault that hurt nobody needed no reaction. */
+/** A fault that hurt nobody needed no reaction. Older results have no harm, only the requests with a failed call. */
 export const isNotable = (result: Result, { fault, after }: Reaction): boolean =>
-  after !== undefined || harmAtTimeOf(result, fault) !== undefined;
+  after !== undefined ||
+  harmAtTimeOf(result, fault) !== undefined ||
+  incidentsOf(result, fault).some(({ harm, touched }) => harm === undefined && touched.requests > 0);
 
 /** The time of the slowest reaction, or a red "never". Undefined without faults. */
 export function slowestOf(

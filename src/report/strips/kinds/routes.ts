@@ -59,7 +59,9 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
       after: rerouting?.to ? rerouting.after : undefined,
     }))
     .filter((reaction) => reaction.isCutOff || isNotable(result, reaction));
-  const detours = uses.filter(({ path }) => paths.slice(1).some(({ name }) => name === path));
+  const detours = uses
+    .filter((use) => overlaps(use, wholeRun(result)))
+    .filter(({ path }) => paths.slice(1).some(({ name }) => name === path));
   if (reactions.length + detours.length === 0) return undefined;
 
   const lanes = paths.map((path, i): Lane => {
