@@ -46,8 +46,11 @@ export function allFailures(scenario: Scenario): Failure[] {
 }
 
 /** The failures that a survey tries: the usual modes of the parts that the file describes, and of like parts only the first. */
-export const surveyedFailures = (all: readonly Failure[]): Failure[] =>
-  firstOfLike(all.filter(({ mode, isAssumed }) => !isAssumed && SURVEYED_MODES.includes(mode)));
+export function surveyedFailures(all: readonly Failure[]): Failure[] {
+  const usual = firstOfLike(all.filter(({ mode, isAssumed }) => !isAssumed && SURVEYED_MODES.includes(mode)));
+  // The only server of a service or shard counts once, as the larger part.
+  return groups(usual, ({ faults }) => JSON.stringify(faults)).flatMap(([, same]) => same.slice(-1));
+}
 
 /**
  * The failures that "group", "group/part" or "group/part/mode" stands for, and of like parts only the first. The part may be `*`, and

@@ -79,7 +79,11 @@ function serverParts(
     };
     if (shards.length === 1) return [server];
     const title = `One of ${shards.length} shards of ${name}`;
-    return [server, { ...here, group: "shard", title, share, targets: [{ service, shards: 1, ...where }] }];
+    const targets = [{ service, shards: 1, ...where }];
+    return [
+      shards[0] === 1 ? { ...server, targets } : server,
+      { ...here, group: "shard", title, share, targets },
+    ];
   });
   parts.push({ ...whole, share: needed, modes: MODES.service, targets: [{ service }] });
   const half = Math.floor(total / hosts.length / 2);

@@ -36,6 +36,11 @@ test("a survey leaves out the parts that only neutral defaults describe", () => 
   expect([...new Set(groups)]).toEqual(["server", "service", "partner", "queue"]);
 });
 
+test("a survey counts the only server of a service once", () => {
+  const lost = surveyedFailures(allFailures(shop())).filter(({ id }) => id.endsWith("/idle/down"));
+  expect(lost.map(({ group }) => group)).toEqual(["service"]);
+});
+
 test("like parts are tried once, and each can be named", () => {
   expect(idsOf("set/*/down")).toEqual(["set/set-00/down", "set/set-02/down"]);
   expect(idsOf("set/set-04/down")).toEqual(["set/set-04/down"]);
