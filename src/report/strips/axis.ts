@@ -78,7 +78,7 @@ export function axisSvg(run: RunStrips, clock: Clock, widthPx: number): Markup {
   });
   const numbers = badges.map(
     ({ fault, number, px, lines }) =>
-      html`<svg x="${percent(px / widthPx)}" y="${BADGE_PX / 2 + 1}"><a href="#at=${clock.second(fault.atMs)}" data-at="${fault.atMs}" aria-label="${fault.text}">${badgeSvg(number)}${lines.map((line, i) => html`<text x="${BADGE_PX / 2 + SPACE_PX}" y="${3 + NAME_PX * i}"><tspan>${line}</tspan></text>`)}</a></svg>`,
+      html`<svg x="${percent(px / widthPx)}" y="${BADGE_PX / 2 + 1}"><a href="#at=${clock.second(fault.atMs)}" data-at="${fault.atMs}">${badgeSvg(number)}${lines.map((line, i) => html`<text x="${BADGE_PX / 2 + SPACE_PX}" y="${3 + NAME_PX * i}"><tspan>${line}</tspan></text>`)}</a></svg>`,
   );
   const ticksEvery = (px: number) => clock.ticks(axis.fromMs, axis.toMs, Math.min(TICKS_MAX, widthPx / px));
   const areMinutes = ticksEvery(MINUTE_PX).every((ms) => (clock.startOfDayMs + ms) % 60_000 === 0);
