@@ -50,6 +50,7 @@ test("a newcomer builds a shop, breaks its payments, and loses nothing with a re
     faults: [{ kind: "grayPartner", partner: "payments" }],
   });
   await simulated(page);
+  await page.locator(".strips a[data-at]").first().waitFor({ state: "attached" });
   expect(await page.locator("#frame").boundingBox()).toEqual(frame);
   expect(await violations(page)).toEqual([]);
 
@@ -168,6 +169,7 @@ test("on a phone, people read and break with the width of the screen, also by ke
   await pressButton(page, /^One of .*: down$/);
   await simulated(page);
   expect((await valuesIn(page)).faults).toHaveLength(1);
+  await page.locator(".strips a[data-at]").first().waitFor({ state: "attached" });
   expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
   expect(await violations(page)).toEqual([]);
 });
