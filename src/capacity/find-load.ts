@@ -107,10 +107,10 @@ async function searchLoads(
 ): Promise<CapacityResult> {
   const known = await (range ? givenRange(range, searching) : rangeAroundLimit(searching, isFaulty));
   const found = await findLimit(LOAD, known.range, searching, range && !isFaulty ? undefined : SEEDS, known);
-  const { trials, plan, spareRuns, runsMax } = searching;
+  const { trials, spareRuns, runsMax } = searching;
   const scenario = architectureOf(trials.scenarioAt([]));
   // With a plan, the order has the failures.
-  if (scenario === undefined || plan !== undefined || found.tooCoarse !== undefined) return found;
+  if (scenario === undefined || found.system?.plan || found.tooCoarse !== undefined) return found;
   const isEndless = found.status === "all hold" && scenario.failures?.survive.length;
   const limit = isEndless ? found.to : found.find === "largest" ? theLimit(found) : undefined;
   if (limit === undefined) return found;

@@ -67,11 +67,7 @@ export async function prove(
   }
   for (let attempt = 0; attempt < TRIES + (tested.spareRuns > 0 ? FURTHER.length : 0); attempt++) {
     const least =
-      attempt >= TRIES
-        ? SEEDS_MAX
-        : isLeap || (attempt > 0 && tested.spareRuns > 0)
-          ? PROOF_SEEDS
-          : 0;
+      attempt >= TRIES ? SEEDS_MAX : isLeap || (attempt > 0 && tested.spareRuns > 0) ? PROOF_SEEDS : 0;
     const proof = await checkAt(tested, x, least);
     if (proof === undefined) return undefined;
     if (proof.passes) return (await provenBetween(tested, x, unproven)) ?? { x, seeds: proof.seeds };

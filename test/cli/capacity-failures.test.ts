@@ -79,6 +79,16 @@ test("A size is searched for the file's plan.", async () => {
     "20",
   );
   expect([found.system?.own.perSecond, found.limit?.at.number]).toEqual([160, 7]);
+  const again = await search(
+    "plan",
+    `${SHOP}plan: 2`,
+    "--vary",
+    "services.web.servers=4..12",
+    "--runs",
+    "20",
+    ...found.tested.plan.flags,
+  );
+  expect(again.found.limit).toEqual(found.limit);
 });
 
 test("A slightly too coarse --scale is refined. A far too coarse one proves and orders nothing.", async () => {

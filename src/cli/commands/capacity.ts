@@ -103,7 +103,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const ownSets = listOption(args, "set");
   const { scenario } = read(ownSets);
   const planned = textOption(args, "plan");
-  const plannedLoad = await planOption(planned, scenario);
+  // A load on the command line replaces the file's plan, which would multiply it.
+  const hasOwnLoad = planned === undefined && ownSets.some((set) => set.startsWith(`${LOAD}=`));
+  const plannedLoad = hasOwnLoad ? undefined : await planOption(planned, scenario);
   const ranges = await rangesOf(args, scenario, plannedLoad);
   const isForPlan = plannedLoad !== undefined && ranges.every(({ path }) => path !== LOAD);
   const { overridesForPlan } = await import("../../capacity/load-range.ts");
@@ -152,6 +154,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
+  if (ranges[0].path !== LOAD && architecture?.failures?.survive.length)
+    await terminal.stderr.write(
+      `${file}: this search does not test failures.survive. For sizes that survive, give a plan and no --vary\n`,
+    );
   for (const { id, max = 0 } of added)
     await terminal.stderr.write(
       `No budget covers the varied queue, so “${id}” was added: no message waits over ${durationText(max)}\n`,

@@ -17,7 +17,7 @@ const REQUESTS_MIN = 20_000;
 /**
  * The window and scale of a search. All values use the same scale, because its error must not differ between runs that are compared. It
  * is the coarsest scale at which verdicts on the scenario are reliable. If some values need a finer scale, that is used unless it takes
- * many times as long. It then replaces --scale, too.
+ * many times as long. A --scale is replaced only if it is too coarse for the scenario itself.
  *
  * @param ends the scenario at the ends of the searched ranges
  */
@@ -40,6 +40,10 @@ export function searchedWindow(
   const finest = Math.min(coarsest, ...ends.flatMap((end) => architectureOf(end) ?? []).map(coarsestScale));
   const tooCoarseText = (k: number) =>
     `${file}: for some of the values, ${scale.print(k)} is too coarse for a verdict. --scale ${scale.print(finest)} is fine enough, but takes ${Math.round(k / finest)} times as long`;
+  if (requested.window.k !== undefined && requested.window.k <= coarsestScale(architecture))
+    return requested.window.k <= finest
+      ? requested
+      : { ...requested, finer: tooCoarseText(requested.window.k) };
   const given = requested.window.k ?? fileScale;
   const isFree = requested.window.k === undefined && (coarsest < fileScale || coarsest >= FASTER * fileScale);
   const wanted = isFree ? coarsest : given;

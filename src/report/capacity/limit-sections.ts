@@ -54,7 +54,14 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
   const failures = (result.afterFailures ?? []).flatMap(({ id, label, met }): CapacityLine[] =>
     met === null
       ? []
-      : [{ label, short: id.split("/").slice(1).join(" "), perSecond: rateAt(met.load), look: "next" }],
+      : [
+          {
+            label,
+            short: id.split("/").toSpliced(1, 1).join(" "),
+            perSecond: rateAt(met.load),
+            look: "next",
+          },
+        ],
   );
   const lines: CapacityLine[] = [
     ...(limit === undefined
