@@ -44,6 +44,7 @@ const SEARCHES = [
 const SLOW = [
   "ask/duration",
   "ask/edge/partner-storm",
+  "ask/failures/coverage",
   "ask/failures/survey",
   "ask/plan",
   "ask/settings",

@@ -43,14 +43,14 @@ export async function withGate(
     const { failure, rule, accepted, path } = entry;
     const overload = surveys[0] && overloadOf(scenario, entry, surveys[0]);
     const runs = SHIFTS_MS.map((_, i) => ({
-      ...(surveys[i] ? gateRunOf(entry, surveys[i]) : notRun),
+      ...(surveys[i] ? gateRunOf(entry, surveys[i], scenario) : notRun),
       ...(overload && { doubt: overload }),
     }));
     const judged = judgeFailure(runs, accepted);
     const level = levelOf({ verdict: judged.verdict, severity: "error" }, options.policy);
     return { id: failure.id, text: failure.label, rule, ...judged, place: placeAt(...path), level };
   });
-  const notes = gateNotes(required, surveys);
+  const notes = gateNotes(required, surveys, scenario);
   if (workRangeOf(scenario) !== undefined)
     notes.push("The gate uses the fitted times, not the ends of workRange.");
   return {
@@ -63,9 +63,11 @@ export async function withGate(
 }
 
 /** A failure may end before the queues of the remaining servers show that these are too few. */
-const overloadOf = (scenario: Scenario, { failure, rule }: RequiredFailure, { atMs }: FailureSurvey) =>
+const overloadOf = (scenario: Scenario, { failure, rule }: RequiredFailure, survey: FailureSurvey) =>
   rule === "survive"
-    ? overloadAfter(scenario, failure, { fromMs: atMs, toMs: atMs + 2 * JUDGED_MS })
+    ? [survey, ...survey.rows.filter(({ id }) => id === failure.id)]
+        .map(({ atMs }) => overloadAfter(scenario, failure, { fromMs: atMs, toMs: atMs + 2 * JUDGED_MS }))
+        .find((message) => message !== undefined)
     : undefined;
 
 /** A survey for each seed, until an interruption or an error. */

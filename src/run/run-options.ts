@@ -49,7 +49,7 @@ export interface Trouble {
   overMs: number;
   /** How long the system must stay well to have recovered [ms]. */
   steadyMs: number;
-  /** The requests that must recover; by default the core requests. */
+  /** The requests that must be healthy before it, and whose backlog counts; by default the core requests. All kinds must recover. */
   steps?: "core" | "whole";
 }
 

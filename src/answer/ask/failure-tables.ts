@@ -40,7 +40,8 @@ export function failuresHeadline({ rows, notRun, missedAnyway }: FailureSurvey):
   tone: Tone;
 } {
   const count = rows.filter(({ verdict }) => needsAttention(verdict)).length;
-  const isTested = rows.some(({ unused }) => unused === undefined);
+  const isTested =
+    rows.some(({ unused }) => unused === undefined) && rows.every(({ untested }) => untested === undefined);
   return {
     headline: `Single failures: ${count} of ${rows.length} need${count === 1 ? "s" : ""} attention${notRun.length > 0 ? `, ${notRun.length} not run` : ""}`,
     tone: count > 0 ? "bad" : notRun.length + missedAnyway.length > 0 || !isTested ? "warn" : "good",
@@ -60,14 +61,29 @@ const termsOf = (rows: readonly FailureRow[]): string => {
   return `${rangeText(of("forMs"), secondsText)}. Goals count after ${rangeText(of("withinMs"), secondsText)}. Scale ${rangeText(of("k"), (k) => `1/${k}`)}`;
 };
 
+/** The rows that are not from the busiest minute, each with its start. */
+export const otherStarts = ({ start, atMs, rows }: FailureSurvey): string[] =>
+  rows.flatMap((row) => (row.atMs === atMs ? [] : `${row.id} (${timeOfDay(start, row.atMs)})`));
+
 /** The conditions of a survey, and the goals about which its rows say nothing. */
-export function surveyNotes({ start, atMs, seed, rows, missedAnyway, notJudged }: FailureSurvey): string[] {
+export function surveyNotes(survey: FailureSurvey): string[] {
+  const { start, atMs, seed, rows, missedAnyway, notJudged } = survey;
+  const others = otherStarts(survey);
   return [
     ...(rows.length === 0
       ? []
       : [
           `Each begins at ${timeOfDay(start, atMs)}, the busiest time, and lasts ${termsOf(rows)}, seed ${seed}.`,
         ]),
+    ...(others.length === 0 ? [] : [`Worse at another peak: ${listText(others, 5)}`]),
+    ...groups(rows, ({ untested }) => untested).flatMap(([why, some]) =>
+      why === undefined
+        ? []
+        : `Not fully tested: ${listText(
+            some.map(({ id }) => id),
+            5,
+          )} (${why})`,
+    ),
     ...(missedAnyway.length === 0 ? [] : [`Missed without any failure: ${missedAnyway.join(", ")}`]),
     ...(notJudged.length === 0 ? [] : [`Budgets that are not judged: ${notJudged.join(", ")}`]),
   ];
@@ -162,7 +178,8 @@ export function databaseTable(
     columns: ["Failure", "RTO", "Lost writes", "Verdict"],
     rows: losses.flatMap((row) => {
       if (row.rtoMs === null) return [];
-      const rto = `${durationText(row.rtoMs)}${row.rtoMs >= row.forMs ? " (until repair)" : ""}`;
+      const rto =
+        row.rtoMs >= row.forMs ? `${secondsText(row.rtoMs)} (until repair)` : durationText(row.rtoMs);
       return [[nameOf(row), rto, amountText(row.lostWrites), row.verdict]];
     }),
   };

@@ -5,7 +5,7 @@ import type { Result, Step, TimelineEvent } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
-import type { Reach } from "../../scenario/failures/reach.ts";
+import { isAmong, type Reach } from "../../scenario/failures/reach.ts";
 import { isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import type { FailureExperiment } from "./experiment.ts";
 import { windowsOf } from "./timing.ts";
@@ -64,16 +64,14 @@ export function effectsOf(
     toMs: ms + BAR_MS,
   }));
   const lost = bars.map((bar) => max(steps, (step) => lostIn(bar, step)) ?? 0);
-  const reaches = (parts: ReadonlySet<string> | undefined) =>
-    failure.reachedAs?.some((name) => parts?.has(name)) ?? true;
   return {
     steps: steps.map((step) => ({
       step,
       during: lostIn(during, step),
       settled: lostIn(settled, step),
       after: lostIn(after, step),
-      expected: reaches(reach.get(step)?.needs) ? failure.share : 0,
-      isBystander: !reaches(reach.get(step)?.uses),
+      expected: isAmong(failure, reach.get(step)?.needs) ? failure.share : 0,
+      isBystander: !isAmong(failure, reach.get(step)?.uses),
       degraded: Math.max(0, lostIn(during, step, "full") - lostIn(during, step)),
       slowP99Ms: slowP99Ms(result, usual, step, during),
     })),
@@ -93,6 +91,18 @@ export function effectsOf(
     missed: goalsThat(isMissed, result.goals ?? [], usual.goals),
     undecided: goalsThat(isUndecided, result.goals ?? [], usual.goals),
   };
+}
+
+/** Whether enough requests load the part while its spare is judged. Health checks may use a part that no request does. */
+export function hasRequests(
+  { failure, timing }: FailureExperiment,
+  baseline: FinishedRun,
+  reach: ReadonlyMap<string, Reach>,
+): boolean {
+  const counts = [...reach]
+    .filter(([, { loads }]) => isAmong(failure, loads))
+    .map(([step]) => outcomesIn(baseline, counterId("any", step), windowsOf(timing).settled).all);
+  return counts.length === 0 || sum(counts) >= REQUESTS_MIN;
 }
 
 /** Simulated requests that began in some time, and those without a good answer. */

@@ -3,17 +3,18 @@ import type { Task } from "../../execute/task.ts";
 import { type FailureRow, type FailureSurvey, judgedGoals } from "../../result/ask/failures.ts";
 import { hongbao } from "../../result/command-text.ts";
 import { allFailures, type Failure, surveyedFailures } from "../../scenario/failures/catalogue.ts";
-import { reachOfSteps } from "../../scenario/failures/reach.ts";
+import { isAmong, reachOfSteps } from "../../scenario/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
 import { mergeOverrides, type Overrides } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
-import { type Effects, effectsOf, type FinishedRun, stepsWithTraffic } from "./effects.ts";
+import { type Effects, effectsOf, type FinishedRun, hasRequests, stepsWithTraffic } from "./effects.ts";
 import { experimentOf, type FailureExperiment, secondsText } from "./experiment.ts";
 import { omittedKeys } from "./omitted-keys.ts";
+import { requestPeaks, startsCovering } from "./peaks.ts";
 import { recoveryOf, recoveryTask } from "./recovery.ts";
 import { busiestMs, timingOf, windowsOf } from "./timing.ts";
-import { outlastsRun, ranked, verdictOf } from "./verdict.ts";
+import { outlastsRun, ranked, verdictOf, worstRow } from "./verdict.ts";
 import { fitsWindows, goalsThat, isMissed, notJudgedIn } from "./window-goals.ts";
 
 export interface SurveyOptions {
@@ -30,10 +31,12 @@ export interface SurveyOptions {
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** The effects of each failure by its id, or why they are unknown. */
+/** The effects of each experiment by its key, or why they are unknown. */
 type Findings = Map<string, (Effects & Pick<FailureRow, "recovery">) | string>;
 
-/** Breaks parts one at a time, at the busiest time. An interruption, a limit or a failed run only leaves failures in `notRun`. */
+const keyOf = ({ failure, timing }: FailureExperiment, id = failure.id): string => `${id} ${timing.atMs}`;
+
+/** Breaks parts one at a time, at the peaks of their traffic. An interruption, a limit or a failed run only leaves failures in `notRun`. */
 export async function surveyFailures(trials: Trials, options: SurveyOptions = {}): Promise<FailureSurvey> {
   const scenario = trials.scenarioAt([]) as Scenario;
   const all = allFailures(scenario);
@@ -43,27 +46,57 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
     shiftMs = 0,
     withinMs = scenario.failures?.within,
   } = options;
-  const atMs = busiestMs(scenario, trials.setup.window) + shiftMs;
+  const atMs = busiestMs(scenario, trials.setup.window);
   const wanted = new Set(failures.map(({ id }) => id));
   const needed = new Set([...wanted, ...failures.map(plainLossOf)]);
-  const experiments = all
-    .filter(({ id }) => needed.has(id))
-    .map((failure) => experimentOf(trials, failure, timingOf(failure, atMs, withinMs), seed));
-  const { findings, baselines } = await perform(trials, experiments, options);
-  const asked = experiments.filter(({ failure }) => wanted.has(failure.id));
-  await testRecoveries(trials, asked, findings, options);
-  const rows = asked.map((experiment) => rowOf(trials, experiment, findings, options));
+  const tried = all.filter(({ id }) => needed.has(id));
+  const reach = reachOfSteps(scenario);
+  const withinOf = (failure: Failure) => timingOf(failure, atMs, withinMs).withinMs;
+  const peaks = new Map(
+    [...new Set(tried.map(withinOf))].map((ms) => [ms, requestPeaks(scenario, trials.setup.window, ms)]),
+  );
+  const plans = tried.map((failure) => {
+    const own = peaks
+      .get(withinOf(failure))
+      ?.filter(({ request }) => isAmong(failure, reach.get(request)?.loads));
+    const { starts, tooEarly } = startsCovering(own ?? [], atMs);
+    const timings = starts.map((ms) => timingOf(failure, ms + shiftMs, withinMs));
+    return {
+      failure,
+      tooEarly,
+      experiments: timings.map((timing) => experimentOf(trials, failure, timing, seed)),
+    };
+  });
+  const experimentsOf = (some: typeof plans) => some.flatMap(({ experiments }) => experiments);
+  const { findings, baselines, loaded } = await perform(trials, experimentsOf(plans), options);
+  const asked = plans.filter(({ failure }) => wanted.has(failure.id));
+  await testRecoveries(trials, experimentsOf(asked), findings, options);
+  const rows = asked.map(({ failure, tooEarly, experiments }) => {
+    const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
+    const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
+    const untested = whyUntested(failure, tooEarly, loaded.has(failure.id));
+    return "why" in row || row.unused !== undefined || untested === undefined ? row : { ...row, untested };
+  });
   const goals = baselines.flatMap(({ result }) => result.goals ?? []);
   return {
     seed,
     start: scenario.run.from,
-    atMs,
+    atMs: atMs + shiftMs,
     steps: [...new Set(baselines.flatMap(({ result }) => stepsWithTraffic(result)))],
     missedAnyway: judgedGoals(goalsThat(isMissed, goals)),
     notJudged: notJudgedIn(scenario, goals),
     rows: ranked(rows.filter((row) => "verdict" in row)),
     notRun: rows.filter((row) => "why" in row),
   };
+}
+
+function whyUntested({ hasWeakerPeer }: Failure, tooEarly: readonly string[], isLoaded: boolean) {
+  if (tooEarly.length > 0)
+    return `the peak of ${tooEarly.join(", ")} is over before a spare can be judged; begin the run earlier`;
+  if (!isLoaded) return "too few requests use the part; raise their rate";
+  return hasWeakerPeer
+    ? "only the first shard or cell can fail, but another has fewer servers or more users"
+    : undefined;
 }
 
 /**
@@ -91,6 +124,7 @@ async function perform(
   const reach = reachOfSteps(trials.scenarioAt([]) as Scenario);
   const baselines = new Map<string, FinishedRun | string>();
   const findings: Findings = new Map();
+  const loaded = new Set<string>();
   const find = async (experiment: FailureExperiment) => {
     const { timing, baseline, broken, unused } = experiment;
     const key = JSON.stringify([timing, baseline.k]);
@@ -98,13 +132,14 @@ async function perform(
     baselines.set(key, usual);
     if (typeof usual === "string") return usual;
     if (stepsWithTraffic(usual.result).length === 0) return "no request arrives at that time";
+    if (hasRequests(experiment, usual, reach)) loaded.add(experiment.failure.id);
     const run = unused ? usual : await completeRun(broken);
     return typeof run === "string" ? run : effectsOf(experiment, run, usual, reach);
   };
   // One after another, because the results of a large system do not fit into memory together.
   for (const experiment of experiments)
-    findings.set(experiment.failure.id, experiment.tooLarge ?? (await find(experiment)));
-  return { findings, baselines: [...baselines.values()].filter((run) => typeof run !== "string") };
+    findings.set(keyOf(experiment), experiment.tooLarge ?? (await find(experiment)));
+  return { findings, loaded, baselines: [...baselines.values()].filter((run) => typeof run !== "string") };
 }
 
 /** A long backlog looks like a system that stays down, so a longer run follows each such failure. */
@@ -115,7 +150,7 @@ async function testRecoveries(
   { onProgress }: SurveyOptions,
 ): Promise<void> {
   const tests = experiments.flatMap((experiment) => {
-    const { id } = experiment.failure;
+    const id = keyOf(experiment);
     const effects = findings.get(id);
     return typeof effects === "object" && outlastsRun(effects)
       ? { id, effects, task: recoveryTask(experiment) }
@@ -143,7 +178,9 @@ function rowOf(
 ): FailureRow | FailureSurvey["notRun"][number] {
   const { failure, timing, unused, broken } = experiment;
   const { id, group, part, mode, label, like, hasSpare } = failure;
-  const [effects = "", plain = ""] = [findings.get(id), findings.get(plainLossOf(failure))];
+  const [effects = "", plain = ""] = [id, plainLossOf(failure)].map((of) =>
+    findings.get(keyOf(experiment, of)),
+  );
   if (typeof effects === "string") return { id, label, why: effects };
   if (typeof plain === "string") return { id, label, why: plain };
   const steps = effects.steps.map((step, i) =>
@@ -157,7 +194,7 @@ function rowOf(
     ...judged,
     verdict: verdictOf(judged),
     omitted: omittedKeys(experiment, effects),
-    ...{ forMs: timing.forMs, withinMs: timing.withinMs, set, k, fromMs, toMs },
+    ...{ ...timing, set, k, fromMs, toMs },
     command: commandOf([
       `--seed=${seed}`,
       ...(broken.scenario.run.scale === 1 && k === 1 ? [] : ["--scale", scale.print(k)]),

@@ -56,6 +56,17 @@ export const isContained = ({ verdict, missed }: FailureRow): boolean =>
 export const isSurvived = (row: FailureRow): boolean =>
   isContained(row) && row.verdict !== "spare fails" && row.missed.settled.length === 0;
 
+/** The worst of the rows that a failure has at different times. */
+export const worstRow = (rows: readonly FailureRow[]): FailureRow =>
+  sort(
+    rows,
+    (row) => Number(isContained(row)) + Number(isSurvived(row)),
+    (row) => Number(isSurvived(row) && worstLoss(row, "settled") < NOTABLE_LOSS),
+    (row) => Number(isSurvived(row) && judgedGoals(row.undecided).length === 0),
+    ({ verdict }) => FAILURE_VERDICTS.indexOf(verdict),
+    (row) => -worstLoss(row),
+  )[0] as FailureRow;
+
 /** Sorts by verdict, then by the loss beyond the expected share. Slow servers come last, because the chosen factor decides their harm. */
 export function ranked(rows: readonly FailureRow[]): FailureRow[] {
   const shown: FailureRow[] = [];
@@ -82,6 +93,7 @@ function areEqual(a: FailureRow, b: FailureRow): boolean {
   const isNear = (x: number, y: number, slack: number) => Math.abs(x - y) <= slack + 0.1 * Math.max(x, y);
   return (
     INTERCHANGEABLE.includes(a.group) &&
+    a.atMs === b.atMs &&
     kindOf(a) === kindOf(b) &&
     a.steps.every(({ during }, i) => isNear(during, b.steps[i]?.during ?? 0, NOTABLE_LOSS)) &&
     isNear(a.data.lost, b.data.lost, 0) &&

@@ -2,6 +2,7 @@ import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import type { GoalsByWindow } from "../../result/ask/failures.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Goal } from "../../result/result.ts";
+import { coveredSteps } from "../../scenario/budgets/uncovered-requests.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
@@ -27,6 +28,14 @@ export const fitsWindows = (budget: Budget): boolean =>
 function goalsOf(scenario: Scenario): Budget[] {
   const budgets = scenario.budgets.filter((budget) => fitsWindows(budget) || budget.figure in OF_WHOLE_RUN);
   return withGoals({ ...scenario, budgets }).budgets.filter(({ severity }) => severity === "error");
+}
+
+/** The core requests that could all fail without breaking a goal. */
+export function coreWithoutGoal(scenario: Scenario): string[] {
+  const covered = coveredSteps(goalsOf(scenario));
+  return reportedSteps(scenario).flatMap(({ name, core }) =>
+    core && !covered.some((step) => [name, "core", "whole"].includes(step)) ? name : [],
+  );
 }
 
 /** The budget that counts a step's answers second by second. */
@@ -84,10 +93,11 @@ export function goalsThat(
   };
 }
 
-/** The budgets that are no goals of experiments, or that have too few samples in a baseline. */
+/** The budgets that are no goals of experiments, or that have too few samples in every baseline. */
 export function notJudgedIn(scenario: Scenario, baselines: readonly Goal[]): string[] {
   const judged = goalsOf(scenario).map(({ id }) => id);
-  const empty = goalsThat(({ value }) => value === null, baselines).settled.map((id) => budgetIdOf({ id }));
+  const seen = new Set(baselines.flatMap(({ id, value }) => (value === null ? [] : id)));
+  const empty = goalsThat(({ id }) => !seen.has(id), baselines).settled.map((id) => budgetIdOf({ id }));
   return scenario.budgets.flatMap(({ id, severity }) =>
     severity !== "off" && (!judged.includes(id) || empty.includes(id)) ? id : [],
   );

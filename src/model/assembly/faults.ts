@@ -3,6 +3,7 @@ import { incidentText } from "../../scenario/incident-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, ofServers } from "../../scenario/parts/faults.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import { locationOfCampus } from "../../scenario/places/locations.ts";
 import type { Fault } from "../../scenario/scenario.ts";
 import { kindsCalled } from "../../scenario/services/work.ts";
 import { isBuiltInBank } from "../../scenario/steps.ts";
@@ -330,7 +331,8 @@ function onServices(
       ];
     }
     const count = fault.servers && Math.max(1, Math.round(fault.servers / params.k));
-    const some = () => services.someServers(service, fault.shards, count);
+    const location = fault.in === undefined ? undefined : locationOfCampus(params.scenario, fault.in);
+    const some = () => services.someServers(service, fault.shards, count, location);
     return [{ district, ...effect(services, some, services.groupsOf(service, fault.shards)) }];
   });
 }

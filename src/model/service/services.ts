@@ -544,13 +544,16 @@ export class Services {
     );
   }
 
-  /** Servers of a service's first shards, taken from each shard in turn; default: all. */
+  /** Servers of a service's first shards, taken from each shard in turn, and from one campus if it is given; default: all. */
   someServers(
     service: number,
     shards = Number.POSITIVE_INFINITY,
     count = Number.POSITIVE_INFINITY,
+    location?: number,
   ): number[] {
-    return this.inTurn(this.groupsOf(service, shards)).slice(0, count);
+    return this.inTurn(this.groupsOf(service, shards))
+      .filter((server) => location === undefined || this.servers.location[server] === location)
+      .slice(0, count);
   }
 
   /** The servers in use of some groups, taken from each group in turn. */

@@ -1,6 +1,6 @@
 import { optionalCalls } from "../../answer/first/gone-without.ts";
 import { MapFigures } from "../../report/map/figures.ts";
-import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
+import type { FailureRow } from "../../result/ask/failures.ts";
 import { wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { EditedText } from "../../scenario/edit/edited-text.ts";
@@ -47,7 +47,7 @@ export interface EditingPage {
 }
 
 /** A failure that the page shows in the place of the file's faults. The file stays as it is. */
-type Preview = FailureRow & Pick<FailureSurvey, "atMs">;
+type Preview = FailureRow;
 
 /** What the page shows beside the run. */
 interface Shown {
@@ -82,8 +82,8 @@ export class Simulation {
     this.engine = engine;
     this.page = page;
     this.runView = new RunView(page, (window) => this.seek(window));
-    this.survey = new SurveyView((row, { atMs }) => {
-      this.simulate({ ...row, atMs });
+    this.survey = new SurveyView((row) => {
+      this.simulate(row);
       byId("verdict").scrollIntoView({ block: "nearest" });
     });
   }

@@ -18,7 +18,7 @@ const SHOWN_CELLS = ["requests", "end", "data", "answers", "goals", "undecided",
 
 /** The tab "Failures": the survey of `hongbao ask FILE failures`, with a button for each row. */
 export class SurveyView {
-  private readonly play: (row: FailureRow, survey: FailureSurvey) => void;
+  private readonly play: (row: FailureRow) => void;
   /** The survey has a worker of its own, so that people can go on meanwhile. */
   private engine: Engine | undefined;
   private draft: Draft | undefined;
@@ -84,7 +84,7 @@ export class SurveyView {
   private findings(survey: FailureSurvey, isOutdated: boolean): TemplateResult {
     const { headline, tone } = failuresHeadline(survey);
     const button = (row: ShownRow) =>
-      html`<button type="button" class="failure" data-failure=${row.id} ?disabled=${isOutdated} aria-pressed=${row.id === this.playedId} @click=${() => this.play(row, survey)}>
+      html`<button type="button" class="failure" data-failure=${row.id} ?disabled=${isOutdated} aria-pressed=${row.id === this.playedId} @click=${() => this.play(row)}>
         <b>${row.label}</b> ${facts(row)}
       </button>`;
     return html`<h2 class=${tone}>${headline}</h2>

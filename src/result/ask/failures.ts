@@ -43,6 +43,10 @@ const row = z.strictObject({
   equalTo: z.string().optional(),
   /** For "not in use": why the fault acts on nothing. */
   unused: z.string().optional(),
+  /** Why the failure may do more harm than the row shows. */
+  untested: z.string().optional(),
+  /** Its start [ms since `start`]. A failure that is tried at several peaks has the row of the worst. */
+  atMs: z.number(),
   forMs: z.number(),
   withinMs: z.number(),
   steps: z.array(step),
@@ -77,7 +81,7 @@ const row = z.strictObject({
 /** Single failures of a scenario's parts, each in a run of its own. */
 export const failureSurveySchema = z.strictObject({
   seed: z.string(),
-  /** The start of the scenario's clock, and the time since then at which each failure begins. */
+  /** The start of the scenario's clock, and the time since then at which the busiest minute begins. */
   start: z.string(),
   atMs: z.number(),
   /** The kinds of requests that have traffic then. */

@@ -159,7 +159,7 @@ function lookAt(world: World, trouble: Trouble): Omit<StretchCounts, "messages">
   const all = since(0);
   const requests = { ...since(Math.max(0, world.nowMs - STRETCH_MS)), underWay: all.offered - all.ended };
   const stretch = { fromMs: Math.max(0, world.nowMs - STRETCH_MS), toMs: world.nowMs };
-  const kinds = steps.flatMap((step) => {
+  const kinds = stepNumbers("whole", world).flatMap((step) => {
     const { answered, degraded, ended } = countIn(counts, [step], stretch);
     return [
       { answered, ended },

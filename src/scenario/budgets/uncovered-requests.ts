@@ -2,18 +2,22 @@ import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { listedNames } from "../checks/finding.ts";
 import type { Scenario } from "../scenario.ts";
 
+/** The requests whose answers these budgets demand: names, "core" or "whole". */
+export const coveredSteps = (budgets: Scenario["budgets"]): string[] =>
+  budgets.flatMap((budget): readonly string[] => {
+    const isOfAnswers = budget.figure === "recovery" || budgetFigure(budget.figure)?.tells === "whether";
+    if ("steps" in budget && isOfAnswers) return [budget.steps].flat();
+    // A request without an answer counts as too slow for a latency's `max`.
+    return "clock" in budget && budget.max !== undefined && budget.min === undefined ? [budget.step] : [];
+  });
+
 /** Names the requests that could fail without breaking a budget: requests with `core: false` that no budget lists. */
 export function notesOnUncoveredRequests({
   requests = {},
   budgets,
 }: Pick<Scenario, "requests" | "budgets">): string[] {
   if (budgets.length === 0) return [];
-  const covered = budgets.flatMap((budget): readonly string[] => {
-    const isOfAnswers = budget.figure === "recovery" || budgetFigure(budget.figure)?.tells === "whether";
-    if ("steps" in budget && isOfAnswers) return [budget.steps].flat();
-    // A request without an answer counts as too slow for a latency's `max`.
-    return "clock" in budget && budget.max !== undefined && budget.min === undefined ? [budget.step] : [];
-  });
+  const covered = coveredSteps(budgets);
   const uncovered = Object.entries(requests).flatMap(([name, { core }]) =>
     core || covered.some((step) => step === name || step === "whole") ? [] : [name],
   );

@@ -3,6 +3,7 @@ import { instancesHit, instancesOf } from "../databases/instances.ts";
 import { callsWithSource, queryKind } from "../databases/queries.ts";
 import { idcIds } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
+import { campusesWithServers } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
 import { contradiction, type Finding, type KeyPath } from "./finding.ts";
@@ -74,6 +75,16 @@ function checkSources(scenario: Scenario): Finding[] {
   });
 }
 
+/** Whether a fault takes a number of servers from a campus that has some. */
+function namesServersIn(campus: string, fault: Fault, scenario: Scenario): boolean {
+  if (!("servers" in fault) || fault.servers === undefined) return false;
+  const service = scenario.services?.[fault.service];
+  const region = scenario.regions.findIndex(({ id }) => id === fault.region);
+  return (
+    service !== undefined && region >= 0 && campusesWithServers(scenario, region, service).includes(campus)
+  );
+}
+
 function checkFault(fault: Fault, at: KeyPath, scenario: Scenario): Finding[] {
   if (!("service" in fault) || !Object.hasOwn(scenario.services ?? {}, fault.service)) return [];
   const database = scenario.databases?.[fault.service];
@@ -85,12 +96,12 @@ function checkFault(fault: Fault, at: KeyPath, scenario: Scenario): Finding[] {
       contradiction([...at, "replica"], `a replica of a database; ${fault.service} has ${replicas}`, uses),
     ];
   if (database === undefined)
-    return campus === undefined
+    return campus === undefined || namesServersIn(campus, fault, scenario)
       ? []
       : [
           contradiction(
             [...at, "in"],
-            "a database in service, or the fault loseIdc",
+            "a database in service, or the fault loseIdc; for a service without shards, also servers, region, and a campus that has some of its servers",
             uses,
             "in with a service",
           ),

@@ -59,15 +59,22 @@ export function surveyedFailures(all: readonly Failure[]): Failure[] {
  * @param modes the modes of a pattern that names none
  */
 export function failuresNamed(all: readonly Failure[], pattern: string, modes = SURVEYED_MODES): Failure[] {
+  return firstOfLike(everyFailureNamed(all, pattern, modes));
+}
+
+/** The same, with all like parts. */
+export function everyFailureNamed(
+  all: readonly Failure[],
+  pattern: string,
+  modes: readonly string[],
+): Failure[] {
   const [group, part = "*", ...mode] = pattern.split("/");
   const wanted = mode.length > 0 ? [mode.join("/")] : modes;
-  return firstOfLike(
-    all.filter(
-      (failure) =>
-        failure.group === group &&
-        (part === "*" || `${failure.part}.`.startsWith(`${part}.`)) &&
-        wanted.includes(failure.mode),
-    ),
+  return all.filter(
+    (failure) =>
+      failure.group === group &&
+      (part === "*" || `${failure.part}.`.startsWith(`${part}.`)) &&
+      wanted.includes(failure.mode),
   );
 }
 

@@ -1,10 +1,11 @@
 import { traverseCalls } from "../flow/call-graph.ts";
 import { callsOfOperation, operationsOf, type WorkStep } from "../flow/operations.ts";
 import { BANK } from "../parts/bank.ts";
-import { QUEUES } from "../parts/queues.ts";
+import { QUEUES, queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { fallbackOf, kindsOfWork, type ServiceSpec, serviceOf } from "../services/work.ts";
 import { reportedSteps } from "../steps.ts";
+import type { PartFacts } from "./part.ts";
 
 /** Services, databases and partners are reached under their own names, which have no dots. */
 export const SETS = ".sets";
@@ -14,31 +15,49 @@ export const queueName = (queue: string): string => `.queues.${queue}`;
 export interface Reach {
   readonly uses: ReadonlySet<string>;
   readonly needs: ReadonlySet<string>;
+  /** The parts that get work from it, also through queues and through the requests that follow it. */
+  readonly loads: ReadonlySet<string>;
 }
+
+/** Whether a part is among those of a request. Any request may use a place or a network. */
+export const isAmong = ({ reachedAs }: PartFacts, parts: ReadonlySet<string> | undefined): boolean =>
+  reachedAs?.some((name) => parts?.has(name)) ?? true;
 
 interface Dependency {
   readonly to: string;
   readonly isNeeded: boolean;
 }
 
-/** The reach of each kind of request. It ends at a queue, because no request waits for consumers. */
+/** The reach of each kind of request. `uses` and `needs` end at a queue, because no request waits for consumers. */
 export function reachOfSteps(scenario: Scenario): Map<string, Reach> {
   const { services = {}, requests = {} } = scenario;
   const ofKinds = [...kindsOfWork(services)].map(
     ([kind, { service, work }]) => [kind, dependenciesOf(work, services[service])] as const,
   );
-  const follower = (isFollowed: (dependency: Dependency) => boolean) => {
+  const follower = (isFollowed: (dependency: Dependency) => boolean, callers = ofKinds) => {
     const names = (all: readonly Dependency[]) => all.filter(isFollowed).map(({ to }) => to);
-    const graph = new Map(ofKinds.map(([kind, all]) => [kind, names(all)]));
+    const graph = new Map(callers.map(([kind, all]) => [kind, names(all)]));
     return (first: readonly Dependency[]) =>
       new Set([...traverseCalls(names(first), graph).met].map(serviceOf));
   };
   const [usedBy, neededBy] = [follower(() => true), follower(({ isNeeded }) => isNeeded)];
+  const ofQueues = [...queuesByName(scenario.queues)].map(
+    ([queue, { calls }]) => [queueName(queue), (calls === undefined ? [] : [calls]).map(optional)] as const,
+  );
+  const loadedBy = follower(() => true, [...ofKinds, ...ofQueues]);
+  const ofLater = (name: string): Dependency[] =>
+    (requests[name]?.then ?? []).flatMap(({ request }) => [
+      ...dependenciesOf(requests[request]?.does ?? [], undefined),
+      ...ofLater(request),
+    ]);
   return new Map(
     reportedSteps(scenario).map(({ name }) => {
       const work = requests[name]?.does;
       const first = work === undefined ? ofBuiltInStep(name, scenario) : dependenciesOf(work, undefined);
-      return [name, { uses: usedBy(first), needs: neededBy(first) }];
+      return [
+        name,
+        { uses: usedBy(first), needs: neededBy(first), loads: loadedBy([...first, ...ofLater(name)]) },
+      ];
     }),
   );
 }

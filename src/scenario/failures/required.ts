@@ -1,6 +1,7 @@
+import { groups, intersection } from "d3-array";
 import type { FailureVerdict } from "../../result/ask/failure-verdicts.ts";
 import type { Scenario } from "../scenario.ts";
-import { allFailures, type Failure, failuresNamed } from "./catalogue.ts";
+import { allFailures, everyFailureNamed, type Failure, failuresNamed } from "./catalogue.ts";
 import { TOTAL_MODES } from "./modes.ts";
 
 type Gate = NonNullable<Scenario["failures"]>;
@@ -47,9 +48,16 @@ export function gateEntries({
 export function requiredFailures(scenario: Scenario): RequiredFailure[] {
   if (scenario.failures === undefined) return [];
   const all = allFailures(scenario);
+  // A part whose risk is accepted cannot stand for like parts whose risk is not.
+  const risks = scenario.failures.accept.map(
+    ({ failure }) => new Set(everyFailureNamed(all, failure, GATE_MODES)),
+  );
+  const byRisk = groups(all, (failure) => risks.findIndex((named) => named.has(failure)));
+  const named = (pattern: string) =>
+    new Set(byRisk.flatMap(([, some]) => failuresNamed(some, pattern, GATE_MODES)));
   const required = new Map<string, RequiredFailure>();
   for (const { pattern, ...entry } of gateEntries(scenario.failures))
-    for (const failure of failuresNamed(all, pattern, GATE_MODES)) {
+    for (const failure of intersection(all, named(pattern))) {
       const earlier = required.get(failure.id);
       if (earlier === undefined || entry.accepted !== undefined)
         required.set(failure.id, { ...entry, failure, rule: earlier?.rule ?? entry.rule });

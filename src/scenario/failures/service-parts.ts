@@ -1,7 +1,7 @@
 import { groups, max, sum } from "d3-array";
 import { isOfDatabase } from "../../result/service-key.ts";
 import { BANK } from "../parts/bank.ts";
-import { hostOf, serversIn } from "../places/service-places.ts";
+import { campusesWithServers, hostOf, namedCampuses, serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import { callsOfService, type ServiceSpec } from "../services/work.ts";
@@ -70,19 +70,30 @@ function serverParts(
     const users = sum(scenario.regions, (from, i) => (hostOf(scenario, i, spec) === region ? from.users : 0));
     const share = needed * users * (spec.largest ?? 1 / shards.length);
     const here = { ...ofService, part, modes: MODES.servers, likeness: `${service} ${likenesses[region]}` };
+    const isSmall = (spec.largest ?? 1) < 1 / shards.length;
     const server: Part = {
       ...here,
+      hasWeakerPeer: isSmall || shards.some((servers) => servers < (shards[0] ?? 0)),
       group: "server",
       title: sum(shards) === 1 ? `The only server of ${name}` : `One of ${sum(shards)} servers of ${name}`,
       share: shards[0] === 1 ? share : 0,
       targets: [total === 1 ? { service } : { service, servers: 1, ...where }],
     };
+    const zones = unlikeZones(service, spec, region, scenario);
+    if (zones.length > 1)
+      return zones.map((zone) => ({
+        ...server,
+        part: `${part}.${zone}`,
+        title: `A server of ${service} in ${zone}`,
+        targets: [{ service, servers: 1, in: zone, region: id }],
+        likeness: undefined,
+      }));
     if (shards.length === 1) return [server];
     const title = `One of ${shards.length} shards of ${name}`;
     const targets = [{ service, shards: 1, ...where }];
     return [
       shards[0] === 1 ? { ...server, targets } : server,
-      { ...here, group: "shard", title, share, targets },
+      { ...here, group: "shard", hasWeakerPeer: isSmall, title, share, targets },
     ];
   });
   parts.push({ ...whole, share: needed, modes: MODES.service, targets: [{ service }] });
@@ -92,6 +103,22 @@ function serverParts(
     parts.push({ ...whole, share: 0, modes, targets: [{ service, servers: half }] });
   }
   return parts;
+}
+
+/** The campuses of a service, if calls stay in their campus, and its servers or those of a caller are spread unevenly. */
+function unlikeZones(service: string, spec: ServiceSpec, region: number, scenario: Scenario): string[] {
+  if (spec.routing !== "sameZone") return [];
+  const campuses = scenario.regions[region]?.campuses ?? [];
+  const isUneven = (one: ServiceSpec) => {
+    const each = sum(serversIn(scenario, region, one)) / campuses.length;
+    return (
+      !Number.isInteger(each) || namedCampuses(scenario, region, one).some(([, count]) => count !== each)
+    );
+  };
+  const callers = Object.values(scenario.services ?? {}).filter((one) =>
+    callsOfService(one).includes(service),
+  );
+  return [spec, ...callers].some(isUneven) ? campusesWithServers(scenario, region, spec) : [];
 }
 
 function callParts(from: string, spec: ServiceSpec, { databases = {}, partners = {} }: Scenario): Part[] {

@@ -561,7 +561,9 @@ function someServers() {
     ).optional(),
     in: reference(
       "campus",
-      whatIf("For a database, the campus of the affected instances; all campuses by default"),
+      whatIf(
+        "The campus of the affected instances of a database, or, with `servers` and `region`, of the affected servers; all campuses by default",
+      ),
     ).optional(),
     replica: positive(
       count,

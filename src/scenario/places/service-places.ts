@@ -86,6 +86,14 @@ export function namedCampuses(
   );
 }
 
+/** The campuses of a region that are sure to begin with a server of a service without shards. */
+export function campusesWithServers(scenario: Scenario, region: number, service: ServiceSpec): string[] {
+  if (service.shards !== 1) return [];
+  const named = namedCampuses(scenario, region, service).map(([campus]) => campus);
+  const campuses = named.length > 0 ? named : (scenario.regions[region]?.campuses ?? []);
+  return sum(serversIn(scenario, region, service)) >= campuses.length ? [...campuses] : [];
+}
+
 /** By set: the region with its servers of a service, and their campus. They stand with the set, unless the service names other places. */
 export function placesOfCells(
   scenario: Scenario,
