@@ -62,7 +62,7 @@ test("If the system cannot handle the planned load, the answer names a size that
   const count = larger?.to[0]?.count ?? 0;
   expect(larger).toMatchObject({ load: 2, holds: true, cost: 50 * (count - 10) });
   expect(system.lost).toMatchObject({ campus: "eu-1", load: 2, holds: false });
-  const { items: [item] = [], cells = [] } = order?.choices[order.recommended ?? -1] ?? {};
+  const { items: [item] = [], cells = [], sets: sizes = [] } = order?.choices[order.recommended ?? -1] ?? {};
   expect(item?.to).toBeGreaterThan(count);
   for (const text of [stdout, page]) expect(text).toContain(`${Number(item?.to) - 10} more web servers`);
   expect(page.match(/value="(.)" checked/g)).toEqual(['value="C" checked']);
@@ -70,7 +70,7 @@ test("If the system cannot handle the planned load, the answer names a size that
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
 
-  const sets = [...(larger?.sets ?? []), "traffic.load=2"].flatMap((set) => ["--set", set]);
+  const sets = [...sizes, "traffic.load=2"].flatMap((set) => ["--set", set]);
   const out = join(folder, "larger");
   await hongbao("run", "--seed", "another", "--no-report", "--out", out, ...sets);
   const { goals } = decodeResult(readFileSync(join(out, "result.json"), "utf8"));

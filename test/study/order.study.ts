@@ -1,12 +1,10 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { CASES, cellOf } from "../../src/result/capacity/order.ts";
 import { choiceFor } from "../capacity/order/order-of.ts";
-import { passes } from "../capacity/order/repeat.ts";
-import { fakeTerminal } from "../cli/fake-terminal.ts";
+import { documentOf, passes } from "../capacity/order/repeat.ts";
 
 /** `npm run study -- test/study/order.study.ts`. A second study reuses the runs of the orders, but not those of the checks. */
 test.each([
@@ -15,13 +13,9 @@ test.each([
 ])(
   "Checks agree with the order for the %s.",
   async (name, file) => {
-    const terminal = fakeTerminal();
-    await main(
-      ["capacity", file, "--json", "--quiet", "--out", join(tmpdir(), `hongbao-order-${name}`)],
-      terminal,
-    );
-    const { order } = capacityResultSchema.parse(JSON.parse(terminal.printed.stdout));
-    if (order === undefined) throw new Error(terminal.printed.stderr);
+    const out = join(tmpdir(), `hongbao-order-${name}`);
+    const { order } = capacityResultSchema.parse(await documentOf("capacity", file, "--out", out));
+    if (order === undefined) throw new Error(`${file} has no order`);
     const expectCheck = async (title: string, isMet: boolean, command = "", ...sets: string[]) => {
       const hasPassed = await passes(command, ...sets);
       process.stdout.write(`${name}, ${title}: ${hasPassed ? "passes" : "does not pass"}\n`);
@@ -43,10 +37,12 @@ test.each([
     await expectCheck(smaller.join(" "), false, cellOf(minimum, "planned")?.command, ...smaller);
 
     for (const choice of order.choices)
-      for (const kind of CASES) {
-        const { verdict, command } = cellOf(choice, kind) ?? {};
-        await expectCheck(`${choice.purposes.join("+")}, ${kind}, ${verdict}`, verdict === "met", command);
-      }
+      await Promise.all(
+        CASES.map((kind) => {
+          const { verdict, command } = cellOf(choice, kind) ?? {};
+          return expectCheck(`${choice.purposes.join("+")}, ${kind}, ${verdict}`, verdict === "met", command);
+        }),
+      );
   },
   3_600_000,
 );

@@ -68,7 +68,7 @@ test("Access servers that a file gives as one number go to the region with most 
     "regions.east.users=80%",
     "regions.west.users=20%",
     "services.web.cores=16",
-    "access={servers: 2, workers: 1, serviceTime: 45ms}",
+    "access={servers: 2, workers: 1, blocking: false, serviceTime: 45ms}",
   );
   expect(choiceFor(order, "minimum")?.sets).toEqual(["access.servers={east: 2, west: 1}"]);
 });
