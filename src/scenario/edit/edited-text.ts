@@ -133,10 +133,9 @@ export class EditedText {
   setWhole(path: Path, value: unknown): void {
     const inherited = path.reduce(memberOf, this.current.kept);
     const wouldMerge = isJsonRecord(inherited) || (Array.isArray(inherited) && haveIds(inherited));
-    this.set(path, value);
-    if (!wouldMerge) return;
     const replaced = memberOf(this.current.own, "replace");
-    this.set(["replace"], [...(Array.isArray(replaced) ? replaced : []), path.join(".")]);
+    if (wouldMerge) this.set(["replace"], [...(Array.isArray(replaced) ? replaced : []), path.join(".")]);
+    this.rewrite(path, value);
   }
 
   /**
@@ -170,6 +169,35 @@ export class EditedText {
     const { node, rest } = this.find(path.slice(0, -1));
     const own = rest.length === 0 ? itemOf(node, path.at(-1)) : undefined;
     return own === undefined ? undefined : startOf(own);
+  }
+
+  /** Sets a value member by member where it has lines of its own, so that their comments stay. */
+  private rewrite(path: Path, value: unknown): void {
+    if (JSON.stringify(this.value(path)) === JSON.stringify(value)) return;
+    const own = this.ownPath(path);
+    this.copyAliases(own);
+    const { node, rest } = this.find(own);
+    const hasLines = rest.length === 0 && isCollection(node) && node.flow !== true;
+    if (hasLines && isSeq(node) && Array.isArray(value) && haveIds(value)) {
+      this.splice(this.relisted(own, node, value));
+      for (const [i, item] of value.entries()) this.rewrite([...path, i], item);
+    } else if (hasLines && isMap(node) && isJsonRecord(value) && Object.keys(value).length > 0) {
+      for (const [key, member] of Object.entries(value)) this.rewrite([...path, key], member);
+      for (const key of this.keys(...path)) if (!Object.hasOwn(value, key)) this.remove([...path, key]);
+    } else this.set(path, value);
+  }
+
+  /** Gives a list the ids of `items`. Elements that it has already move with their lines, and with the comments above them. */
+  private relisted(path: Path, list: YAMLSeq, items: readonly unknown[]): Splice {
+    const from = lineEndAt(this.written, (this.positionOf(path) ?? 0) + 1);
+    const ends = list.items.map((item) => lineEndAt(this.written, endOf(item)));
+    const lines = items.map((item) => {
+      const place = list.items.findIndex((old) => isMap(old) && old.get("id") === memberOf(item, "id"));
+      return place < 0
+        ? this.behindItems(list, item).put
+        : this.written.slice(ends[place - 1] ?? from, ends[place]);
+    });
+    return { from, to: ends.at(-1) ?? from, put: lines.join("") };
   }
 
   /** Whether a list has the elements of the extended file, and those of the text are merged into them by their ids. */

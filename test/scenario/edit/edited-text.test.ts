@@ -103,3 +103,19 @@ describe("a file that extends another one", () => {
     expect(file.value(["services"])).toEqual({});
   });
 });
+
+test("comments stay with their elements when an inherited element is removed", () => {
+  const [a, b, c] = ["a", "b", "c"].map((id) => ({ id, min: 1, max: 9 }));
+  const own = "\n  # ours\n  - {id: d, min: 4} # agreed\n";
+  const changed = "  # stricter\n  - id: b\n    min: 2 # since May\n";
+  const file = new EditedText(`budgets: # goals${own}${changed}`, { budgets: [a, b, c] });
+  file.remove(["budgets", 2]);
+  expect(file.items("budgets")).toEqual([a, { ...b, min: 2 }, { id: "d", min: 4 }]);
+  for (const lines of ["budgets: # goals\n", own, changed]) expect(file.text).toContain(lines);
+});
+
+test("comments stay with their members when a whole map is set", () => {
+  const file = new EditedText("servers:\n  us: 2 # old\n  eu: 3 # new\n  asia: 1\n");
+  file.setWhole(["servers"], { us: 4, eu: 3 });
+  expect(file.text).toBe("servers:\n  us: 4 # old\n  eu: 3 # new\n");
+});
