@@ -7,6 +7,7 @@ import { clientSchema } from "./parts/client.ts";
 import { networkSchema } from "./parts/network.ts";
 import { queuesByName } from "./parts/queues.ts";
 import { isOfClosedClients } from "./parts/traffic.ts";
+import { remember } from "./remember.ts";
 import type { Scenario } from "./scenario.ts";
 import type { ServiceSpec } from "./services/work.ts";
 import { NO_LIMIT } from "./units/unit.ts";
@@ -175,11 +176,20 @@ export const hasTimeout = (
 ): boolean => (terms?.timeout ?? partners?.[to]?.timeout ?? NO_LIMIT) !== NO_LIMIT;
 
 /** A timeout that outlasts slow answers and the patience of users, so that it only ends useless calls [ms]. */
-export function generousTimeoutMs(scenario: Scenario, called: string): number {
+export const generousTimeoutMs = (scenario: Scenario, called: string): number =>
+  generousTimeoutsIn(scenario)(called);
+
+/** `generousTimeoutMs` for many calls. Each timeout needs a walk through all services, so it is computed once. */
+export function generousTimeoutsIn(scenario: Scenario): (called: string) => number {
+  const known = remember<number>();
   const waits = Object.keys(scenario.requests ?? {}).flatMap((step) =>
     Object.values(usersTimeout(scenario, step)),
   );
-  return (
-    1000 * Math.ceil(Math.max(1, ...waits, PATIENCE * usualMs(scenario, called, quantileMs(0.99))) / 1000)
-  );
+  return (called) =>
+    known(
+      called,
+      () =>
+        1000 *
+        Math.ceil(Math.max(1, ...waits, PATIENCE * usualMs(scenario, called, quantileMs(0.99))) / 1000),
+    );
 }

@@ -11,7 +11,7 @@ import { silencesIn } from "../flow/silence.ts";
 import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
-import { generousTimeoutMs, hasTimeout, triesOfUser } from "../patience.ts";
+import { generousTimeoutsIn, hasTimeout, triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
 import { duration } from "../units/unit.ts";
 import { PERIOD_MS, timeWithLimit } from "./cpu-limit.ts";
@@ -34,6 +34,7 @@ export function notesOnWaiting(scenario: Scenario, flow = estimateLoad(scenario)
     scenario,
     flow,
     silenceOf: silencesIn(scenario),
+    generousTimeoutMs: generousTimeoutsIn(scenario),
     calls: callGraphOf(scenario),
     needs: ofEach(services, neededByAll),
   };
@@ -57,6 +58,7 @@ interface Context {
   readonly scenario: Scenario;
   readonly flow: LoadEstimate;
   readonly silenceOf: ReturnType<typeof silencesIn>;
+  readonly generousTimeoutMs: (called: string) => number;
   readonly calls: CallGraph;
   /** The part of `calls` that a service needs for all its kinds of work. */
   readonly needs: CallGraph;
@@ -304,7 +306,7 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   // Without a timeout, unanswered calls would fill the pool for good.
   const poolTerms = hasTimeout(scenario, { to, terms: service.calls[to] })
     ? " and whenFull: fail"
-    : `, whenFull: fail and timeout: ${duration.print(generousTimeoutMs(scenario, to))}`;
+    : `, whenFull: fail and timeout: ${duration.print(context.generousTimeoutMs(to))}`;
   const cures = [
     ...(timeoutMs >= ABOVE_MEAN * callMs ? [`timeout: ${durationText(timeoutMs).replace(" ", "")}`] : []),
     // A pool for `next` would also refuse requests that do not need `to`.
