@@ -4,6 +4,9 @@ import { unansweredForChart } from "./unanswered.ts";
 
 /** Minimum number of affected simulated requests or credits to report. Fewer may be chance. */
 export const REPORTED_MIN = 20;
+
+/** A shorter time without writes is no outage [ms]. */
+export const OUTAGE_MIN_MS = 1000;
 /** Minimum share of unanswered requests, of a step in 10 s, that counts as trouble. */
 export const REPORTED_SHARE_MIN = 0.001;
 export const WINDOW_MS = 10_000;

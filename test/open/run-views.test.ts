@@ -82,6 +82,23 @@ test("the verdict stands once, above the latency, RTO and lost writes of the run
   await eventually(() => page.locator("#strips .strip").count()).toBeGreaterThan(2);
 });
 
+test("an RTO is shown only for an outage of writes", async () => {
+  const runWith = (query: string, faults = "") =>
+    run(
+      scenarioOf(`${system("4/s").replace("logic: 10ms", `call: db/${query}`)}faults: [${faults}]
+regions: [{id: us, users: 50%, campuses: [a]}, {id: eu, users: 50%, campuses: [b]}]
+lines: [{id: sea, between: [us, eu], bandwidth: 1Gbps, delay: 40ms}]
+databases: {db: {reads: {get: [logic: 1ms]}, writes: {put: [logic: 1ms]}}}`),
+    );
+  const rtoOf = (...results: Parameters<typeof keyFigures>) =>
+    keyFigures(...results).find(({ kind }) => kind === "rto")?.value;
+  const fault = "{kind: loseRegion, region: us, at: 1min, for: 30s}";
+  const broken = await runWith("put", fault);
+  expect(rtoOf(broken)).toBeGreaterThan(25_000);
+  expect.soft(rtoOf(await runWith("put"))).toBeUndefined();
+  expect(rtoOf(await runWith("get", fault), broken)).toBeUndefined();
+});
+
 test("the survey plays a row with its figures, and the user's own fault stays", async () => {
   const page = await openLink("system", WITH_FAULT);
   await pressButton(page, "Failures");

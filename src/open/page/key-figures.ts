@@ -1,5 +1,6 @@
 import { greatest } from "d3-array";
 import { countIn } from "../../answer/form/cells.ts";
+import { OUTAGE_MIN_MS } from "../../result/loss-windows.ts";
 import { constant } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -22,10 +23,12 @@ function allFigures(result: Result): KeyFigure[] {
   });
   const ofDatabases = Object.entries(result.databases ?? {}).flatMap(([name, database]): KeyFigure[] => {
     const { rtoMs, lostWrites, isDown } = database;
-    const time = durationText(rtoMs ?? 0);
+    // Without any write, nothing was measured.
+    if (rtoMs === null) return [];
+    const time = durationText(rtoMs);
     const rto = isDown
       ? { value: Number.POSITIVE_INFINITY, text: `over ${time}` }
-      : { value: rtoMs ?? 0, text: time };
+      : { value: rtoMs, text: time };
     return [
       { kind: "rto", label: `RTO of ${name}`, ...rto },
       { kind: "lostWrites", label: `lost writes of ${name}`, ...counted(lostWrites) },
@@ -44,9 +47,10 @@ export function keyFigures(
   earlier?: Result,
 ): (KeyFigure & { before: KeyFigure | undefined })[] {
   const [now, then] = [allFigures(result), earlier === undefined ? [] : allFigures(earlier)];
-  const ofDatabases = ["rto", "lostWrites"];
-  const hasOutage = [...now, ...then].some(({ kind, value }) => ofDatabases.includes(kind) && value > 0);
-  return ["unanswered", ...(hasOutage ? ofDatabases : []), "p99"].flatMap((kind) => {
+  const hasOutage = [...now, ...then].some(({ kind, value }) =>
+    kind === "rto" ? value >= OUTAGE_MIN_MS : kind === "lostWrites" && value > 0,
+  );
+  return ["unanswered", ...(hasOutage ? ["rto", "lostWrites"] : []), "p99"].flatMap((kind) => {
     const worst = greatest(
       now.filter((figure) => figure.kind === kind),
       ({ value }) => value,

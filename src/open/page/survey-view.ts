@@ -8,6 +8,7 @@ import {
   surveyNotes,
 } from "../../answer/ask/failure-tables.ts";
 import { type FailureRow, type FailureSurvey, isHarmedBystander } from "../../result/ask/failures.ts";
+import { OUTAGE_MIN_MS } from "../../result/loss-windows.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { AnswerPart } from "../messages.ts";
 import { byId, html, nothing, render, repeat, type TemplateResult } from "./dom.ts";
@@ -115,5 +116,6 @@ function facts(row: ShownRow): TemplateResult {
       const text = `${lostText(step.during)} % lost`;
       return fact(step.step, isHarmedBystander(step) ? html`<mark>${text}</mark>` : text);
     });
-  return html`${losses}${fact("RTO", row.rtoMs ? durationText(row.rtoMs) : "")}${SHOWN_CELLS.map((key) => fact(CELL_NAMES[key], cells[key]))}`;
+  const rto = row.rtoMs !== null && row.rtoMs >= OUTAGE_MIN_MS ? durationText(row.rtoMs) : "";
+  return html`${losses}${fact("RTO", rto)}${SHOWN_CELLS.map((key) => fact(CELL_NAMES[key], cells[key]))}`;
 }

@@ -2,6 +2,7 @@ import { maxIndex } from "d3-array";
 import { partLabel } from "../../../answer/first/words.ts";
 import { countIn, lasting, present } from "../../../answer/form/cells.ts";
 import { hits } from "../../../answer/form/reactions.ts";
+import { OUTAGE_MIN_MS } from "../../../result/loss-windows.ts";
 import { msg, sumAt } from "../../../result/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
@@ -11,8 +12,6 @@ import type { Fact, Lane, StripSource } from "../strip.ts";
 import { faultsAt, faultsWith, isNotable, startsOf } from "./reaction.ts";
 
 const LANE_PX = 44;
-/** A shorter time without writes is no outage [ms]. */
-const OUTAGE_MIN_MS = 1000;
 
 const NEVER: Fact = { value: "never", tone: "lost", what: ["took writes again"] };
 
