@@ -87,6 +87,15 @@ test("the browser keeps a ninth system beside the first, until the user deletes 
   expect(await asksBeforeClosing(page)).toBe(false);
 });
 
+test("a name that is still being typed outlasts a reload", async () => {
+  const page = await openWithoutEngine(linkTo(system("First")));
+  await pressButton(page, "Queue");
+  await page.keyboard.type("mails");
+  await page.reload();
+  await eventually(() => fileIn(page)).toContain("queues");
+  expect(await fileIn(page)).toContain("mails");
+});
+
 test("a full storage costs no other work, and the page says so and asks before the text is lost", async () => {
   const page = await openWithoutEngine(linkTo(system("First")));
   await append(page, "# first");

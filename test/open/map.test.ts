@@ -105,3 +105,17 @@ test("the map fits its frame, zooms and moves; and a drawing during a press lose
   await page.mouse.up();
   expect(await carrier.getAttribute("aria-pressed")).toBe("true");
 });
+
+test("a hand that slips still chooses a place, and a tall map takes the width of a phone", async () => {
+  const page = await opened();
+  const region = itemOf(page, "regions/eu");
+  const { x, y } = (await region.locator("text").first().boundingBox()) ?? expect.unreachable();
+  await page.mouse.move(x + 2, y + 5);
+  await page.mouse.down();
+  await page.mouse.move(x + 9, y + 5);
+  await page.mouse.up();
+  expect.soft(await region.getAttribute("aria-pressed")).toBe("true");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
+  expect((await region.boundingBox())?.width).toBeGreaterThan(300);
+});

@@ -233,8 +233,9 @@ export class MapView {
       this.render();
       if (up.type === "pointercancel") return;
       const to = this.buttonAt(up.target)?.item;
-      // A hand that slips within a part still clicks it.
-      if (!isDrag || (connects && to?.key === from.key)) this.acts.choose(from && idOf(from), false);
+      // A hand that slips within a part still clicks it, unless it has moved the map.
+      const isSlip = from !== undefined && to?.key === from.key && (connects || !this.viewport.isZoomed);
+      if (!isDrag || isSlip) this.acts.choose(from && idOf(from), false);
       else if (
         connects &&
         to !== undefined &&

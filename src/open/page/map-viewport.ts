@@ -18,6 +18,10 @@ export class MapViewport {
     new ResizeObserver(() => this.apply()).observe(svg.parentElement as HTMLElement);
   }
 
+  get isZoomed(): boolean {
+    return this.zoom > 1;
+  }
+
   /** The scale at which a map fits the frame. */
   scaleFor({ width, height }: Size): number {
     const room = this.room;
@@ -26,6 +30,7 @@ export class MapViewport {
 
   show(size: Size): void {
     this.size = size;
+    this.svg.parentElement?.style.setProperty("--map-height", `${size.height}px`);
     this.apply();
   }
 
@@ -78,6 +83,6 @@ export class MapViewport {
     const [x, y] = [within(this.centre.x, width, size.width), within(this.centre.y, height, size.height)];
     this.centre = { x, y };
     this.svg.setAttribute("viewBox", `${x - width / 2} ${y - height / 2} ${width} ${height}`);
-    this.svg.classList.toggle("zoomed", this.zoom > 1);
+    this.svg.classList.toggle("zoomed", this.isZoomed);
   }
 }

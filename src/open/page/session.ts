@@ -41,10 +41,14 @@ export class Session {
     this.page = page;
     const meta = document.querySelector<HTMLMetaElement>("meta[name=hongbao-file]");
     this.served = meta === null ? undefined : this.serve(meta);
+    const leave = (): boolean => {
+      page.finishTyping();
+      return this.keep();
+    };
     // Phones close tabs without a further event.
-    document.addEventListener("visibilitychange", () => this.keep());
+    document.addEventListener("visibilitychange", leave);
     addEventListener("beforeunload", (event) => {
-      if (!this.keep() || this.served?.hasEdits) event.preventDefault();
+      if (!leave() || this.served?.hasEdits) event.preventDefault();
     });
   }
 

@@ -98,6 +98,10 @@ export class SystemPage implements EditingPage {
     this.noteTimer = setTimeout(() => byId("note").replaceChildren(), NOTE_MS);
   }
 
+  finishTyping(): void {
+    this.panel.finishTyping();
+  }
+
   play(): void {
     this.simulation.play();
   }

@@ -54,7 +54,7 @@ export class PanelView {
     this.render();
   }
 
-  /** Enters a typed text, before another part is chosen. */
+  /** Enters a typed text, before another part is chosen or the page is left. */
   finishTyping(): void {
     if (this.typed !== undefined) this.element.querySelector<HTMLElement>(":focus")?.blur();
   }
