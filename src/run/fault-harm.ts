@@ -1,4 +1,4 @@
-import { median, range } from "d3-array";
+import { median, min, range } from "d3-array";
 import {
   BLAST_WINDOW_MS,
   END_ANSWERED,
@@ -46,7 +46,8 @@ const NEARLY_ALL = 0.9;
  * larger effect.
  *
  * The gala counts the requests that met a broken set or line. For other faults, all requests count that went unanswered until ten seconds
- * after the end of the fault, if they were more than usual. Two such faults at the same time count the same requests.
+ * after the end of the fault, if they were more than usual. Two such faults at the same time count the same requests, unless the system
+ * had recovered from the first one.
  */
 export function harmOfFault(
   { params, nowMs, incidents }: WorldSnapshot,
@@ -57,7 +58,22 @@ export function harmOfFault(
   const span: Span = [Math.max(atMs, series.fromMs), Math.min(untilMs + AFTERMATH_MS, nowMs)];
   const real = (counts: Counts): Counts => counts.map((count) => params.k * count);
   const isFaulty = (ms: number) =>
-    incidents.some((other) => other.atMs <= ms && ms < (other.untilMs ?? Number.POSITIVE_INFINITY));
+    incidents.some(
+      (other) =>
+        other.atMs <= ms &&
+        ms < (other.untilMs ?? Number.POSITIVE_INFINITY) &&
+        !hasRecovered(series, other.atMs, atMs),
+    );
+  const nextOutageMs = min(incidents, (other) =>
+    hasRecovered(series, span[0], other.atMs) &&
+    hasGrown(
+      lostShare(series, [other.atMs, (other.untilMs ?? nowMs) + AFTERMATH_MS]),
+      lostShare(series, justBefore(other.atMs)),
+    )
+      ? other.atMs
+      : undefined,
+  );
+  const ownSpan: Span = [span[0], Math.min(span[1], nextOutageMs ?? nowMs)];
   const inParts = { fromMs: series.fromMs, windowMs: series.partWindowMs };
   const isMet = params.scenario.requests === undefined && rows.some((row) => ended(row, OUTSIDE) > 0);
   const met = isMet ? hurtInside(rows.slice(0, Math.ceil((span[1] - atMs) / BLAST_WINDOW_MS))) : [];
@@ -68,7 +84,7 @@ export function harmOfFault(
         kind: 2 * putOff > sum(met) ? "putOff" : "unanswered",
         ...{ fromMs: atMs, windowMs: BLAST_WINDOW_MS, counts: real(met) },
       }
-    : unanswered(run, span, isFaulty, hasGrown);
+    : unanswered(run, ownSpan, isFaulty, hasGrown);
   // An attempt that found no server may have been the last one of its request.
   const again = params.k * missed > 2 * sum(lost.counts) ? missed : 0;
   const all: Harm[] = [
@@ -85,12 +101,12 @@ export function harmOfFault(
   ];
   const worst = all.reduce((most, harm) => (sum(harm.counts) > sum(most.counts) ? harm : most));
   if (sum(worst.counts) > 0) {
-    const beside = withTotal(isMet ? lost : unanswered(run, span, isFaulty, isOutage));
+    const beside = withTotal(isMet ? lost : unanswered(run, ownSpan, isFaulty, isOutage));
     return { harm: withTotal(worst), ...(worst !== lost && beside.count > 0 && { unanswered: beside }) };
   }
   const slow = params.steps.map((step, at) => {
     const windows = inPartWindows(latencies.clientWindows[at] as LatencyWindows);
-    return { step, windows, counts: real(slowAnswers(windows, series, span)) };
+    return { step, windows, counts: real(slowAnswers(windows, series, ownSpan)) };
   });
   const main = ofMainStep(slow);
   const named = slow.filter(({ step }) => step === (main.of ?? step));
@@ -136,10 +152,40 @@ const windowsIn = ({ fromMs }: Series, windowMs: number, [from, to]: Span): [fir
   Math.max(0, Math.ceil((to - fromMs) / windowMs)),
 ];
 
+const justBefore = (ms: number): Span => [ms - AFTERMATH_MS, ms];
+
+/** The sum of some series of all steps over a span. */
+function totalIn(series: Series, span: Span, ...names: (keyof Series["steps"][Step])[]): number {
+  const windows = windowsIn(series, series.stepWindowMs, span);
+  return sum(
+    Object.values(series.steps).flatMap((step) =>
+      names.map((name) => sum(step[name]?.slice(...windows) ?? [])),
+    ),
+  );
+}
+
+const lostShare = (series: Series, span: Span): number =>
+  totalIn(series, span, "refused", "failed") /
+  Math.max(1, totalIn(series, span, "refused", "failed", "full", "degraded"));
+
+/** Whether the losses since the start of a fault had ended ten seconds before a later time, and no requests have piled up. */
+function hasRecovered(series: Series, sinceMs: number, byMs: number): boolean {
+  // The window in which a later fault begins has that fault's losses.
+  const recent = justBefore(byMs - ((byMs - series.fromMs) % series.stepWindowMs));
+  if (recent[0] < sinceMs) return false;
+  const [before, share] = [justBefore(sinceMs), lostShare(series, recent)];
+  const hasEnded =
+    !hasGrown(share, lostShare(series, before)) ||
+    share < (1 - NEARLY_ALL) * lostShare(series, [sinceMs, recent[1]]);
+  // By Little's law, the ratio of these counts is the further time that a request takes, in windows.
+  const waiting = totalIn(series, recent, "inFlight") - totalIn(series, before, "inFlight");
+  return hasEnded && waiting * series.stepWindowMs < SLOW_MS * totalIn(series, recent, "offered");
+}
+
 /**
  * Unanswered requests of the steps that lost a larger share than in the ten seconds before the fault.
  *
- * @param isFaulty whether any fault is in effect at a time
+ * @param isFaulty whether a fault that may explain an outage is in effect at a time
  */
 function unanswered(
   result: Pick<Result, "series" | "clock">,

@@ -3,6 +3,8 @@ import { faultHarmsOf } from "../../src/answer/form/fault-harms.ts";
 import type { Incident, Result } from "../../src/result/result.ts";
 import { unansweredRequests } from "../../src/result/unanswered.ts";
 import { run } from "../../src/run/run.ts";
+import { steady } from "../ask/small-system.ts";
+import { resultOf } from "../cases/small-result.ts";
 import { scenarioOf, smallNight } from "../laws/small-night.ts";
 
 const SHOP = `
@@ -126,4 +128,38 @@ test("requests that overlapping faults have both counted stand once", async () =
   const lost = unansweredRequests(result).value;
   expect(sum(incidents.map(({ harm }) => harm?.count ?? 0))).toBeGreaterThan(lost);
   expect(faultHarmsOf(result).map(({ faults, count }) => [faults.length, count.value])).toEqual([[2, lost]]);
+});
+
+const TWO_STORES = `client: {retries: 0}
+traffic: {see: ${steady(10, 2)}, book: ${steady(10, 2)}}
+requests: {see: {does: [call: rooms]}, book: {does: [call: ledger]}}
+services:
+  rooms: {servers: 2, threads: 50, health: {every: 2s}, does: [call: login]}
+  ledger: {servers: 2, threads: 50, health: {every: 2s}, does: [call: login]}
+  login: {servers: 2, threads: 50, does: [logic: 1ms]}`;
+
+test("the harm of a lasting fault ends with the recovery, whatever fails later", async () => {
+  const result = await resultOf(
+    `${TWO_STORES}
+faults:
+  - {kind: grayService, service: login, delay: 1ms, at: 5s}
+  - {kind: loseServers, service: rooms, servers: 1, at: 20s}
+  - {kind: loseServers, service: ledger, servers: 1, at: 70s}`,
+    "to: 2min",
+  );
+  const lost = ["see", "book"].map((step) => unansweredRequests(result, step).value);
+  expect(result.incidents?.map(({ harm }) => harm?.count)).toEqual([0, ...lost]);
+  expect(result.incidents?.[1]?.recoveredAfterMs).toBeLessThan(10_000);
+});
+
+test("requests stand once if one fault counts their type, and another fault counts all types", async () => {
+  const result = await resultOf(
+    `${TWO_STORES}
+faults:
+  - {kind: grayService, service: login, failures: 30%, at: 20s, for: 60s}
+  - {kind: loseServers, service: ledger, at: 15s, for: 90s}
+  - {kind: loseServers, service: rooms, at: 50s, for: 10s}`,
+    "to: 2min",
+  );
+  expect(faultHarmsOf(result).map(({ count }) => count.value)).toEqual([unansweredRequests(result).value]);
 });

@@ -1,10 +1,12 @@
-import { sort } from "d3-array";
+import { greatest, sort } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { constant, type FormattedNumber, msg, plus, type Sentence, sumAt } from "../../result/message.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
-import { hasPackets } from "../../result/steps.ts";
+import { hasPackets, usedSteps } from "../../result/steps.ts";
+import { lostIn } from "../../result/unanswered.ts";
 import { inNumber } from "../findings/count-text.ts";
 import { type HarmAtTime, harmAtTimeOf, harmText } from "../findings/harm-at-time.ts";
+import { windowAt } from "../findings/moments/moment.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { oncePerResult } from "../once.ts";
 import { countIn, lasting } from "./cells.ts";
@@ -34,12 +36,17 @@ function mergedHarms(result: Result): Counted[] {
   const all = faultGroupsOf(result).flatMap((fault) => countedFor(result, fault));
   const merged: Counted[] = [];
   for (const next of sort(all, ({ harm }) => harm.fromMs)) {
-    const at = merged.findIndex((earlier) => isSameHarm(result, earlier, next));
-    const earlier = merged[at];
-    if (earlier === undefined) merged.push(next);
-    else merged[at] = union(result, earlier, next);
+    // A union may overlap harms that neither of its halves did.
+    let joined = next;
+    for (const other of sort(merged, ({ toMs }) => -toMs)) {
+      const [earlier, later] = other.harm.fromMs <= joined.harm.fromMs ? [other, joined] : [joined, other];
+      if (!isSameHarm(result, earlier, later)) continue;
+      joined = union(result, earlier, later);
+      merged.splice(merged.indexOf(other), 1);
+    }
+    merged.push(joined);
   }
-  return merged;
+  return sort(merged, ({ harm }) => harm.fromMs);
 }
 
 const endMsOf = ({ fromMs, windowMs, counts }: FaultHarm): number => fromMs + counts.length * windowMs;
@@ -61,17 +68,38 @@ function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
     kind === "putOff" ||
     (kind === "unanswered" && hasPackets(result) && result.incidents?.[place]?.blast !== null);
   const [a, b] = [earlier.harm, next.harm];
-  return a.kind === b.kind && a.of === b.of && b.fromMs < earlier.toMs && !isOwn(earlier) && !isOwn(next);
+  // Unanswered requests without a type include those of each type.
+  const isIncluded = a.kind === "unanswered" && !hasPackets(result) && !(a.of && b.of);
+  return (
+    a.kind === b.kind &&
+    (a.of === b.of || isIncluded) &&
+    b.fromMs < earlier.toMs &&
+    !isOwn(earlier) &&
+    !isOwn(next)
+  );
 }
 
 function union(result: Result, { others: _, ...earlier }: Counted, next: Counted): Counted {
+  const both = {
+    ...earlier,
+    faults: sort([...earlier.faults, ...next.faults], ({ atMs }) => atMs),
+    toMs: Math.max(earlier.toMs, next.toMs),
+  };
+  const { of, ...ofAllTypes } = earlier.harm;
+  if (of !== next.harm.of || next.faults.length > 1) {
+    const windows = [windowAt(result, earlier.harm.fromMs), windowAt(result, both.toMs)] as const;
+    const lost = usedSteps(result)
+      .map((step) => lostIn(result, step, windows))
+      .reduce(plus);
+    // A crowd that retries in vain fails only after the windows of its harm.
+    const count = greatest([lost, earlier.count, next.count], ({ value }) => value) ?? lost;
+    return { ...both, harm: ofAllTypes, count };
+  }
   const { fromMs, windowMs, counts } = next.harm;
   const rest = [Math.round((earlier.toMs - fromMs) / windowMs), counts.length] as const;
   return {
-    ...earlier,
-    faults: sort([...earlier.faults, ...next.faults], ({ atMs }) => atMs),
+    ...both,
     count: plus(earlier.count, sumAt(result, "incidents", next.place, next.member, "counts", rest)),
-    toMs: Math.max(earlier.toMs, next.toMs),
   };
 }
 
