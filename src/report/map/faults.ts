@@ -115,7 +115,7 @@ function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Co
     const isHit = (campus = "") =>
       (fault.in ?? campus) === campus && (region === undefined || placeOf(result, "idc", campus) === region);
     const members = instanceNames(campuses)
-      .filter((_, i) => isHit(campuses[i]))
+      .filter((_, i) => isHit(campuses[i]) && (fault.replica ?? i) === i)
       .slice(0, Math.min(shards, servers));
     return isLoss ? { members, kind: "down", text: "lost" } : { members, text };
   }

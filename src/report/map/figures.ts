@@ -253,7 +253,7 @@ export class MapFigures {
     return sum(names, (name) => this.#highest(window, family, [name], metric));
   }
 
-  /** The highest value of several parts and metrics. A window without a sample counts as 0. */
+  /** The highest value of several parts and metrics. A window without a sample counts as 0; a last, partial window is not recorded. */
   #highest(
     window: number,
     family: string,
@@ -263,7 +263,7 @@ export class MapFigures {
     return max(names, (name) =>
       max(metrics, (metric) => {
         const values = this.result.series.parts[family]?.[name]?.[metric];
-        return values && (max(values.slice(window * this.#each, (window + 1) * this.#each), Number) ?? 0);
+        return values && max(values.slice(window * this.#each, (window + 1) * this.#each), Number);
       }),
     );
   }

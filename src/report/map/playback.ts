@@ -25,11 +25,16 @@ export interface Playback {
   readonly changes: readonly (readonly [element: number, attribute: string, track: number])[];
 }
 
-/** The windows up to a time, cut where conditions begin and end. If there are too many cuts, those of faults come first. */
+/** The windows up to a time, cut where conditions or sizes change. If there are too many cuts, those of faults come first. */
 export function stepsOfRun(figures: MapFigures, endMs: number): Moment[] {
   const startMs = figures.startMs(0);
   const isInRun = (ms: number) => ms > startMs && ms < endMs;
-  const cuts = new Set(figures.conditions.flatMap(({ fromMs, toMs }) => [fromMs, toMs]).filter(isInRun));
+  const resizes = figures.result.timeline.flatMap(({ kind, atMs, untilMs }) =>
+    kind === "scale" || kind === "action" ? [atMs, untilMs ?? atMs] : [],
+  );
+  const cuts = new Set(
+    [...figures.conditions.flatMap(({ fromMs, toMs }) => [fromMs, toMs]), ...resizes].filter(isInRun),
+  );
   const windows = windowsOf(figures)
     .map(({ fromMs }) => fromMs)
     .filter(isInRun);

@@ -128,3 +128,24 @@ faults: [{kind: grayService, service: s7, delay: 1ms, at: 10s}]`);
   expect(excerpt.others).toHaveLength(system.parts.size - 3);
   expect(excerptOf(system, windowsOf(figures), "services/ts3").system.parts.has("services/ts3")).toBe(true);
 });
+
+test("the loss of one replica leaves the other instances up", () => {
+  const { having } = mapOf(
+    STANDBY.replace(/faults: .*/, "faults: [{kind: loseServers, service: db, replica: 1, at: 10s}]"),
+  );
+  expect(having("down", "databases/db/replicas/0", 20)).toEqual([true]);
+  expect(having("down", "databases/db", 20)).not.toContain(true);
+});
+
+test("the number of servers changes at its exact time, and a window without samples has no figure", () => {
+  const { notes, figures, system } = mapOf(`services: {web: {servers: 2, threads: 50, does: [logic: 1ms]}}
+actions: [{set: services.web.servers, to: 4, at: 15s}]`);
+  expect
+    .soft([14, 15].flatMap((second) => notes("services/web", second)))
+    .toEqual([["2 servers"], ["4 servers"]]);
+  const part = system.parts.get("services/web");
+  expect([4, 99].map((window) => part && typeof figures.node({ part }, window).busy)).toEqual([
+    "number",
+    "undefined",
+  ]);
+});
