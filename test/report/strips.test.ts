@@ -201,3 +201,95 @@ test.each(STORED)("the strips of the stored result %s have its figures, and need
   expect(html).not.toMatch(/ style=| id=|NaN|undefined/);
   for (const { from, value } of figuresIn(html)) expect(workOut(result, from), from).toBeCloseTo(value, 6);
 });
+
+test("unanswered requests are not drawn before their fault", async () => {
+  const result = await shop("", "faults: [{kind: grayService, service: web, failures: 100%, at: 21s}]");
+  expect(stripOf(result, "traffic")?.lanes[0]?.columns.find(({ lost }) => lost)?.fromMs).toBe(21_000);
+});
+
+test.each([
+  ["kind: loseServers", "served"],
+  ["kind: grayService, delay: 1.5s", "lost"],
+])("a fault (%s) while a server is out has a never only if its servers stay in use", async (kind, tone) => {
+  const result = await shop(
+    "health: {every: 2s, timeout: 2s}",
+    `client: {retries: 0}
+faults: [{kind: loseServers, service: web, servers: 1, at: 5s}, {${kind}, service: web, servers: 2, at: 30s}]`,
+  );
+  expect(stripOf(result, "failover")?.figure.tone).toBe(tone);
+});
+
+test("servers that are still starting at the end have never served", async () => {
+  const result = await shop("start: {takes: 5min}", "actions: [{at: 10s, set: services.web.servers, to: 6}]");
+  expect(stripOf(result, "scaling")?.figure.value).toBe("never");
+});
+
+test("an unfinished failover names no new primary, and no fault of another part", async () => {
+  const result = await resultOf(`traffic: {buy: ${steady(10)}}
+regions: [{id: eu, users: 100%, campuses: [a, b]}]
+requests: {buy: {does: [call: web]}}
+services: {web: {servers: 2, threads: 50, does: [call: db/put]}}
+databases: {db: {primary: a, replicas: [{in: b}], failover: 1h, writes: {put: [wait: 1ms]}}}
+faults: [{kind: loseServers, service: db, in: a, at: 20s}, {kind: grayService, service: web, delay: 1ms, at: 20s}]`);
+  const [lane] = stripOf(result, "failover")?.lanes ?? [];
+  expect.soft(lane?.labels.filter(({ tone }) => tone === "served")).toMatchObject([{ toMs: 20_000 }]);
+  expect(lane?.faults).toMatchObject([{ places: [0] }]);
+});
+
+const cells = async (...faults: string[]) =>
+  stripOf(
+    await resultOf(`client: {retries: 0}
+traffic: {see: ${steady(40)}, book: ${steady(20)}}
+requests: {see: {home: new, does: [call: web]}, book: {does: [call: web]}}
+sets: {count: 4, health: {maskedMax: 25%}}
+services: {web: {shards: sets, servers: 4, threads: 50, does: [write: 1]}}
+faults: [${faults.map((fault) => `{kind: setDatabaseDown, ${fault}}`)}]`),
+    "masking",
+  );
+
+test("a mask of only one of two failed sets is a never", async () => {
+  expect((await cells("set: set-00, at: 10s", "set: set-01, at: 10s"))?.figure.value).toBe("never");
+});
+
+test("sets that fail at different times have their own lanes", async () => {
+  const strip = await cells("set: set-00, at: 5s, for: 10s", "set: set-01, at: 40s");
+  expect(strip?.lanes.map(({ gaps = [] }) => gaps.map(({ fromMs }) => fromMs))).toEqual([
+    [5000],
+    [40_000],
+    [],
+  ]);
+});
+
+test("a lag that peaks after the end of the axis has a label on the axis", async () => {
+  const result = await resultOf(
+    `traffic: {buy: ${steady(5)}}
+requests: {buy: {does: [publish: mails]}}
+queues: {mails: {consumers: 1}}
+faults: [{kind: stopConsumers, queue: mails, at: 30s}]`,
+    "to: 1min, drain: 3min",
+  );
+  const label = stripOf(result, "lag")?.lanes[0]?.labels.find(({ tone }) => tone === "late");
+  expect(label?.fromMs).toBeLessThanOrEqual(stripsOf(result).axis.toMs);
+});
+
+test("a short degradation stays visible among many columns", () => {
+  const columns = Array.from({ length: 2000 }, (_, i) => {
+    const degraded = Number(i === 1002);
+    return { fromMs: i, toMs: i + 1, served: 3 - degraded, degraded };
+  });
+  const [shape] = shapesOf([{ heightPx: 40, columns, labels: [] }], { fromMs: 0, toMs: 2000 });
+  expect(shape?.areas.filter(({ tone }) => tone === "degraded")).toHaveLength(1);
+});
+
+test("at a coarse scale, a simulated server that scaling adds stands for several", async () => {
+  const result = await shop("", "");
+  const timeline: TimelineEvent[] = [{ kind: "scale", part: "web", atMs: 15_000, text: "", servers: 2 }];
+  const strip = stripOf({ ...result, timeline, scale: { ...result.scale, k: 2 } }, "scaling");
+  expect(strip?.lanes[0]?.columns.map(({ served }) => served)).toEqual([4, 8]);
+});
+
+test("work that still reaches a failed set is not drawn as served", async () => {
+  const strip = await cells("set: set-00, at: 10s");
+  const column = strip?.lanes[0]?.columns.find(({ fromMs }) => fromMs === 30_000);
+  expect(column?.lost).toBeGreaterThan(10 * Number(column?.served));
+});

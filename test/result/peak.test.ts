@@ -15,3 +15,12 @@ requests: {page: {does: [logic: 1ms]}}`),
   expect(isFlat).toBe(true);
   expect(usualRate.value).toBeLessThan(rate.value);
 });
+
+test("The peak of a run of seconds leaves out the time after its traffic.", async () => {
+  const result = await resultOf(
+    "traffic: {page: {background: [{from: 0s, to: 4s, rate: 50/s}]}}\nrequests: {page: {does: [logic: 100ms]}}",
+    "to: 4s",
+  );
+  const step = customStep("page");
+  expect(peakOf(result, step).rate.value).toBeCloseTo(result.totals[step].offered / 4);
+});

@@ -50,12 +50,7 @@ export function columnsOf(result: Result, step: Step, untilMs: number): Columns 
 }
 
 /** Counts per window, as requests a second in columns of `width` windows. */
-export function ratesInColumns(
-  counts: readonly number[],
-  width: number,
-  windows: number,
-  eachMs: number,
-): number[] {
+function ratesInColumns(counts: readonly number[], width: number, windows: number, eachMs: number): number[] {
   return Array.from({ length: Math.ceil(windows / width) }, (_, column) => {
     const from = column * width;
     const to = Math.min(windows, from + width);

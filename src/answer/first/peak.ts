@@ -27,9 +27,14 @@ export function peakOf(result: Result, step: Step, ...more: Step[]): Peak {
   const most = others.reduce((best, window) => (window.offered > best.offered ? window : best), first);
   // Without the time after the last request.
   const usual = median(windows, ({ offered }) => offered || undefined) ?? 0;
-  const rateIn = ({ span }: typeof first) => {
-    // A run may be shorter than ten seconds.
-    const lastsMs = (Math.min(span[1], steps[step].offered.length) - span[0]) * stepWindowMs;
+  const trafficEnd = Math.ceil((result.clock.toMs - result.series.fromMs) / stepWindowMs);
+  const rateIn = ({ span: [from, to] }: typeof first) => {
+    // The traffic may end within these ten seconds.
+    const span = [
+      from,
+      Math.min(to, steps[step].offered.length, from < trafficEnd ? trafficEnd : to),
+    ] as const;
+    const lastsMs = (span[1] - from) * stepWindowMs;
     const offered = [step, ...more]
       .map((one) => sumAt(result, "series", "steps", one, "offered", span))
       .reduce(plus);

@@ -79,7 +79,11 @@ export function shapesOf(lanes: readonly Lane[], axis: Span): LaneShape[] {
 function thinned(columns: readonly Column[], axis: Span): readonly Column[] {
   if (columns.length <= COLUMNS_MAX) return columns;
   return groups(columns, ({ fromMs }) => Math.floor(COLUMNS_MAX * shareOf(axis, fromMs))).map(([, some]) => ({
-    ...greatest(some, (a: Column, b: Column) => (a.lost ?? 0) - (b.lost ?? 0) || totalOf(a) - totalOf(b)),
+    ...greatest(
+      some,
+      (a: Column, b: Column) =>
+        (a.lost ?? 0) - (b.lost ?? 0) || (a.degraded ?? 0) - (b.degraded ?? 0) || totalOf(a) - totalOf(b),
+    ),
     fromMs: some[0]?.fromMs ?? 0,
     toMs: some.at(-1)?.toMs ?? 0,
   }));

@@ -7,9 +7,9 @@ import { msg, sumAt } from "../../../result/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
-import { clippedRates, inTone, levelsOf, spanOf, summed, wholeRun } from "../columns.ts";
+import { clippedRates, inTone, levelsOf, overlaps, spanOf, summed, wholeRun } from "../columns.ts";
 import type { Fact, Lane, StripSource } from "../strip.ts";
-import { faultsAt, faultsWith, isNotable, startsOf } from "./reaction.ts";
+import { faultsAt, faultsNear, faultsWith, isNotable, startsOf } from "./reaction.ts";
 
 const LANE_PX = 44;
 
@@ -22,13 +22,14 @@ export const databaseStrips: StripSource = (result, faults) =>
     const switches = failovers.map((event) => spanOf(result, event));
     const outages = mergedSpans([...switches, ...writeOutages(result, name)]);
     if (outages.length === 0) return [];
+    const unswitched = outages.filter((outage) => !switches.some((one) => overlaps(one, outage)));
     const own = faultsAt(
-      faults,
-      (switches.length > 0 ? switches : outages).map(({ fromMs }) => fromMs + OUTAGE_MIN_MS),
+      faultsNear(result, faults, name),
+      [...switches, ...unswitched].map(({ fromMs }) => fromMs + OUTAGE_MIN_MS),
     );
     const primaries = [
       scenarioValue(result, "databases", name, "primary"),
-      ...failovers.map(({ instance }) => instance),
+      ...failovers.filter(({ untilMs }) => untilMs !== null).map(({ instance }) => instance),
     ];
     const terms = primaries.map((place, i) => ({
       ...spanOf(result, { atMs: switches[i - 1]?.toMs ?? 0, untilMs: switches[i]?.fromMs }),

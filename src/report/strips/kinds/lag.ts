@@ -19,7 +19,7 @@ import type { Result } from "../../../result/result.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import { combined, extentOf, inTone, levelsOf, spanOf, splitAt, type Values, wholeRun } from "../columns.ts";
 import type { Fact, Label, Lane, StripSource } from "../strip.ts";
-import { faultsAt, faultsWith } from "./reaction.ts";
+import { faultsAt, faultsNear, faultsWith } from "./reaction.ts";
 
 /** Users notice a replica that is further behind [ms]. */
 const REPLICA_LAG_MS = 1000;
@@ -93,7 +93,7 @@ function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
         database === undefined
           ? faults.filter((fault) => hasReplicaFault(result, fault) || crashes.includes(fault))
           : faultsAt(
-              faults,
+              faultsNear(result, faults, database),
               starts.map(({ atMs }) => atMs),
             ),
       labels: [],
@@ -170,13 +170,21 @@ function laneOf(result: Result, { name, values, limit, peak, faults, labels }: L
     })
     .flatMap((level) => inTone([level], level.value > limit ? "late" : "context"));
   const { fromMs, toMs } = greatest(columns, ({ late = 0 }) => late) ?? wholeRun(result);
+  // The axis may end with the last request, while a queue still falls behind.
+  const { steps, stepWindowMs } = result.series;
+  const lastMs =
+    result.series.fromMs + stepWindowMs * (max(Object.values(steps), ({ full }) => full.length) ?? 0);
+  const highest =
+    fromMs > lastMs
+      ? { fromMs: lastMs, toMs: lastMs, texts: [msg`later up to ${peak}`] }
+      : { fromMs, toMs, texts: [[peak]] };
   return {
     heightPx: Math.max(LANE_PX, Math.round(share * LARGEST_PX)),
     columns,
     momentsMs: labels.map((label) => label.fromMs),
     labels: [
       { ...wholeRun(result), prefers: "start", tone: "context", texts: [name] },
-      { fromMs, toMs, tone: "late", texts: [[peak]] },
+      { ...highest, tone: "late" },
       ...labels,
     ],
     faults,

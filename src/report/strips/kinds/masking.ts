@@ -1,18 +1,19 @@
+import { greatest, groups } from "d3-array";
+import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
 import { faultsOf } from "../../../answer/first/fault-words.ts";
 import { countIn } from "../../../answer/form/cells.ts";
-import { maskingOf } from "../../../answer/form/reactions.ts";
+import { hits, maskingOf } from "../../../answer/form/reactions.ts";
 import { takesCampuses } from "../../../result/lost-places.ts";
 import { constant, msg, type Sentence } from "../../../result/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
-import { intervals } from "../../spans.ts";
+import { type Interval, intervals } from "../../spans.ts";
 import {
   clippedRates,
-  extentOf,
   highestOf,
-  inTone,
+  lengthMs,
   levelsOf,
   overlaps,
   spanOf,
@@ -21,12 +22,21 @@ import {
   wholeRun,
 } from "../columns.ts";
 import type { Lane, StripSource } from "../strip.ts";
-import { gapsOf, isNotable, slowestOf, startsOf, timesFact } from "./reaction.ts";
+import { gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
 
 /** Heights of the lane of the failed sets, and the most for the lane of the other sets. */
 const [FAILED_PX, OTHERS_PX] = [18, 72];
 /** Faults of a set that make its calls fail. */
 const OF_SETS = ["setDatabaseDown", "graySet", "slowDatabase"];
+
+/** Failed sets share one lane if they would need more. */
+const LANES_MAX = 3;
+
+interface SetFailure extends Reaction {
+  readonly hit: readonly string[];
+  /** The sets that stayed in use, although the fault did harm. */
+  readonly unmasked: readonly string[];
+}
 
 /** One strip for all sets that failed or were masked, above the sets that could take their work. */
 export const maskingStrips: StripSource = (result, faults) => {
@@ -35,34 +45,25 @@ export const maskingStrips: StripSource = (result, faults) => {
   const masks = intervals(result, "mask", result.clock.endedMs, "unmask")
     .filter((mask) => overlaps(mask, wholeRun(result)))
     .filter(({ part }) => sets.includes(part));
-  const reactions = faults
-    .map((fault) => ({
-      fault,
-      after: maskingOf(result, fault)?.after,
-      hit: fault.places.flatMap((place) => setsHit(result, sets, result.incidents?.[place])),
-    }))
-    .filter((one) => one.after !== undefined || (one.hit.length > 0 && isNotable(result, one)));
+  const failures = faults.flatMap((fault) => failureOf(result, sets, masks, fault) ?? []);
   const failed = sets.filter(
-    (set) => masks.some(({ part }) => part === set) || reactions.some(({ hit }) => hit.includes(set)),
+    (set) => masks.some(({ part }) => part === set) || failures.some(({ hit }) => hit.includes(set)),
   );
   if (failed.length === 0) return [];
 
-  const own = reactions.map(({ fault }) => fault);
+  // A set that was masked before its fault needed no reaction.
+  const reactions = failures.flatMap(({ fault, after, unmasked }): Reaction[] =>
+    unmasked.length > 0 ? [{ fault, after: undefined }] : after ? [{ fault, after }] : [],
+  );
+  const own = failures.map(({ fault }) => fault);
   const masked = mergedSpans(masks);
-  const unmasked = reactions.flatMap(({ fault, after }) => (after ? [] : spanOf(result, fault)));
-  const rates = summed(result, "sets", failed, "createsRps");
-  const lane: Lane = {
-    heightPx: FAILED_PX,
-    columns: inTone(clippedRates(result, rates, [...masked, ...unmasked, ...gapsOf(reactions)]), "served"),
-    gaps: gapsOf(reactions),
-    outages: [...masked, ...unmasked],
-    labels: [
-      ...masked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["masked"]] })),
-      ...unmasked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["failed"]] })),
-      { ...wholeRun(result), prefers: "start", tone: "served", texts: [setsText(result, failed, "sets")] },
-    ],
-    faults: own,
-  };
+  const alike = groups(failed, (set) =>
+    failures.map(({ hit, unmasked }) => [hit.includes(set), unmasked.includes(set)]).join(),
+  ).map(([, some]) => some);
+  const lanes = (alike.length > LANES_MAX ? [failed] : alike).map((some) =>
+    failedLane(result, some, masks, failures),
+  );
+  const max = highestOf(lanes.flatMap(({ columns }) => columns));
   const peers = peersOf(result, sets, failed);
   const which = failed.length === 1 ? "set was" : "sets were";
   return [
@@ -73,19 +74,75 @@ export const maskingStrips: StripSource = (result, faults) => {
       about: [
         `New ${hasPackets(result) ? "packets" : "work"}, by set. A set is a group of servers with its own data.`,
       ],
-      lanes:
-        peers.length === 0
-          ? [lane]
-          : [lane, peersLane(result, peers, failed, masked, highestOf(lane.columns))],
+      lanes: [
+        ...lanes.map((lane) => ({ ...lane, max })),
+        ...(peers.length === 0 ? [] : [peersLane(result, peers, failed, masked, max)]),
+      ],
       figure:
         slowestOf(reactions, {
           until: [`until the failed ${which} masked`],
-          never: ["masked automatically"],
+          never: [masked.length > 0 ? "masked all failed sets" : "masked automatically"],
         }) ?? timesFact(result, masked.length, "masked, without a fault of the set"),
       facts: [],
     },
   ];
 };
+
+function failureOf(
+  result: Result,
+  sets: readonly string[],
+  masks: readonly Interval[],
+  fault: FaultGroup,
+): SetFailure | undefined {
+  const after = maskingOf(result, fault)?.after;
+  const broken = fault.places.flatMap((place) => setsHit(result, sets, result.incidents?.[place]));
+  const isHarmful = broken.length > 0 && isNotable(result, { fault, after: undefined });
+  if (after === undefined && !isHarmful) return undefined;
+  const masked = new Set(
+    masks.filter((mask) => overlaps(mask, spanOf(result, fault))).map(({ part }) => part),
+  );
+  return {
+    fault,
+    after,
+    hit: sets.filter((set) => broken.includes(set) || (masked.has(set) && hits(result, fault, set))),
+    unmasked: isHarmful ? broken.filter((set) => !masked.has(set)) : [],
+  };
+}
+
+function failedLane(
+  result: Result,
+  sets: readonly string[],
+  masks: readonly Interval[],
+  failures: readonly SetFailure[],
+): Lane {
+  const isHere = (set: string) => sets.includes(set);
+  const own = failures.filter(({ hit }) => hit.some(isHere));
+  const inUse = own.filter(({ unmasked }) => unmasked.some(isHere));
+  const masked = mergedSpans(masks.filter(({ part }) => isHere(part)));
+  const unmasked = inUse.map(({ fault }) => spanOf(result, fault));
+  const gaps = gapsOf(own.filter((failure) => !inUse.includes(failure)));
+  const rates = summed(result, "sets", sets, "createsRps");
+  const failShares = levelsOf(result, summed(result, "sets", sets, "failShare"));
+  const broken = [...masked, ...unmasked, ...gaps];
+  // Requests that need the data of a failed set still reach it.
+  const columns = clippedRates(result, rates, broken).map(({ value, ...span }) => {
+    const isNow = (other: Span) => overlaps(other, span);
+    const lost = broken.some(isNow) ? (value * (failShares.find(isNow)?.value ?? 0)) / sets.length : 0;
+    return { ...span, served: value - lost, lost };
+  });
+  return {
+    heightPx: FAILED_PX,
+    columns,
+    gaps,
+    outages: [...masked, ...unmasked],
+    labels: [
+      ...masked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["masked"]] })),
+      ...unmasked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["failed"]] })),
+      { ...wholeRun(result), prefers: "start", tone: "served", texts: [setsText(result, sets, "sets")] },
+    ],
+    faults: own.map(({ fault }) => fault),
+  };
+}
 
 const placeOf = ({ topology }: Result, part: string): string =>
   topology.nodes.find(({ id }) => id === part)?.in ?? "";
@@ -130,14 +187,12 @@ function peersLane(
       return { ...span, context: value - served, served };
     }),
   );
-  const taken = columns.filter(({ served }) => served > 0);
+  const taken = greatest(mergedSpans(columns.filter(({ served }) => served > 0)), lengthMs);
   return {
     heightPx: Math.round(Math.min(OTHERS_PX, FAILED_PX * Math.max(1, highestOf(columns) / (failedMax || 1)))),
     columns,
     labels: [
-      ...(taken.length === 0
-        ? []
-        : [{ ...extentOf(taken), tone: "served" as const, texts: [["taken over"]] }]),
+      ...(taken === undefined ? [] : [{ ...taken, tone: "served" as const, texts: [["taken over"]] }]),
       { ...wholeRun(result), tone: "context", texts: [setsText(result, peers, "other sets")] },
     ],
   };

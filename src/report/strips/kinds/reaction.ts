@@ -26,6 +26,15 @@ export const faultsAt = (faults: readonly FaultGroup[], timesMs: readonly number
   ...new Set(timesMs.flatMap((ms) => faults.findLast((fault) => isDuring(fault, ms)) ?? [])),
 ];
 
+/** The faults that may reach a database: all but those of other services, partners and queues. */
+export const faultsNear = (result: Result, faults: readonly FaultGroup[], database: string): FaultGroup[] =>
+  faultsWith(
+    result,
+    faults,
+    ({ part }) =>
+      part === database || ![result.services, result.partners, result.books].some((parts) => parts?.[part]),
+  );
+
 /** A fault that hurt nobody needed no reaction. Older results have no harm, only the requests with a failed call. */
 export const isNotable = (result: Result, { fault, after }: Reaction): boolean =>
   after !== undefined ||

@@ -39,6 +39,9 @@ export const scalingStrips: StripSource = (result) =>
       tone: "served",
       what: msg`${noun(most.served)} at most, ${count(fewest.served)} at least`,
     };
+    const untilServing: Fact = pairs(columns).some(([before, after]) => after.served > before.served)
+      ? { value: lasting(start, 2), tone: "served", what: ["until a new server was serving"] }
+      : { value: "never", tone: "lost", what: ["had a new server serving"] };
     const labels = [
       ...[...new Set([fewest, most])].map(
         ({ fromMs, toMs, served }): Label => ({
@@ -59,10 +62,7 @@ export const scalingStrips: StripSource = (result) =>
       title: "Scaling",
       about: msg`Servers of ${{ name: partLabel(result, name) }}`,
       lanes: [{ heightPx: LANE_PX, columns, labels }],
-      figure:
-        starting.length > 0
-          ? { value: lasting(start, 2), tone: "served", what: ["until a new server was serving"] }
-          : range,
+      figure: starting.length > 0 ? untilServing : range,
       facts: starting.length > 0 ? [range] : [],
     };
   });
@@ -73,11 +73,13 @@ const totalOf = (servers: unknown): number =>
 
 export function sizesOf(result: Result, name: string): Size[] {
   const initial = totalOf(scenarioValue(result, "services", name, "servers") ?? 1);
+  // Events count simulated servers. At a coarse scale, each of them stands for several.
+  const each = initial / Math.max(1, Math.round(initial / result.scale.k));
   const byRule = result.timeline
     .filter(({ kind, part }) => kind === "scale" && calleeOf(part) === name)
     .map((event) => ({
       atMs: event.atMs,
-      resize: (count: number) => count + (withFacts(event).servers ?? 0),
+      resize: (count: number) => count + each * (withFacts(event).servers ?? 0),
     }));
   const byHand = scenarioList(result, "actions")
     .filter(({ set, off }) => off !== true && set === `services.${name}.servers`)
@@ -93,7 +95,7 @@ export function sizesOf(result: Result, name: string): Size[] {
   const sizes = [{ atMs: 0, count }];
   for (const [atMs, together] of groups(changes, (change) => change.atMs)) {
     for (const { resize } of together) count = resize(count);
-    sizes.push({ atMs, count });
+    sizes.push({ atMs, count: Math.round(count) });
   }
   return sizes;
 }

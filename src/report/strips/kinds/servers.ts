@@ -1,11 +1,12 @@
+import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
 import { faultsOf } from "../../../answer/first/fault-words.ts";
 import { partLabel } from "../../../answer/first/words.ts";
 import { lasting, present } from "../../../answer/form/cells.ts";
-import { isDuring, timeAfter } from "../../../answer/form/reactions.ts";
+import { incidentsOf, isDuring, timeAfter } from "../../../answer/form/reactions.ts";
 import { takesCampuses } from "../../../result/lost-places.ts";
 import { msg, sumAt } from "../../../result/message.ts";
 import type { Incident, Result } from "../../../result/result.ts";
-import { barLanes, clippedRates, extentOf, spanOf, summed, wholeRun } from "../columns.ts";
+import { barLanes, clippedRates, extentOf, levelsOf, spanOf, summed, wholeRun } from "../columns.ts";
 import type { Label, Lane, StripSource } from "../strip.ts";
 import { calleeOf, eventsByCallee } from "./callees.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
@@ -29,7 +30,7 @@ export const serverStrips: StripSource = (result, faults) => {
     const masks = (masksOf.get(name) ?? []).filter(
       ({ atMs }) => !lostRegions.some((fault) => isDuring(fault, atMs)),
     );
-    const reactions = [
+    const notable = [
       ...faultsWith(result, faults, (one) => one.part === name && isOfServers(one)).map((fault) => {
         const place = fault.places.find(
           (at) => result.incidents?.[at]?.part === name && result.incidents[at].avoidedAfterMs !== null,
@@ -45,8 +46,10 @@ export const serverStrips: StripSource = (result, faults) => {
         return mask === undefined ? [] : { fault, after: timeAfter(fault, mask.at) };
       }),
     ].filter((reaction) => isNotable(result, reaction));
-    if (reactions.length + masks.length === 0) return [];
-    const own = reactions.map(({ fault }) => fault);
+    if (notable.length + masks.length === 0) return [];
+    const own = notable.map(({ fault }) => fault);
+    // Only the first server that is taken out has an event. The time for further servers is unknown.
+    const reactions = notable.filter(({ fault, after }) => after || !endsOutOfUse(result, name, fault));
     const spans = reactions.flatMap(({ fault, after }) => (after ? [] : spanOf(result, fault)));
     return {
       ...startsOf(
@@ -57,7 +60,7 @@ export const serverStrips: StripSource = (result, faults) => {
       title: "Failover",
       about: msg`Servers of ${{ name: partLabel(result, name) }}`,
       lanes: [
-        serversLane(result, name, reactions, masks[0]?.atMs),
+        { ...serversLane(result, name, reactions, masks[0]?.atMs), faults: own },
         ...barLanes([{ spans, tone: "lost", texts: [["failed servers in use"]] }]),
       ],
       figure:
@@ -70,9 +73,29 @@ export const serverStrips: StripSource = (result, faults) => {
   });
 };
 
+const partsOf = ({ series }: Result, name: string): string[] =>
+  Object.keys(series.parts.services ?? {}).filter((part) => calleeOf(part) === name);
+
+/** Whether as many servers as a fault hit were out of use in its last whole window. */
+function endsOutOfUse(result: Result, name: string, fault: FaultGroup): boolean {
+  const parts = partsOf(result, name);
+  const regions = new Set(parts.map((part) => part.split(":")[1])).size;
+  const { value: out = 0 } =
+    levelsOf(result, summed(result, "services", parts, "serversLeftOut")).findLast(({ toMs }) =>
+      isDuring(fault, toMs),
+    ) ?? {};
+  return (
+    incidentsOf(result, fault)
+      .flatMap((incident) => (incident.part === name ? faultsOf(result, incident) : []))
+      .every(
+        ({ servers = Infinity, region }) => Math.round(out) >= Number(servers) * (region ? 1 : regions),
+      ) && out > 0
+  );
+}
+
 /** A failed server is in use until health checks take it out. */
 function serversLane(result: Result, name: string, reactions: readonly Reaction[], firstMaskMs = 0): Lane {
-  const parts = Object.keys(result.series.parts.services ?? {}).filter((part) => calleeOf(part) === name);
+  const parts = partsOf(result, name);
   const out = summed(result, "services", parts, "serversLeftOut");
   const windows = summed(result, "services", parts, "callsRps").map((_, w) => out[w] ?? 0);
   const sizes = sizesOf(result, name);
@@ -91,6 +114,5 @@ function serversLane(result: Result, name: string, reactions: readonly Reaction[
       unused.length > 0 && { ...extentOf(unused), tone: "degraded", texts: [["out of use"]] },
       { ...wholeRun(result), prefers: "start", tone: "served", texts: [["in use"]] },
     ]),
-    faults: reactions.map(({ fault }) => fault),
   };
 }

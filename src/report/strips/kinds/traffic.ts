@@ -1,8 +1,8 @@
-import { greatest, groups, max, sum } from "d3-array";
+import { greatest, groups, max, pairs, range, sort, sum } from "d3-array";
 import { kinds, perSecond } from "../../../answer/findings/count-text.ts";
 import { momentsOf } from "../../../answer/findings/findings.ts";
 import { rungOffText } from "../../../answer/findings/moments/events.ts";
-import { type Columns, columnsOf, ratesInColumns } from "../../../answer/first/columns.ts";
+import { type Columns, columnsOf } from "../../../answer/first/columns.ts";
 import { degradedAnswers, missingFeatureText, mostReduced } from "../../../answer/first/left-out.ts";
 import { peakOf } from "../../../answer/first/peak.ts";
 import { countIn, lasting, percent, present } from "../../../answer/form/cells.ts";
@@ -23,7 +23,7 @@ import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets, usedSteps } from "../../../result/steps.ts";
 import { unansweredForChart, unansweredRequests } from "../../../result/unanswered.ts";
 import { intervals, rungSpans } from "../../spans.ts";
-import { type Bars, barLanes, combined, highestOf, lengthMs, totalOf } from "../columns.ts";
+import { type Bars, barLanes, highestOf, lengthMs, totalOf } from "../columns.ts";
 import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";
 
 const LANE_PX = 84;
@@ -134,7 +134,7 @@ const countsOf = (result: Result, steps: readonly Step[]): Counts[] =>
 
 /** A request counts when it ends. Waiting requests fill the gap up to the offered rate, or else a standstill would look like a pause. */
 function columnsFrom(
-  { series: { stepWindowMs }, scale }: Result,
+  { series: { stepWindowMs }, scale, clock, incidents = [] }: Result,
   grid: Columns,
   counts: readonly Counts[],
 ): Column[] {
@@ -144,22 +144,19 @@ function columnsFrom(
     1,
     Math.floor(Math.min((SMOOTH_COUNT * length) / (simulated || 1), length / COLUMNS_MIN)),
   );
-  const columnMs = joined * grid.columnMs;
-  const rates = (name: keyof Counts) =>
-    ratesInColumns(
-      combined(
-        counts.map((one) => one[name] ?? []),
-        sum,
-      ),
-      columnMs / stepWindowMs,
-      lengthMs(grid) / stepWindowMs,
-      stepWindowMs,
-    );
-  const [offered, reduced, lost] = [rates("offered"), rates("reduced"), rates("lost")];
-  return rates("whole").map((served, i) => {
-    const fromMs = grid.fromMs + i * columnMs;
-    const column = { fromMs, toMs: fromMs + columnMs, served, degraded: reduced[i] ?? 0, lost: lost[i] ?? 0 };
-    const [ended, begun] = [totalOf(column), offered[i] ?? 0];
+  const windowOf = (ms: number) => Math.floor((ms - grid.fromMs) / stepWindowMs);
+  const [width, end] = [(joined * grid.columnMs) / stepWindowMs, windowOf(grid.toMs)];
+  // A column begins with each fault, so that no loss is drawn before its cause.
+  const cuts = [...incidents.map(({ atMs }) => atMs), clock.toMs]
+    .map(windowOf)
+    .filter((w) => w > 0 && w < end);
+  const regular = range(width, end, width).filter((w) => cuts.every((cut) => 2 * Math.abs(cut - w) >= width));
+  return pairs(sort(new Set([0, ...cuts, ...regular, end])), (from, to) => {
+    const span = { fromMs: grid.fromMs + from * stepWindowMs, toMs: grid.fromMs + to * stepWindowMs };
+    const rate = (name: keyof Counts) =>
+      (1000 * sum(counts, (one) => sum(one[name]?.slice(from, to) ?? []))) / lengthMs(span);
+    const column = { ...span, served: rate("whole"), degraded: rate("reduced"), lost: rate("lost") };
+    const [ended, begun] = [totalOf(column), rate("offered")];
     return { ...column, waiting: ended < ENDED_MIN * begun ? begun - ended : 0 };
   });
 }
