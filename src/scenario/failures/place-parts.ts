@@ -54,13 +54,16 @@ const sharedQueueCampuses = (scenario: Scenario): string[] =>
     queue.isShared ? campusesOfQueue(scenario, queue) : [],
   );
 
-/** Equal for regions with the same users, sizes and lines. A database or a shared queue makes a region unique. */
+/**
+ * Equal for a pair of regions with the same users and sizes. A database or a shared queue makes a region unique. So does a third region,
+ * because routes and detours then differ.
+ */
 export function likenessOfRegion(scenario: Scenario, region: number): string {
-  const { regions, access, services = {}, databases, lines } = scenario;
+  const { regions, access, services = {}, databases } = scenario;
   const { id = "", name: _, campuses = [], ...settings } = regions[region] ?? {};
   const isHere = (campus: string) => regionOfCampus(scenario, campus) === region;
   const isUnique = sharedQueueCampuses(scenario).some(isHere) || regions.some(({ orders }) => orders === id);
-  if (databases !== undefined || isUnique) return id;
+  if (regions.length > 2 || databases !== undefined || isUnique) return id;
   return JSON.stringify([
     settings,
     campuses.length,
@@ -69,7 +72,6 @@ export function likenessOfRegion(scenario: Scenario, region: number): string {
     Object.values(services).map((service) =>
       serversIn(scenario, region, service).filter((count) => count > 0),
     ),
-    lines.filter(({ between }) => between.includes(id)).map((line) => [line.bandwidth, line.delay]),
   ]);
 }
 
@@ -100,8 +102,9 @@ function regionLoss(scenario: Scenario, users: number) {
 function campusParts(scenario: Scenario): Part[] {
   const isAssumed = !describesCampuses(scenario);
   const [homes, ofQueues] = [campusesOfSets(scenario), sharedQueueCampuses(scenario)];
-  // Campuses hold different servers of each service.
-  const hasServices = Object.keys(scenario.services ?? {}).length > 0;
+  // Campuses hold different servers of each service, and different replicas if the file places them.
+  const areUnlike =
+    Object.keys(scenario.services ?? {}).length > 0 || scenario.sets.storage.placement !== undefined;
   return scenario.regions.flatMap(({ campuses, users }, region) =>
     campuses.map((idc) => ({
       group: "campus",
@@ -113,7 +116,7 @@ function campusParts(scenario: Scenario): Part[] {
       modes: MODES.campus,
       targets: [{ idc }],
       likeness:
-        hasServices || ofQueues.includes(idc)
+        areUnlike || ofQueues.includes(idc)
           ? undefined
           : `${likenessOfRegion(scenario, region)} ${homes.filter((home) => home === idc).length}`,
     })),

@@ -47,6 +47,17 @@ test("like parts are tried once, and each can be named", () => {
   expect(idsOf("set/set-0")).toEqual([]);
 });
 
+test("a region that carries a detour is not like the others", () => {
+  const pairs = ["ab", "ac", "bc"];
+  const scenario = shop([
+    `regions=${flowText([..."abc"].map((id) => ({ id, users: id === "a" ? "40%" : "30%", campuses: [`${id}-1`] })))}`,
+    `lines=${flowText(pairs.map((id) => ({ id, between: [...id], bandwidth: "1Gbps", delay: "5ms" })))}`,
+    `routes=${flowText(pairs.map((id) => ({ id, between: [...id], lines: [id], via: id === "ab" ? ["c"] : [] })))}`,
+    ...["web", "idle"].map((service) => `services.${service}.servers={a: 2, b: 2, c: 2}`),
+  ]);
+  expect(failuresNamed(allFailures(scenario), "region/*/down").map(({ part }) => part)).toEqual([..."abc"]);
+});
+
 test("a server fails in one region, and has a spare only if another server is there", () => {
   expect(failuresNamed(all, "server/web/down")).toMatchObject([
     { hasSpare: true, faults: [{ servers: 1, region: "us" }] },
