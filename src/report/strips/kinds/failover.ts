@@ -56,7 +56,7 @@ export const databaseStrips: StripSource = (result, faults) =>
         {
           value: countIn(result, figure("lostWrites")),
           tone: lostWrites > 0 ? "lost" : "served",
-          what: ["acknowledged writes lost"],
+          what: [`acknowledged ${lostWrites === 1 ? "write" : "writes"} lost`],
         },
         ...present<Fact>([
           lostWrites > 0 && {
