@@ -288,6 +288,12 @@ test("at a coarse scale, a simulated server that scaling adds stands for several
   expect(strip?.lanes[0]?.columns.map(({ served }) => served)).toEqual([4, 8]);
 });
 
+test("when an action ends, the servers of the action before it remain", async () => {
+  const set = "set: services.web.servers";
+  const result = await shop("", `actions: [{${set}, to: 6, at: 10s}, {${set}, to: 8, at: 20s, for: 10s}]`);
+  expect(stripOf(result, "scaling")?.lanes[0]?.columns.at(-1)?.served).toBe(6);
+});
+
 test("work that still reaches a failed set is not drawn as served", async () => {
   const strip = await cells("set: set-00, at: 10s");
   const column = strip?.lanes[0]?.columns.find(({ fromMs }) => fromMs === 30_000);

@@ -1,8 +1,8 @@
-import { greatest, sum } from "d3-array";
-import { withFacts } from "../../result/event-facts.ts";
+import { sum } from "d3-array";
 import { wholeText } from "../../result/number-text.ts";
-import { isJsonRecord, scenarioList } from "../../result/resolved.ts";
+import { isJsonRecord } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { serverCounts } from "../server-counts.ts";
 import type { MapNode } from "./diagram.ts";
 import { placeOf } from "./places.ts";
 
@@ -18,7 +18,8 @@ export function sizeText({ part, region }: MapNode, result: Result | undefined, 
   const servers = written ?? range?.min;
   const named = isJsonRecord(servers) ? Object.entries(servers) : undefined;
   const first = named ? sum(named, ([, count]) => Number(count)) : Number(servers);
-  const now = result === undefined ? first : serversAt(result, part.name, first, beforeMs);
+  const [, ...changes] = result === undefined ? [] : serverCounts(result, part.name);
+  const now = changes.findLast(({ atMs }) => atMs < beforeMs)?.count ?? first;
   if (typeof shards === "number" && shards > 1 && Object.is(now, first)) return counted(shards, "shard");
   if (Number.isNaN(now))
     return typeof maxConnections === "number" ? `max ${counted(maxConnections, "connection")}` : "";
@@ -29,20 +30,4 @@ export function sizeText({ part, region }: MapNode, result: Result | undefined, 
     sum(here, ([, count]) => Number(count)),
     "server",
   );
-}
-
-/** The servers that operators and scaling rules have ordered, in all regions together. */
-function serversAt(result: Result, service: string, first: number, beforeMs: number): number {
-  const inForce = scenarioList(result, "actions").filter(
-    ({ set, off, at, for: length = Infinity }) =>
-      set === `services.${service}.servers` &&
-      off !== true &&
-      Number(at) < beforeMs &&
-      beforeMs <= Number(at) + Number(length),
-  );
-  const { to = first, at = -Infinity } = greatest(inForce.reverse(), (action) => Number(action.at)) ?? {};
-  const scalings = result.timeline.filter(
-    ({ kind, part, atMs }) => kind === "scale" && part === service && atMs >= Number(at) && atMs < beforeMs,
-  );
-  return Number(to) + sum(scalings, (event) => withFacts(event).servers);
 }

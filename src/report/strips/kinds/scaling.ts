@@ -1,27 +1,18 @@
-import { greatest, groups, least, pairs, sort, sum } from "d3-array";
+import { greatest, least, pairs, sort } from "d3-array";
 import { inNumber } from "../../../answer/findings/count-text.ts";
 import { partLabel } from "../../../answer/first/words.ts";
 import { lasting } from "../../../answer/form/cells.ts";
-import { withFacts } from "../../../result/event-facts.ts";
 import { constant, msg, sumAt, withText } from "../../../result/message.ts";
 import { wholeText } from "../../../result/number-text.ts";
-import { isJsonRecord, scenarioList, scenarioValue } from "../../../result/resolved.ts";
-import type { Result } from "../../../result/result.ts";
+import { type ServerCount, serverCounts } from "../../server-counts.ts";
 import type { Fact, Label, StripSource } from "../strip.ts";
-import { calleeOf } from "./callees.ts";
 
 const LANE_PX = 52;
-
-/** The number of servers from a moment on, with those that are still starting. */
-interface Size {
-  readonly atMs: number;
-  readonly count: number;
-}
 
 /** A strip for each service whose number of servers a rule or an operator changed. */
 export const scalingStrips: StripSource = (result) =>
   Object.keys(result.services ?? {}).flatMap((name) => {
-    const sizes = sizesOf(result, name);
+    const sizes = serverCounts(result, name);
     const [, firstChange] = sizes;
     if (firstChange === undefined) return [];
     const start = sumAt(result, "scenario", "resolved", "services", name, "start", "takes");
@@ -67,41 +58,8 @@ export const scalingStrips: StripSource = (result) =>
     };
   });
 
-/** A number of servers, which a scenario may give by region. */
-const totalOf = (servers: unknown): number =>
-  isJsonRecord(servers) ? sum(Object.values(servers), Number) : Number(servers);
-
-export function sizesOf(result: Result, name: string): Size[] {
-  const initial = totalOf(scenarioValue(result, "services", name, "servers") ?? 1);
-  // Events count simulated servers. At a coarse scale, each of them stands for several.
-  const each = initial / Math.max(1, Math.round(initial / result.scale.k));
-  const byRule = result.timeline
-    .filter(({ kind, part }) => kind === "scale" && calleeOf(part) === name)
-    .map((event) => ({
-      atMs: event.atMs,
-      resize: (count: number) => count + each * (withFacts(event).servers ?? 0),
-    }));
-  const byHand = scenarioList(result, "actions")
-    .filter(({ set, off }) => off !== true && set === `services.${name}.servers`)
-    .flatMap(({ at, for: lasts, to }) => [
-      { atMs: Number(at), resize: () => totalOf(to) },
-      ...(typeof lasts === "number" ? [{ atMs: Number(at) + lasts, resize: () => initial }] : []),
-    ]);
-  const changes = sort(
-    [...byRule, ...byHand].filter(({ atMs }) => atMs < result.clock.toMs),
-    ({ atMs }) => atMs,
-  );
-  let count = initial;
-  const sizes = [{ atMs: 0, count }];
-  for (const [atMs, together] of groups(changes, (change) => change.atMs)) {
-    for (const { resize } of together) count = resize(count);
-    sizes.push({ atMs, count: Math.round(count) });
-  }
-  return sizes;
-}
-
 /** The servers that serve are those that have existed for the whole time that a start takes. */
-function columnsOf(sizes: readonly Size[], startMs: number, endMs: number) {
+function columnsOf(sizes: readonly ServerCount[], startMs: number, endMs: number) {
   const edges = sizes.flatMap(({ atMs, count }, i) =>
     count > (sizes[i - 1]?.count ?? count) ? [atMs, atMs + startMs] : atMs,
   );

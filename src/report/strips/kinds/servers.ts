@@ -6,11 +6,11 @@ import { incidentsOf, isDuring, timeAfter } from "../../../answer/form/reactions
 import { takesCampuses } from "../../../result/lost-places.ts";
 import { msg, sumAt } from "../../../result/message.ts";
 import type { Incident, Result } from "../../../result/result.ts";
+import { serverCounts } from "../../server-counts.ts";
 import { barLanes, clippedRates, extentOf, levelsOf, spanOf, summed, wholeRun } from "../columns.ts";
 import type { Label, Lane, StripSource } from "../strip.ts";
 import { calleeOf, eventsByCallee } from "./callees.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
-import { sizesOf } from "./scaling.ts";
 
 const LANE_PX = 52;
 
@@ -98,7 +98,7 @@ function serversLane(result: Result, name: string, reactions: readonly Reaction[
   const parts = partsOf(result, name);
   const out = summed(result, "services", parts, "serversLeftOut");
   const windows = summed(result, "services", parts, "callsRps").map((_, w) => out[w] ?? 0);
-  const sizes = sizesOf(result, name);
+  const sizes = serverCounts(result, name);
   const columns = clippedRates(result, windows, [{ fromMs: 0, toMs: firstMaskMs }]).map(
     ({ value, ...span }) => {
       const all = sizes.findLast(({ atMs }) => atMs <= span.fromMs)?.count ?? 0;
