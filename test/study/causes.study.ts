@@ -121,8 +121,9 @@ test('Of ten nights in which one value turns the verdict, "guesses" names it fir
   const text = `
 traffic: {shake: {background: [{from: "20:00", to: "20:30", rate: 1M/s}]}, send: {}}
 budgets: [{id: core, figure: availability, min: 99%}]`;
+  // The number of sets is known, like that of servers, so the question does not vary it.
   const isGuess = ({ path, mark }: NumberParameter) =>
-    mark === "assumed" && /^(?:client|sets|queues|packets)\./.test(path);
+    mark === "assumed" && path !== "sets.count" && /^(?:client|sets|queues|packets)\./.test(path);
   for (let night = 0; night < 10; night++) {
     let hidden = "";
     const textIn = (scenario: Scenario) =>
