@@ -37,8 +37,8 @@ test("Online Boutique: checkout times with retries, from the runs without them",
   const formula = (figureOf: (setting: Setting, base: Unretried) => number) =>
     besideMeasured((row) => figureOf(settingOf(row), unretried(rows, Number(row.users))));
   publish("Online Boutique with retries", [
-    { name: "hongbao 0.11, predicted", pairs: besideMeasured(({ hongbao }) => Number(hongbao)) },
-    { name: "hongbao today, simulated", pairs: besideMeasured((_, i) => simulated[i] ?? Number.NaN) },
+    { name: "hongbao, predicted", pairs: besideMeasured(({ hongbao }) => Number(hongbao)) },
+    { name: "hongbao, simulated", pairs: besideMeasured((_, i) => simulated[i] ?? Number.NaN) },
     { name: "formula: checkout time + mean pause", pairs: formula(withMeanPause) },
     { name: "dice program of 15 lines", pairs: formula(withDice) },
     { name: "no change", pairs: formula((_, { checkoutMs }) => checkoutMs) },

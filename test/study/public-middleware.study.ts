@@ -35,12 +35,7 @@ interface Experiment {
 
 test("1,112 set-ups of a middleware: throughput, from three measurements of each experiment", async () => {
   const rows = csvRows("middleware.csv").filter(({ project = "" }) => !DEVELOPED_ON.has(project));
-  const methods = [
-    "hongbao 0.11, predicted",
-    "hongbao today, simulated",
-    "formula: contention",
-    "formula: bounds",
-  ];
+  const methods = ["hongbao, predicted", "hongbao, simulated", "formula: contention", "formula: bounds"];
   const pairs = methods.map((): [number, number][] => []);
   for (const members of group(rows, (row) =>
     [row.project, row.experiment, row.operation, row.bytes].join(),
