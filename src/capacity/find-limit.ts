@@ -7,6 +7,7 @@ import type { Bracket } from "../ask/limit/bracket.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
+import { SHORT_EVENTS } from "../check/decide.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import {
   CAPACITY_FORMAT,
@@ -55,6 +56,9 @@ export async function findLimit(
     isArchitecture && axis !== LOAD ? fittingRange(range, scenarioAt) : { range };
   const span = new SearchAxis(fitting);
   const most = axis === LOAD ? Math.max(RUNS_MIN, runsMax - RUNS_BESIDE) : runsMax;
+  // Runs may be worth a guess, and yet so short that a check demands all its seeds.
+  const guessed = known?.guess && known.tested.replications(known.guess.good);
+  const hasSpareRuns = guessed === undefined || guessed.some(({ events }) => events < SHORT_EVENTS);
   const tested: SearchRuns = new SearchRuns(
     span,
     limits,
@@ -64,8 +68,7 @@ export async function findLimit(
       return measure(searching, [axis], wanted, isArchitecture);
     },
     known?.tested,
-    // Runs that were worth a guess are not short.
-    known?.guess ? 0 : searching.spareRuns,
+    hasSpareRuns ? searching.spareRuns : 0,
   );
   const searched = await search(tested, endSeeds, known?.guess);
   const inside = searched.status === "none holds" && axis !== LOAD ? await searchInside(tested) : undefined;

@@ -16,6 +16,10 @@ export const SHORT_EVENTS = 1.5e6;
 export const mayHideCollapse = ({ isRetrying, mayRetry, caveats, events }: Replication): boolean =>
   (isRetrying || mayRetry || caveats !== undefined) && events < SHORT_EVENTS;
 
+/** Whether a budget with this upper limit passes only with all seeds. */
+export const needsAllSeeds = (runs: readonly Replication[], max: number | null | undefined): boolean =>
+  runs.some((run) => mayHideCollapse(run) || (max === 0 && run.events < SHORT_EVENTS));
+
 const isMissed = ({ estimate, max, min }: Verdict): boolean =>
   estimate !== null && marginOf(estimate, max, min) < 0;
 
@@ -68,10 +72,7 @@ export class Decision {
    * nothing of either. So if runs are short, a pass needs all looks.
    */
   private mayTip({ verdict, max }: Verdict): boolean {
-    return (
-      verdict === "pass" &&
-      this.seen.some((run) => mayHideCollapse(run) || (max === 0 && run.events < SHORT_EVENTS))
-    );
+    return verdict === "pass" && needsAllSeeds(this.seen, max);
   }
 
   private isGrowing(id: string): boolean {

@@ -3,10 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { capacityAnswer } from "../../src/answer/capacity/capacity-answer.ts";
+import { findLimit } from "../../src/capacity/find-limit.ts";
+import { givenRange, loadsBetween } from "../../src/capacity/load-range.ts";
 import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { optionsOf, setsOf } from "../../src/result/command-text.ts";
 import { decodeResult } from "../../src/result/decode.ts";
+import { limitsOf } from "../../src/scenario/budgets/limits-of.ts";
+import { SHOP as SMALL_SHOP, shopTrials } from "../capacity/order/order-of.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 /** Each server carries 25 requests a second. Its long queue hides an overload in a short run. */
@@ -89,6 +93,45 @@ test("A size is searched for the file's plan.", async () => {
     ...found.tested.plan.flags,
   );
   expect(again.found.limit).toEqual(found.limit);
+});
+
+test.each([
+  ["size", []],
+  ["mix", ["--vary", "services.api.servers=1..2"]],
+])("The search for a %s warns at the top that it has not tested failures.survive.", async (name, words) => {
+  const [file, out] = [join(folder, `${name}.yaml`), join(folder, name)];
+  const shop = SMALL_SHOP.replace(
+    "100ms]}",
+    "100ms, call: api]}, api: {servers: 1, threads: 9, does: [logic: 1ms]}",
+  );
+  writeFileSync(file, `${shop}failures: {survive: [server]}`);
+  const terminal = fakeTerminal();
+  const flags = ["--vary", "services.web.servers=1..3", "--runs", "10", "--workers", "1", "--out", out];
+  await main(["capacity", file, ...flags, ...words], terminal);
+  const header = /<header.*<\/header>/s.exec(readFileSync(join(out, "report.html"), "utf8"))?.[0];
+  for (const text of [header, terminal.printed.stdout]) expect(text).toContain("failures.survive");
+});
+
+test("An order does not draw today's limit above a plan that overloads a queue without a goal.", async () => {
+  const { found, page } = await search(
+    "queue",
+    `${SMALL_SHOP.replace("logic: 100ms", "logic: 30ms, publish: mails")}queues: {mails: {consumers: 1, serviceTime: 60ms}}`,
+    ...["--plan", "2", "--runs", "16"],
+  );
+  expect(found.limit?.low.number).toBeGreaterThan(2);
+  expect(found.order?.choices[0]?.cells[0]?.verdict).toBe("overloaded");
+  expect(page).not.toMatch(/system (probably )?carries|Do nothing: \d/);
+});
+
+test("A guessed limit is proven with all the seeds of a check if a figure leaps and runs are short.", async () => {
+  const trials = shopTrials([]);
+  const limits = limitsOf(trials.scenarioAt([]));
+  const searching = { trials, limits, runsMax: 39, spareRuns: 120, flags: [], command: "", plan: undefined };
+  const known = await givenRange(loadsBetween(1, 3), searching);
+  await known.tested.test([3], 1);
+  const guess = { good: 1, bad: 3, isLeap: true, window: {} };
+  const { proven } = await findLimit("traffic.load", known.range, searching, undefined, { ...known, guess });
+  expect(proven?.seeds).toBe(20);
 });
 
 test("A slightly too coarse --scale is refined. A far too coarse one proves and orders nothing.", async () => {

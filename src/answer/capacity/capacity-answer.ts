@@ -15,6 +15,7 @@ import {
   type SearchAnswer,
   sureText,
   valueTexts,
+  withUntestedSurvival,
 } from "./search-words.ts";
 import { valueAnswer } from "./value-words.ts";
 
@@ -23,9 +24,12 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
   const { axis, system, gap, limit, find, proven } = result;
   if (result.tooCoarse !== undefined)
     return coarseAnswer(result.tooCoarse, axis === LOAD && !system?.plan ? "limit" : "order");
-  const found = withFailures(
+  const found = withUntestedSurvival(
     result,
-    axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result),
+    withFailures(
+      result,
+      axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result),
+    ),
   );
   const answer: SearchAnswer =
     system?.caveat === undefined

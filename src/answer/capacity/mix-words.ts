@@ -4,7 +4,13 @@ import { capitalised } from "../../result/message.ts";
 import type { ReportTable } from "../../result/report-table.ts";
 import { terminalTable } from "../../result/terminal-table.ts";
 import { clip } from "../../result/terminal-text.ts";
-import { coarseAnswer, fullestText, missAt, type SearchAnswer } from "./search-words.ts";
+import {
+  coarseAnswer,
+  fullestText,
+  missAt,
+  type SearchAnswer,
+  withUntestedSurvival,
+} from "./search-words.ts";
 import { nounAt, partText } from "./size-words.ts";
 
 /** "40 access servers and 12 sets" */
@@ -38,6 +44,10 @@ const NEARLY = 0.989;
 
 export function mixAnswer(result: MixResult): SearchAnswer {
   if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "order");
+  return withUntestedSurvival(result, cheapestAnswer(result));
+}
+
+function cheapestAnswer(result: MixResult): SearchAnswer {
   const { status, mixes, unit, proven, runs } = result;
   const cheapest = cheapestOf(result);
   const dearest = mixes.at(-1);
@@ -105,14 +115,16 @@ const SHOWN_MAX = 16;
 
 /** The result of a search for the cheapest mix for a terminal, with the answer first. */
 export function mixLines(result: MixResult): string[] {
-  const { headline, details, more, hints = [] } = mixAnswer(result);
+  const { headline, details, more, but, hints = [] } = mixAnswer(result);
   if (result.tooCoarse !== undefined) return [`${headline}.`, ...details, ...hints];
   const { notes, tested } = result;
   const flags = tested.plan.flags.length === 0 ? "" : `, ${tested.plan.flags.join(" ")}`;
   return [
     `${headline}.`,
     ...details,
+    ...(but === undefined ? [] : [but]),
     ...more,
+    ...hints,
     ...notes.map((note) => `Note: ${note}.`),
     "",
     clip(`${tested.plan.scenario.name}${flags}`, 300),

@@ -46,7 +46,7 @@ export function orderLines(result: CapacityResult, order: Order): string[] {
           ),
         ]),
     [
-      ...inLines(methodOf(order).join(" ")),
+      ...inLines(methodOf(result, order).join(" ")),
       ...(choice
         ? [`Check choice ${letterOf(order, choice)}: ${plainLine(cellOf(choice, "planned")?.command ?? "")}`]
         : []),

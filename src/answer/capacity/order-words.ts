@@ -1,12 +1,13 @@
 import { groups, sum } from "d3-array";
 import { costText } from "../../result/bill.ts";
-import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import { peakOf } from "../../result/capacity/demand.ts";
 import {
   CASES,
   type Choice,
   cellOf,
   costOf,
+  isScalingMinimum,
   type Order,
   type OrderCell,
   PURCHASE_FACTOR_MAX,
@@ -21,11 +22,17 @@ import { caseName, goalIds, isPartlyPriced, letterOf, recommendedOf, shareText }
 import { perSecondText, requestsText, type SearchAnswer, valueTexts } from "./search-words.ts";
 import { moreText } from "./size-words.ts";
 
+/** Today's limit, unless the table contradicts it: only a cell counts the overload of a queue without a goal. */
+export function limitToday(result: CapacityResult, { load, choices: [today] }: Order): Place | undefined {
+  const limit = theLimit(result);
+  return limit && (limit.number < load || today?.purposes.includes("minimum")) ? limit : undefined;
+}
+
 /** The headline of an order, and its lead. */
 export function orderAnswer(result: CapacityResult, order: Order): SearchAnswer {
   const { system } = result;
   const choice = recommendedOf(order);
-  const limit = theLimit(result);
+  const limit = limitToday(result, order);
   const rate = system ? `, and peaks at ${requestsText(perSecondText(system, order.load))}` : "";
   const but = warningsOf(order).join(" ") || undefined;
   const met = choice ? metText(order, choice) : "";
@@ -36,7 +43,7 @@ export function orderAnswer(result: CapacityResult, order: Order): SearchAnswer 
       `The plan is ${factorText(order.growth)} times today’s traffic${rate}.`,
       ...(limit
         ? [
-            `Today’s system carries ${valueTexts(result, limit)[system ? 0 : 1]}${system?.withoutFaults ? " without its faults" : ""}.`,
+            `Today’s system ${result.proven ? "carries" : "probably carries at least"} ${valueTexts(result, limit)[system ? 0 : 1]}${system?.withoutFaults ? " without its faults" : ""}.`,
           ]
         : []),
       ...(choice && met ? [`Choice ${letterOf(order, choice)} meets all goals ${met}.`] : []),
@@ -52,20 +59,21 @@ function headlineOf(order: Order): Pick<SearchAnswer, "headline" | "figure"> {
   if (choice === undefined) return { headline: "No purchase carries the plan", figure: "No purchase" };
   const enough = `Today’s system is ${cellOf(choices[0], "planned")?.verdict === "met" ? "" : "probably "}enough for the plan`;
   if (choice === choices[0]) return { headline: enough, figure: "enough" };
-  const sizes = groups(
-    choice.items.filter(({ from, to }) => to > from),
-    ({ key }) => key,
-  ).flatMap(([key, [first, ...others]]) => {
-    if (first === undefined) return [];
-    const size = {
-      key,
-      what: first.what,
-      count: first.total,
-      isCounted: first.texts === undefined,
-      each: null,
-    };
-    return moreText(size, first.total + sum([first, ...others], ({ from, to }) => to - from));
-  });
+  const grown = choice.items.filter(({ from, to }) => to > from);
+  const paid = grown.filter((item) => !isScalingMinimum(item));
+  const sizes = groups(paid.length > 0 ? paid : grown, ({ key }) => key).flatMap(
+    ([key, [first, ...others]]) => {
+      if (first === undefined) return [];
+      const size = {
+        key,
+        what: first.what,
+        count: first.total,
+        isCounted: first.texts === undefined,
+        each: null,
+      };
+      return moreText(size, first.total + sum([first, ...others], ({ from, to }) => to - from));
+    },
+  );
   const bought = sizes.length > 2 ? `more of ${sizes.length} parts` : listText(sizes);
   const cost = costOf(choice);
   const price =
@@ -171,8 +179,10 @@ export function risksOf(order: Order, choice: Choice): string[] {
 export const assumedText = ({ needs, assumes }: Choice): string =>
   [plainText(needsSentence(needs, "has")), assumes].filter(Boolean).join(", and ");
 
-/** How the cells were judged. */
-export function methodOf({ goals, demand, start, choices, failures }: Order): string[] {
+/** How the cells were judged, and the warning of the runs at today's limit. */
+export function methodOf(result: CapacityResult, order: Order): string[] {
+  const { goals, demand, start, choices, failures } = order;
+  const caveat = limitToday(result, order) && result.system?.caveat;
   const time = (ms: number) => timeOfDay(start, ms);
   const { failure } = cellOf(choices[0], "failure") ?? {};
   return [
@@ -187,6 +197,7 @@ export function methodOf({ goals, demand, start, choices, failures }: Order): st
         ]
       : []),
     ...(failures.unjudged.length > 0 ? [`Not judged after a failure: ${goalIds(failures.unjudged)}.`] : []),
+    ...(caveat ? [`A warning from the runs at today’s limit: ${caveat}.`] : []),
   ];
 }
 

@@ -38,6 +38,21 @@ export const coarseAnswer = ({ k, decidingK }: TooCoarse, wanted: "order" | "lim
   hints: [`Repeat the command with --scale 1/${decidingK}`],
 });
 
+/** Adds the warning of a search that has not tested the failures that must be survived. */
+export function withUntestedSurvival(
+  { isSurvivalUntested }: Pick<CapacityResult, "isSurvivalUntested">,
+  answer: SearchAnswer,
+): SearchAnswer {
+  if (!isSurvivalUntested) return answer;
+  const warning = "The failures that must be survived (failures.survive) were not tested.";
+  return {
+    ...answer,
+    tone: answer.tone === "good" ? "warn" : answer.tone,
+    but: [answer.but ?? [], warning].flat().join(" "),
+    hints: [...(answer.hints ?? []), "For sizes that survive, give a plan and no --vary."],
+  };
+}
+
 /** "163,000", "8.4": requests in the busiest second at a load. With two digits, the loads on both sides of a limit would look alike. */
 export function perSecondText({ own }: Pick<System, "own">, load: number): string {
   const perSecond = (own.perSecond * load) / own.load;

@@ -1,7 +1,7 @@
 import { group, groups, sum } from "d3-array";
 import { resizeOverrides } from "../../ask/lacking.ts";
 import { mergeOverrides, type Overrides } from "../../ask/overrides.ts";
-import type { OrderItem } from "../../result/capacity/order.ts";
+import { isScalingMinimum, type OrderItem } from "../../result/capacity/order.ts";
 import { roundFigure } from "../../result/round-figure.ts";
 import { parametersOf } from "../../scenario/assumptions.ts";
 import { billOf } from "../../scenario/bill.ts";
@@ -47,13 +47,15 @@ export class Layouts {
     const changed = this.changedIn(layout);
     // The price of a size may depend on an earlier one: logic servers are bought for each set.
     const billUpTo = (end: number) => {
-      const some = withCounts(TODAY, changed.slice(0, end), (size) => countIn(layout, size));
-      return billOf(this.read(this.written(this.withScalingRoom(some))))?.total ?? 0;
+      const paid = changed.slice(0, end).filter((size) => !isScalingMinimum(size));
+      const some = withCounts(TODAY, paid, (size) => countIn(layout, size));
+      return billOf(this.read(this.written(some)))?.total ?? 0;
     };
     return changed.flatMap((size, i) => {
       const { key, what, today, unit } = size;
       const count = countIn(layout, size);
       const each = (billUpTo(i + 1) - billUpTo(i)) / (count - today);
+      const isPriced = each !== 0 || (isScalingMinimum(size) && billOf(this.today) !== undefined);
       const textIn = (scenario: Scenario) =>
         parametersOf(scenario).find(({ path }) => path === key)?.value ?? "";
       return this.byRegion(size, count).map(
@@ -63,7 +65,7 @@ export class Layouts {
           ...line,
           total: sum(this.sizes, (other) => (other.key === key ? other.today : 0)),
           ...(unit === 0 && { texts: [textIn(this.today), textIn(this.read(this.written(layout)))] }),
-          cost: each === 0 ? null : roundFigure(each * (line.to - line.from), "cost"),
+          cost: isPriced ? roundFigure(each * (line.to - line.from), "cost") : null,
         }),
       );
     });
@@ -127,7 +129,7 @@ export class Layouts {
   /** A service begins with at least the minimum of its scaling rule. */
   private firstServers({ key, scales = "" }: Size, count: number): Overrides {
     const service = this.today.services?.[scales];
-    if (!key.endsWith(".min") || service?.servers === undefined) return [];
+    if (!isScalingMinimum({ key }) || service?.servers === undefined) return [];
     const today = serverCount(service, this.today);
     if (today >= count) return [];
     const places = Object.entries(service.servers);

@@ -1,7 +1,7 @@
 import { excessOf, judgedOf } from "../../ask/excess.ts";
 import type { Trials } from "../../ask/trials.ts";
 import type { Verdict } from "../../check/check-report.ts";
-import { Decision, mayHideCollapse, SHORT_EVENTS } from "../../check/decide.ts";
+import { Decision, mayHideCollapse, needsAllSeeds, SHORT_EVENTS } from "../../check/decide.ts";
 import { budgetFigures } from "../../check/figures-of-runs.ts";
 import { LOOKS } from "../../check/limit.ts";
 import type { Task, Window } from "../../execute/task.ts";
@@ -47,11 +47,11 @@ export async function judgementOf(
   const goals = goalsIn(scenario, runs);
   const isMet = {
     guess: areWithinLimits(scenario, runs),
-    clear:
-      !runs.some(mayHideCollapse) &&
-      goals.every(({ figures, limit }) =>
+    clear: goals.every(
+      ({ figures, limit }) =>
+        !needsAllSeeds(runs, limit.max) &&
         figures.every((figure) => verdictOn(figure, limit).isKept && !figure.untested),
-      ),
+    ),
     check: false,
   };
   if (isMet[proof]) return { verdict: "met", goals: [], isEnough: true, runs };

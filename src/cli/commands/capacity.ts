@@ -154,10 +154,6 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
-  if (ranges[0].path !== LOAD && architecture?.failures?.survive.length)
-    await terminal.stderr.write(
-      `${file}: this search does not test failures.survive. For sizes that survive, give a plan and no --vary\n`,
-    );
   for (const { id, max = 0 } of added)
     await terminal.stderr.write(
       `No budget covers the varied queue, so “${id}” was added: no message waits over ${durationText(max)}\n`,
@@ -215,6 +211,9 @@ async function find(
   const { trials } = searching;
   const { k } = trials.setup.window;
   const scenarioAt = (values: readonly string[]) => trials.scenarioAt(setsAt(ranges, values));
+  const { failures } = architectureOf(trials.scenarioAt([])) ?? {};
+  const untested =
+    ranges[0].path !== LOAD && failures?.survive.length ? { isSurvivalUntested: true as const } : {};
   if (mixes !== undefined) {
     const { findMix } = await import("../../capacity/mix/find-mix.ts");
     const { unlessTooCoarse } = await import("../../capacity/too-coarse.ts");
@@ -222,7 +221,10 @@ async function find(
     const answer = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
     const found = answer ? unlessTooCoarse(searched, scenarioAt(answer.values), k) : searched;
     const notes = [...found.notes, ...notesOnScale(scenarioAt(ranges.map(({ ends: [low] }) => low)), k)];
-    return { exitCode: exitOf(found), deliver: (...where) => deliverMix({ ...found, notes }, ...where) };
+    return {
+      exitCode: exitOf(found),
+      deliver: (...where) => deliverMix({ ...found, ...untested, notes }, ...where),
+    };
   }
   const [{ path, range, ends }] = ranges;
   const { findLimit } = await import("../../capacity/find-limit.ts");
@@ -239,7 +241,7 @@ async function find(
   const run = await runAtLimit(found, searching);
   return {
     exitCode: exitOf(found),
-    deliver: (...where) => deliverCapacity({ ...found, notes }, run, ...where),
+    deliver: (...where) => deliverCapacity({ ...found, ...untested, notes }, run, ...where),
   };
 }
 

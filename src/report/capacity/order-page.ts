@@ -15,6 +15,7 @@ import {
 import {
   assumedText,
   assumptionText,
+  limitToday,
   methodOf,
   metText,
   nextText,
@@ -26,8 +27,6 @@ import {
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { type Demand, peakOf } from "../../result/capacity/demand.ts";
 import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
-import { theLimit } from "../../result/capacity/the-limit.ts";
-
 import { bar, html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
@@ -45,7 +44,7 @@ export function orderPage(result: CapacityResult, order: Order, tried: Markup): 
   return searchPage(result.tested, orderAnswer(result, order), {
     about: counted(result.runs + order.runs, "run"),
     picture: html`${choicesTable(order)}
-<p class="note">${text(methodOf(order).join(" "))}</p>
+<p class="note">${text(methodOf(result, order).join(" "))}</p>
 <div class="two">${order.demand && demandSection(result, order, order.demand)}${isSignable && assumptionSection(order)}</div>
 ${isSignable && order.choices.map((choice) => orderForm(order, choice))}`,
     below: [],
@@ -108,7 +107,7 @@ function choiceLabel(order: Order, choice: Choice): Markup {
 function demandSection(result: CapacityResult, order: Order, demand: Demand): Markup {
   const { choices, next, load } = order;
   const peak = peakOf(demand);
-  const limit = theLimit(result);
+  const limit = limitToday(result, order);
   const lines = choices.flatMap((choice, i): CapacityLine[] => {
     const perSecond = i === 0 && limit ? (peak * limit.number) / load : choice.fullAtPerSecond;
     const look = i === 0 ? "today" : choice === recommendedOf(order) ? "chosen" : "other";

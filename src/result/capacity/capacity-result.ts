@@ -41,6 +41,8 @@ export const capacityResultSchema = z.strictObject({
   /** The furthest value at which all budgets pass a check with their confidence. */
   proven: z.strictObject({ at: place, seeds: z.number() }).nullable(),
   tooCoarse: tooCoarseSchema.optional(),
+  /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
+  isSurvivalUntested: z.literal(true).optional(),
   /** The limit of the load after each failure that must be survived, or else after a usual one. Absent with a plan. */
   afterFailures: z.array(failureLimitSchema).optional(),
   /** The required budget that breaks first, and the budget that would break next. */

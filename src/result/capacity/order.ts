@@ -118,8 +118,11 @@ export type Purpose = (typeof PURPOSES)[number];
 export const cellOf = (choice: Choice | undefined, kind: OrderCell["case"]): OrderCell | undefined =>
   choice?.cells.find((one) => one.case === kind);
 
+/** A higher minimum of a scaling rule buys nothing, because the service is paid for by its maximum. */
+export const isScalingMinimum = ({ key }: Pick<OrderItem, "key">): boolean => key.endsWith(".scaling.min");
+
 /** The additional cost of the items that have a price; null if none of several has one. */
 export const costOf = ({ items }: Pick<Choice, "items">): number | null =>
-  items.length > 0 && items.every(({ cost }) => cost === null)
+  items.some(({ cost }) => cost === null) && items.every(({ cost }) => !cost)
     ? null
     : items.reduce((sum, { cost }) => sum + (cost ?? 0), 0);

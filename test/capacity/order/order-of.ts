@@ -20,17 +20,21 @@ services: {web: {servers: 2, threads: 20, cores: 1, health: {every: 1s}, does: [
 budgets: [{id: up, figure: availability, min: 95%}]
 `;
 
-/** The order for three times the traffic of the shop with these overrides. */
-export async function orderOf(...sets: string[]): Promise<Order> {
-  const trials = new Trials<Window>(
+/** Runs of the shop with the overrides `sets`, and the command's own `flags`. */
+export const shopTrials = (sets: readonly string[], flags: readonly string[] = []) =>
+  new Trials<Window>(
     {
-      sets: ["traffic.load=3"],
+      sets: flags,
       read: (more) => withRequired(scenarioOf(SHOP, [...sets, ...more])),
       window: {},
       seeds: ["1"],
     },
     { version: "test", store: memoryStore(), executor: inProcess() },
   );
+
+/** The order for three times the traffic of the shop with these overrides. */
+export async function orderOf(...sets: string[]): Promise<Order> {
+  const trials = shopTrials(sets, ["traffic.load=3"]);
   return orderSchema.parse(await findOrder(trials, 3, "hongbao capacity shop.yaml"));
 }
 

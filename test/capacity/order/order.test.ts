@@ -103,6 +103,17 @@ test("A scaling rule gets a higher maximum, and keeps its minimum.", async () =>
   ]);
 });
 
+test("A scaling rule is paid for by its maximum, also if its minimum rises.", async () => {
+  const order = await orderOf(
+    "services.web.scaling={by: cores, target: 50%, min: 2, max: 3}",
+    "services.web.start={takes: 1min}",
+  );
+  expect(choiceFor(order, "minimum")?.items).toMatchObject([
+    { key: "services.web.scaling.min", from: 2, to: 4, cost: 0 },
+    { key: "services.web.scaling.max", from: 3, to: 4, cost: 50 },
+  ]);
+});
+
 test("Nothing is ordered if a partner is full.", async () => {
   const order = await orderOf(
     "services.web.does=[logic: 100ms, call: bank]",
