@@ -92,6 +92,8 @@ async function provenBetween(tested: SearchRuns, proven: number, unproven: numbe
 
 /** Whether runs are too short to prove a budget even without any loss, which no other value can improve. */
 function isTooShort(tested: SearchRuns, x: number, { short }: Proof): boolean {
+  // Copies of a single run make its chance look like a trend.
+  if (tested.replications(x).length === 1) return false;
   return short.some(({ id }) => {
     const budget = tested.binding.find((judged) => judged.id === id);
     return budget !== undefined && tested.reading(budget, x).excess.log === Number.NEGATIVE_INFINITY;

@@ -5,6 +5,7 @@ import { findOrder } from "../../../src/capacity/order/find-order.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
 import type { Window } from "../../../src/execute/task.ts";
 import { type Order, orderSchema, type Purpose } from "../../../src/result/capacity/order.ts";
+import { seedsOf } from "../../../src/result/seeds.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 
 /** A server carries 10 requests a second, so the plan of 3 keeps 3.6 servers busy. */
@@ -27,7 +28,7 @@ export const shopTrials = (sets: readonly string[], flags: readonly string[] = [
       sets: flags,
       read: (more) => withRequired(scenarioOf(SHOP, [...sets, ...more])),
       window: {},
-      seeds: ["1"],
+      seeds: seedsOf("1", 20),
     },
     { version: "test", store: memoryStore(), executor: inProcess() },
   );
