@@ -167,7 +167,9 @@ export function risksOf(order: Order, choice: Choice): string[] {
       ? `A failure still loses requests: ${shareText(cell.lost)} in its simulation.`
       : [];
   });
+  const { degraded = 0 } = cellOf(choice, "planned") ?? {};
   return [
+    ...(degraded > 0 ? [`As planned, ${shareText(degraded)} of the answers are degraded.`] : []),
     ...risks,
     ...(choice.caveat ? [`${capitalised(choice.caveat)}.`] : []),
     ...gapsOf(order),

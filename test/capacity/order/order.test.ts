@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { shareText } from "../../../src/answer/capacity/order-table.ts";
+import { risksOf } from "../../../src/answer/capacity/order-words.ts";
 import { TooCoarse } from "../../../src/capacity/order/cells.ts";
 import { CASES, cellOf, costOf } from "../../../src/result/capacity/order.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
@@ -144,13 +146,14 @@ test("Faults that no purchase helps against are left out, and the order says so.
   expect(order).toMatchObject({ withoutFaults: ["up"], recommended: 0 });
 });
 
-test("With a ladder, each cell has its degraded share.", async () => {
-  const {
-    choices: [today],
-  } = await orderOf(
+test("With a ladder, each cell has its degraded share, and the signature accepts it.", async () => {
+  const order = await orderOf(
     "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms]}]",
     'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
   );
+  const [today] = order.choices;
+  const share = shareText(cellOf(today, "planned")?.degraded ?? Number.NaN);
+  expect(today && risksOf(order, today)[0]).toContain(share);
   for (const kind of CASES) expect(cellOf(today, kind)?.degraded).toBeGreaterThan(0.5);
   expect(cellOf(today, "planned")?.verdict).toBe("met");
 });
