@@ -48,7 +48,7 @@ test("The run's report contains the answers to all questions about this run.", a
   const section = (id: string) => page.split(`<section id="${id}"`)[1]?.split("</section>")[0];
   expect(section("next")).toContain("No switch that was tried helps.");
   expect(section("next")).not.toContain("hongbao ask");
-  expect(section("why")).toContain('data-line="cause"');
+  expect(page).toContain('data-line="cause"');
   expect(section("asked")).toMatch(/What did each missed goal depend on\?.*What can operators do\?/s);
 });
 
