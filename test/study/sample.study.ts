@@ -8,17 +8,20 @@ import { launch, openPage } from "../report/chromium.ts";
 
 const SAMPLE = join(ROOT, "reports/sample");
 
+/** Runs a command, and keeps its report as a sample. */
+function renew(name: string, ...command: string[]): string {
+  const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
+  execFileSync(process.execPath, ["bin/hongbao.js", ...command, "--quiet", "--out", folder], { cwd: ROOT });
+  const file = join(SAMPLE, name);
+  copyFileSync(join(folder, "report.html"), file);
+  rmSync(folder, { recursive: true });
+  return file;
+}
+
 /** Draws the sample report and its picture anew, from the two nights that `npm start` shows, and copies the page of `hongbao open`. */
 test("the sample is the report of `npm start`, and its picture shows the strips and the map", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
-  const nights = ["scenarios/night.yaml", "--beside", "scenarios/unprotected.yaml"];
-  execFileSync(process.execPath, ["bin/hongbao.js", "run", ...nights, "--quiet", "--out", folder], {
-    cwd: ROOT,
-  });
-  const file = join(SAMPLE, "night.html");
-  copyFileSync(join(folder, "report.html"), file);
+  const file = renew("night.html", "run", "scenarios/night.yaml", "--beside", "scenarios/unprotected.yaml");
   copyFileSync(join(ROOT, "dist/browser/open.html"), join(SAMPLE, "open.html"));
-  rmSync(folder, { recursive: true });
   const browser = await launch();
   const { page, wrongs } = await openPage(browser, file, { viewport: { width: 1280, height: 900 } });
   const { height = 0, y = 0 } = (await page.locator(".strips").boundingBox()) ?? {};
@@ -27,6 +30,14 @@ test("the sample is the report of `npm start`, and its picture shows the strips 
     clip: { x: 0, y: 0, width: 1280, height: Math.ceil(y + height) },
     fullPage: true,
   });
+  await browser.close();
+  expect(wrongs).toEqual([]);
+});
+
+test("the sample of a capacity report is that of the README's command", async () => {
+  const file = renew("capacity.html", "capacity", "scenarios/next-gala.yaml");
+  const browser = await launch();
+  const { wrongs } = await openPage(browser, file);
   await browser.close();
   expect(wrongs).toEqual([]);
 });
