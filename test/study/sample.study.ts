@@ -37,7 +37,7 @@ test("the sample is the report of `npm start`, and its picture shows the strips 
 test("the sample of a capacity report is that of the README's command", async () => {
   const file = renew("capacity.html", "capacity", "scenarios/next-gala.yaml");
   const browser = await launch();
-  const { wrongs } = await openPage(browser, file);
+  const { wrongs } = await openPage(browser, file, {});
   await browser.close();
   expect(wrongs).toEqual([]);
 });
