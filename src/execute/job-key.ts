@@ -2,9 +2,13 @@ import { canonicalJson, type Json } from "../result/canonical-json.ts";
 import { sha256Hex } from "../result/sha-256.ts";
 import { simulationHash } from "../result/simulation-hash.ts";
 import { measureOf } from "../scenario/budgets/limits-of.ts";
+import { remember } from "../scenario/remember.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import type { Job } from "./finish.ts";
 import type { Task } from "./task.ts";
+
+/** A search asks for the hash of a scenario with each seed. */
+const hashes = remember<string>(16);
 
 /** A run with its key. */
 export const jobOf = (task: Task, version: string): Job => ({ key: jobKey(task, version), task });
@@ -21,7 +25,7 @@ export function jobKey(
 ): string {
   const inputs = {
     version,
-    simulation: simulationHash(scenario),
+    simulation: hashes(JSON.stringify(scenario), () => simulationHash(scenario)),
     measured: measuredIn(scenario),
     seed,
     k: k ?? null,

@@ -13,7 +13,7 @@ import { lostText } from "../run/advance.ts";
 import { Interrupted, isInterrupted } from "../run/interrupted.ts";
 import { RecoveryWatch } from "../run/recovery/recovery-watch.ts";
 import { runObserved } from "../run/run.ts";
-import type { RunOptions } from "../run/run-options.ts";
+import type { ObserveOptions, RunOptions } from "../run/run-options.ts";
 import { ScenarioFault } from "../run/scenario-fault.ts";
 import { byKind } from "../scenario/by-kind.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
@@ -51,7 +51,8 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       caveats = [],
       encode,
     } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
-      architecture: (architecture) => runOf(architecture, settings, watch),
+      architecture: (architecture) =>
+        runOf(architecture, { ...settings, withAssumptions: withResult === true }, watch),
       lab: (lab) => runOfLab(lab, settings, watch),
     });
     const { events, complete, incompleteBecause } = result;
@@ -96,7 +97,7 @@ interface RunData {
 
 type RunSettings = Omit<Task, "scenario" | "withResult" | "trouble">;
 
-async function runOf(scenario: Scenario, settings: RunSettings, watch: Watch): Promise<RunData> {
+async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch): Promise<RunData> {
   const { result, budgets } = await runObserved(scenario, { ...settings, ...watch, progressEveryMs: 5000 });
   const { violations } = result.money;
   if (violations.length > 0) throw new Error(`the simulated money does not add up: ${violations.join("; ")}`);

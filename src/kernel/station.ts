@@ -1,4 +1,4 @@
-import { doubleRing } from "./enlarge.ts";
+import { doubleRing, enlarge } from "./enlarge.ts";
 import { InvariantError } from "./invariant.ts";
 import { insertTime, replaceEarliest } from "./time-heap.ts";
 
@@ -10,6 +10,9 @@ export interface FcfsStationOptions {
   /** How errors name this station. */
   name?: string;
 }
+
+/** V8 keeps arrays of up to this many numbers on its own heap, where they are far cheaper. Most stations never need longer ones. */
+const SHORT = 8;
 
 /**
  * First come, first served by c servers. Customers arrive in the order of time with a known service time. So the start of a service is
@@ -31,11 +34,11 @@ export class FcfsStation {
 
   private readonly name: string;
   /** When servers become free [ms]: a binary heap, the earliest first. Only its first `used` servers have ever been needed at once. */
-  private readonly freeMs: Float64Array;
+  private freeMs = new Float64Array(SHORT);
   private used = 1;
   private readonly bounded: boolean;
   /** Starts of service [ms], in the order of arrival: all future ones and some past ones, in a ring. */
-  private starts = new Float64Array(64);
+  private starts = new Float64Array(SHORT);
   private startsHead = 0;
   private startsCount = 0;
   private lastMs = 0;
@@ -48,7 +51,6 @@ export class FcfsStation {
       throw new InvariantError(this.name, `cannot have ${this.servers} servers`);
     }
     this.bounded = this.waitingMax < Number.POSITIVE_INFINITY;
-    this.freeMs = new Float64Array(this.servers);
   }
 
   /**
@@ -75,7 +77,7 @@ export class FcfsStation {
     this.departureMs = startMs + serviceMs;
     this.serviceMs += serviceMs;
     if (this.servers === 1) this.freeMs[0] = this.departureMs;
-    else if (isSpare) insertTime(this.freeMs, this.used++, this.departureMs);
+    else if (isSpare) this.useSpare();
     else replaceEarliest(this.freeMs, this.used, this.departureMs);
     return startMs;
   }
@@ -135,6 +137,12 @@ export class FcfsStation {
     let ahead = 0;
     for (let i = 0; i < this.used; i++) if (this.freeMs[i] > timeMs) ahead += this.freeMs[i] - timeMs;
     return this.serviceMs - ahead;
+  }
+
+  /** The last arrival takes a server that has never been needed. */
+  private useSpare(): void {
+    if (this.used === this.freeMs.length) this.freeMs = enlarge(this.freeMs, 2 * this.used);
+    insertTime(this.freeMs, this.used++, this.departureMs);
   }
 
   private isFull(timeMs: number): boolean {

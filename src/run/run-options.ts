@@ -34,6 +34,12 @@ export interface RunOptions {
   threads?: number;
 }
 
+/** Options of a run whose result may only be judged. */
+export interface ObserveOptions extends RunOptions {
+  /** Whether the result lists the scenario's assumptions, which only its readers need. Default true. */
+  withAssumptions?: boolean;
+}
+
 /** The number of requests without an answer from which a goal is missed, whatever happens afterwards. */
 export interface LossLimit {
   /** The budget's id. */

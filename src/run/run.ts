@@ -2,7 +2,7 @@ import type { Figure } from "../result/figures/figure.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { PLATFORM } from "./platform.ts";
-import type { RunOptions } from "./run-options.ts";
+import type { ObserveOptions, RunOptions } from "./run-options.ts";
 import { simulate } from "./simulate.ts";
 
 /**
@@ -17,7 +17,7 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
 /** Simulates a scenario once and measures what its budgets need. */
 export async function runObserved(
   scenario: Scenario,
-  options: RunOptions = {},
+  options: ObserveOptions = {},
 ): Promise<{ result: Result; budgets: Figure[] }> {
   const { attemptLimitsMs } = options;
   if (attemptLimitsMs === undefined) return simulate(scenario, options, PLATFORM);

@@ -69,7 +69,8 @@ export function effectsIn(scenario: Scenario): (path: string) => boolean {
     !idle.some((key) => isWithin(path, key));
 }
 
-const isWithin = (path: string, key: string): boolean => path === key || path.startsWith(`${key}.`);
+const isWithin = (path: string, key: string): boolean =>
+  path.startsWith(key) && (path.length === key.length || path[key.length] === ".");
 
 const USUAL_GAP_MS = 4000;
 

@@ -146,6 +146,7 @@ export class Histogram {
 
   /** Adds the counts of another histogram. */
   merge(other: Histogram): void {
+    if (other.total === 0 && other.far === undefined) return;
     const { bins } = this;
     const from = other.bins;
     for (let i = 0; i < BINS; i++) bins[i] = bins[i] + from[i];
@@ -216,7 +217,7 @@ export class Histogram {
 
   /** Passes the non-empty bins to `visit`, in ascending order, until it returns true. */
   private find(visit: (bin: number, count: number) => boolean): void {
-    visitBins(this.bins, this.far, visit);
+    if (this.total > 0) visitBins(this.bins, this.far, visit);
   }
 
   toJSON(): HistogramJson {

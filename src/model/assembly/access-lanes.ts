@@ -112,3 +112,26 @@ function makeLanes(name: string, servers: number, options: AccessLanesOptions): 
 function paceOf(pace: ReleasePace, speed: number): ReleasePace {
   return pace.kind === "tokenBucket" ? { ...pace, burst: Math.max(1, pace.burst * speed) } : pace;
 }
+
+/** Returns the running totals of these servers. A cluster has hundreds, so all of its series share one pass for each sample. */
+export function totalsOfLanes(lanes: readonly AccessServer[], clock: { readonly now: number }) {
+  let latest: ReturnType<typeof totalsAt> | undefined;
+  return () => {
+    if (latest?.atMs !== clock.now) latest = totalsAt(lanes, clock.now);
+    return latest;
+  };
+}
+
+function totalsAt(lanes: readonly AccessServer[], atMs: number) {
+  const totals = { atMs, shakes: 0, busyMs: 0, waitSumMs: 0, served: 0, rejected: 0, expired: 0, arrived: 0 };
+  for (const lane of lanes) {
+    totals.shakes += lane.shakes;
+    totals.busyMs += lane.busyMs(atMs);
+    totals.waitSumMs += lane.waitSumMs;
+    totals.served += lane.served;
+    totals.rejected += lane.rejected;
+    totals.expired += lane.expired;
+    totals.arrived += lane.arrived;
+  }
+  return totals;
+}

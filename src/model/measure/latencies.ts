@@ -187,14 +187,15 @@ export class LatencyWindows {
   /** Adds the counts of another object, window by window. */
   merge(other: LatencyWindows): void {
     other.bins.forEach((from, window) => {
-      if (this.bins[window] === undefined) this.bins[window] = from?.slice();
-      else if (from !== undefined) this.addTo(window, from);
+      if (from !== undefined) this.addTo(window, from);
     });
   }
 
   private addTo(window: number, from: Uint32Array): void {
-    const into = this.at(window);
-    addTo(into.length < from.length ? this.lengthen(window) : into, from);
+    const isNew = this.bins[window] === undefined;
+    const into = this.at(window).length < from.length ? this.lengthen(window) : this.at(window);
+    if (isNew) into.set(from);
+    else addTo(into, from);
   }
 
   /** A copy with windows that are `factor` times as wide. */
@@ -243,6 +244,7 @@ export class LatencyWindows {
     let count = 0;
     let sum = 0;
     for (let bin = 0; bin < bins.length; bin++) {
+      if (bins[bin] === 0) continue;
       count += bins[bin];
       sum += bins[bin] * middle(bin);
     }

@@ -83,8 +83,9 @@ export class AccessServer {
   /** Wait of the last rejected request at the head of the queue [ms]; 0 if it was rejected on arrival. */
   heldMs = 0;
   waitSumMs = 0;
-  /** Arrived shakes, by window. */
-  private readonly shakeWindows: WindowedCounts;
+  /** Arrived shakes, by window; null before the first. Most systems have hundreds of servers, and no shakes. */
+  private shakeWindows: WindowedCounts | null = null;
+  private readonly windowMs: number;
   private shakesBefore = 0;
   /** Shakes of the current window, which are not in `shakeWindows` yet, and the window's start and end [ms]. */
   private windowShakes = 0;
@@ -117,7 +118,7 @@ export class AccessServer {
     this.rungs = options.rungs;
     this.release = options.release;
     this.stream = options.stream;
-    this.shakeWindows = new WindowedCounts(1, options.windowMs);
+    this.windowMs = options.windowMs;
     this.station = new FcfsStation({
       servers: options.workers,
       waitingMax: options.queueMax,
@@ -166,7 +167,7 @@ export class AccessServer {
   private countShake(nowMs: number): void {
     if (nowMs >= this.windowEndMs) {
       this.countWindow();
-      const { windowMs } = this.shakeWindows;
+      const { windowMs } = this;
       this.windowFromMs = Math.floor(nowMs / windowMs) * windowMs;
       this.windowEndMs = this.windowFromMs + windowMs;
     }
@@ -326,13 +327,15 @@ export class AccessServer {
   }
 
   /** Figures of the server for the result. */
-  get snapshot(): { speed: number; shakes: CountedWindows } {
+  get snapshot(): { speed: number; shakes: CountedWindows | undefined } {
     this.countWindow();
-    return { speed: this.speed, shakes: this.shakeWindows.plain };
+    return { speed: this.speed, shakes: this.shakeWindows?.plain };
   }
 
   private countWindow(): void {
-    if (this.windowShakes > 0) this.shakeWindows.add(0, this.windowFromMs, this.windowShakes);
+    if (this.windowShakes === 0) return;
+    this.shakeWindows ??= new WindowedCounts(1, this.windowMs);
+    this.shakeWindows.add(0, this.windowFromMs, this.windowShakes);
     this.shakesBefore += this.windowShakes;
     this.windowShakes = 0;
   }

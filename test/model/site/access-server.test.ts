@@ -5,7 +5,7 @@ import { createOverloadControl } from "../../../src/model/control/create-overloa
 import { Priorities } from "../../../src/model/control/priorities.ts";
 import { AccessRungs, AccessServer } from "../../../src/model/site/access-server.ts";
 import { createRelease } from "../../../src/model/site/create-release.ts";
-import { WindowedCounts } from "../../../src/stats/time-series.ts";
+import { type CountedWindows, WindowedCounts } from "../../../src/stats/time-series.ts";
 
 const tenMs = compileDistribution({ kind: "constant", value: 10 });
 
@@ -86,7 +86,7 @@ test("Shakes count in the window in which they arrive.", () => {
   const made = server();
   for (const atMs of [0, 999, 1000, 2500]) made.serveShake(atMs, 10);
   expect(made.shakes).toBe(4);
-  const shakes = WindowedCounts.of(made.snapshot.shakes);
+  const shakes = WindowedCounts.of(made.snapshot.shakes as CountedWindows);
   expect([0, 1, 2].map((window) => shakes.at(0, window))).toEqual([2, 1, 1]);
 });
 
