@@ -9,22 +9,24 @@ import { findProgram } from "./programs.ts";
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const SRC = join(ROOT, "src/");
 
-/** Vite names modules with forward slashes on every system. */
-const builtOf = (source: string): string =>
-  join(ROOT, "dist", source.slice(SRC.length).replace(/ts$/, "js")).replaceAll(sep, "/");
+const compiledFile = (module: string): string => join(ROOT, "dist", `${module}.js`);
 
 /**
  * Has tests import the build of a source. Node loads it as it does for users; vitest would wrap each import in a getter,
  * which costs a simulation a quarter of its time.
+ *
+ * @param fileOf the built file of a module, such as "run/run"
  */
-export function importBuilt(): Plugin {
+export function importBuilt(fileOf = compiledFile): Plugin {
   return {
     name: "import-built",
     enforce: "pre",
     resolveId(wanted, importer) {
       if (importer === undefined || !wanted.startsWith(".")) return;
       const source = resolve(dirname(importer), wanted);
-      return source.startsWith(SRC) && source.endsWith(".ts") ? builtOf(source) : undefined;
+      if (!source.startsWith(SRC) || !source.endsWith(".ts")) return;
+      // Vite names modules with forward slashes on every system.
+      return fileOf(source.slice(SRC.length, -".ts".length).replaceAll(sep, "/")).replaceAll(sep, "/");
     },
   };
 }

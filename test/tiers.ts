@@ -148,3 +148,16 @@ const SLOW = [
 ];
 
 export const LONG_TIER = [...WITH_PROGRAMS, ...SEARCHES, ...SLOW].map((name) => `test/${name}.test.ts`);
+
+/** The rough time of the longest files [s], from the list that a tier prints. It decides only the order of files, and their parts. */
+const SECONDS: Readonly<Record<string, number>> = {
+  "cases/long-1": 300,
+  "cases/long-2": 300,
+  "cases/long-3": 300,
+  "cases/long-4": 300,
+  "manual/outputs": 300,
+  "cases/random-systems": 150,
+};
+const USUAL_SECONDS = 5;
+
+export const secondsOf = (name: string): number => SECONDS[name] ?? USUAL_SECONDS;

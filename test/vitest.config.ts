@@ -1,17 +1,22 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { importBuilt } from "./built.ts";
+import { bundledFile } from "./bundled.ts";
 import { HANG_MS } from "./platform.ts";
+import { LongestFirst, slowestFiles } from "./schedule.ts";
 import { LONG_TIER } from "./tiers.ts";
 
 /** `--mode quick` and `--mode long` choose a tier. Without a mode, any file can be run. */
 export default defineConfig(({ mode }) => ({
-  plugins: [importBuilt()],
+  plugins: [mode === "long" ? importBuilt(bundledFile) : importBuilt()],
   test: {
     root: fileURLToPath(new URL("..", import.meta.url)),
     testTimeout: HANG_MS,
     hookTimeout: HANG_MS,
-    globalSetup: [...(mode === "long" ? ["test/long-setup.ts"] : []), "test/built.ts"],
+    globalSetup:
+      mode === "long" ? ["test/long-setup.ts", "test/built.ts", "test/bundled.ts"] : ["test/built.ts"],
+    sequence: { sequencer: LongestFirst },
+    ...(["quick", "long"].includes(mode) && { reporters: [slowestFiles, "default"] }),
     // Two cores: more forks only make each other slow.
     maxWorkers: 2,
     // Tests make many short worlds: room for what these leave behind saves an eighth of the processor's time. Under

@@ -6,7 +6,6 @@ import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { scenarioHash } from "../scenario/canonical.ts";
 import { type Experiment, trialRecord } from "./answer-details.ts";
-import { SEEDS_MAX } from "./base-run.ts";
 import { closeGoalsOf } from "./close-goals.ts";
 import { doubtsAboutOwnRun, unluckyRuns } from "./doubts.ts";
 import { addedGoals } from "./goals.ts";
@@ -92,6 +91,6 @@ async function otherSeedsOf({ trials, scenario }: Experiment): ReturnType<typeof
 /** The experiment with a first seed that misses these goals, from which its other seeds derive as with `--seed`. */
 const withSeed = (asked: Experiment, { seed, goals }: NonNullable<Result["missedByChance"]>): Experiment => ({
   ...asked,
-  trials: asked.trials.on([], seedsOf(seed, SEEDS_MAX), goals),
+  trials: asked.trials.on([], seedsOf(seed, asked.trials.setup.seeds.length), goals),
   commandOf: (sets) => asked.commandOf(sets, seed),
 });

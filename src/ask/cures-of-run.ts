@@ -2,7 +2,6 @@ import { triedText } from "../answer/trial-text.ts";
 import type { Executor } from "../execute/executor.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
 import type { Result, Tried } from "../result/result.ts";
-import { seedsOf } from "../result/seeds.ts";
 import type { Search, TriedChange } from "../result/trials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { CureList, type Found as FoundCure } from "./cures/cure-list.ts";
@@ -14,7 +13,7 @@ import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Overrides } from "./overrides.ts";
-import { type SearchSetup, trialsOf } from "./search-setup.ts";
+import { type SearchSetup, seedsFrom, trialsOf } from "./search-setup.ts";
 import { onsetOfLosses } from "./setting-changes/trouble.ts";
 import { type ResizeFix, Sizing } from "./sizing.ts";
 import { Trials } from "./trials.ts";
@@ -99,7 +98,7 @@ async function confirmedSizes(
   { own: unchanged, cures, tried, untried }: Cures,
 ): Promise<Searched> {
   const { k } = own.scale;
-  const seeds = seedsOf(own.seed, Math.min(unchanged.seedsAtLimit, 1 + seedsForChance(own)));
+  const seeds = seedsFrom(own, asked, Math.min(unchanged.seedsAtLimit, 1 + seedsForChance(own)));
   if (seeds.length === 1) return { cures, tried, untried };
   const others = trialsOf(own, asked, {}, seeds.slice(1));
   const isEnough = async (set: Overrides, goals: readonly string[], isLast = false) => {

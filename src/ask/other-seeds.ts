@@ -5,11 +5,10 @@ import { hasLastingOutage } from "../answer/findings/outage.ts";
 import type { Cure } from "../result/cures.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result } from "../result/result.ts";
-import { seedsOf } from "../result/seeds.ts";
-import { SEEDS_AT_LIMIT, SEEDS_MAX } from "./base-run.ts";
+import { SEEDS_AT_LIMIT } from "./base-run.ts";
 import { besideUnchanged, oftenMissedIn, unluckySeeds, withUnluckySeed } from "./doubts.ts";
 import { seedsForChance } from "./event-budget.ts";
-import { type SearchSetup, trialsOf } from "./search-setup.ts";
+import { type SearchSetup, seedsFrom, trialsOf } from "./search-setup.ts";
 
 /** Number of other seeds with which the first causes and fixes are tried again, by the events of the run: larger systems get fewer. */
 const OTHER_SEEDS = [
@@ -30,7 +29,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   // The report shows all fixes, and after a collapse any of them may have been lucky.
   const fixes = (hasCollapsed ? findingsOf : firstFindings)(own, ["help"]);
   const isShown = isAmong([...firstFindings(own, ["why"]), ...fixes]);
-  const seeds = seedsOf(own.seed, SEEDS_MAX);
+  const seeds = seedsFrom(own, asked);
   const [all, others] = [trialsOf(own, asked, {}, seeds), trialsOf(own, asked, {}, seeds.slice(1))];
   const goalsThatAre = (state: boolean) =>
     own.goals?.flatMap(({ id, isKept }) => (isKept === state ? id : [])) ?? [];

@@ -1,8 +1,9 @@
 import type { Executor } from "../execute/executor.ts";
 import type { Window } from "../execute/task.ts";
 import type { Result } from "../result/result.ts";
+import { seedsOf } from "../result/seeds.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { windowOf } from "./base-run.ts";
+import { SEEDS_MAX, windowOf } from "./base-run.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { Overrides } from "./overrides.ts";
 import type { RunLog } from "./run-log.ts";
@@ -18,7 +19,13 @@ export interface SearchSetup {
   /** Holds finished runs, so that several searches do not repeat them. */
   readonly store?: Store;
   readonly log?: RunLog;
+  /** Maximum number of seeds for each change. Commands do not set it; tests of rules that need few seeds do. */
+  readonly seedsMax?: number;
 }
+
+/** The seed of a finished run and those after it: `count` in all, if the search may use as many. */
+export const seedsFrom = (own: Result, { seedsMax = SEEDS_MAX }: SearchSetup, count = seedsMax): string[] =>
+  seedsOf(own.seed, Math.min(count, seedsMax));
 
 /** Trials that start from a finished run, by default with its seed. */
 export function trialsOf(

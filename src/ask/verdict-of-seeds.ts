@@ -3,11 +3,10 @@ import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { judgementOf } from "../answer/judgement.ts";
 import { TOO_CLOSE } from "../result/figure-text.ts";
 import type { Goal, Result } from "../result/result.ts";
-import { seedsOf } from "../result/seeds.ts";
 import { missedByChanceIn } from "./doubts.ts";
 import { seedsForChance } from "./event-budget.ts";
 import type { TrialOutcome } from "./outcome.ts";
-import { type SearchSetup, trialsOf } from "./search-setup.ts";
+import { type SearchSetup, seedsFrom, trialsOf } from "./search-setup.ts";
 
 /**
  * Tries the goals that a run does not miss with other seeds, if retries, a warning, a busy service or a close figure leave doubts. A goal
@@ -18,7 +17,7 @@ export async function withVerdictOfSeeds(own: Result, asked: SearchSetup): Promi
   const open = (own.goals ?? []).filter(({ isKept, unsettled }) => isKept !== false && !unsettled);
   if (seeds < 2 || open.length === 0 || judgementOf(own).doubt !== undefined) return own;
   if (!open.some(({ isKept, between }) => isKept === null && between) && !mayBeLuckyRun(own)) return own;
-  const trials = trialsOf(own, asked, {}, seedsOf(own.seed, 1 + seeds).slice(1));
+  const trials = trialsOf(own, asked, {}, seedsFrom(own, asked, 1 + seeds).slice(1));
   const others = await trials.runIfAffordable({ sets: [], k: own.scale.k, seeds });
   if (others === undefined) return own;
   const goals = (own.goals ?? []).map((goal) => (open.includes(goal) ? decidedBy(others, goal) : goal));
@@ -29,7 +28,7 @@ export async function withVerdictOfSeeds(own: Result, asked: SearchSetup): Promi
   );
   if (found === undefined) return { ...own, goals };
   const runs = found.runs + Number(left.some((goal) => found.goals.includes(goal.id) && isBeyond(goal)));
-  return { ...own, goals, missedByChance: { ...found, runs, of: 1 + seeds } };
+  return { ...own, goals, missedByChance: { ...found, runs, of: 1 + others.replications.length } };
 }
 
 /** Share of all runs that must miss a goal, so that a narrow miss is no chance. */

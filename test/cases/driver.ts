@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { z } from "zod";
 import { formOf } from "../../src/answer/form/form.ts";
+import { SEEDS, SEEDS_MAX } from "../../src/ask/base-run.ts";
 import { QUESTIONS } from "../../src/ask/questions.ts";
 import { explained, type Question, questioned, readerOf, SEARCHES } from "./ask.ts";
 import { factsOfAnswer, factsOfRun } from "./facts.ts";
@@ -27,26 +28,35 @@ const expectationSchema = z.looseObject({
   search: z.enum(SEARCHES).optional(),
 });
 
+const caseSchema = z.object({
+  "x-expect": z.array(expectationSchema).nonempty(),
+  "x-seeds": z.int().min(SEEDS).max(SEEDS_MAX).optional(),
+});
+
+/** A rule on other seeds has all of them, so that a case which expects no unlucky seed can fail. */
+const usualSeeds = (name: string): number => (name.includes("/other-seeds/") ? SEEDS_MAX : SEEDS);
+
 export function readCase(name: string) {
   const text = readFileSync(new URL(`${name}.yaml`, import.meta.url), "utf8");
-  return { text, expectations: z.array(expectationSchema).nonempty().parse(parse(text)["x-expect"]) };
+  const { "x-expect": expectations, "x-seeds": seeds = usualSeeds(name) } = caseSchema.parse(parse(text));
+  return { text, expectations, seeds };
 }
 
 export function testCases(names: readonly string[]): void {
   for (const name of names)
     test(name, async () => {
-      const { text, expectations } = readCase(name);
-      const system = questioned(text);
+      const { text, expectations, seeds } = readCase(name);
+      const system = questioned(text, seeds);
       for (const { ask, search, ...patterns } of expectations) {
-        const { facts, wrong } = await (ask === "run" ? ofRun(text, search) : ofAnswer(system, ask));
+        const { facts, wrong } = await (ask === "run" ? ofRun(text, search, seeds) : ofAnswer(system, ask));
         expect.soft([...mismatches(facts, patterns), ...wrong].join("\n"), ask).toBe("");
       }
     });
 }
 
-async function ofRun(text: string, search: Parameters<typeof explained>[1]) {
+async function ofRun(text: string, search: Parameters<typeof explained>[1], seeds: number) {
   const read = readerOf(text);
-  const result = await explained(read, search);
+  const result = await explained(read, search, seeds);
   return { facts: factsOfRun(result), wrong: await wrongCells(formOf(result), read, result.seed) };
 }
 

@@ -3,6 +3,7 @@ import { mergeOverrides } from "../../src/ask/overrides.ts";
 import { World } from "../../src/model/world.ts";
 import type { Result } from "../../src/result/result.ts";
 import { collect } from "../../src/run/collect.ts";
+import { FilesRead } from "../../src/scenario/files-read.ts";
 import { InputError } from "../../src/scenario/input-error.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
@@ -31,10 +32,10 @@ budgets: []
 `;
 
 /** A scenario from a text that may extend the gallery's files; a test fails with its problems. */
-export function scenarioOf(text: string, set: readonly string[] = []): Scenario {
+export function scenarioOf(text: string, set: readonly string[] = [], filesRead = new FilesRead()): Scenario {
   const name = fileURLToPath(new URL("../../scenarios/under-test.yaml", import.meta.url));
   // A test may set anew what its helper sets for all tests. The command line refuses that as a mistake.
-  const loaded = loadScenario({ text, name }, { set: mergeOverrides([], set) });
+  const loaded = loadScenario({ text, name, filesRead }, { set: mergeOverrides([], set) });
   if (!loaded.ok) throw new InputError(loaded.problems.map(formatProblem).join("\n"));
   return loaded.scenario;
 }
