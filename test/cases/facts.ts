@@ -11,7 +11,9 @@ export function factsOfRun(result: Result) {
   return {
     ...factsOfForm(form),
     goals: Object.fromEntries((result.goals ?? []).map((goal) => [goal.id, stateOf(result, goal)])),
-    timeline: form.timeline.map(({ event, atMs, text }) => plain({ event, at: atMs / 1000, text })),
+    timeline: form.timeline.map(({ event, atMs, part, text }) =>
+      plain({ event, at: atMs / 1000, part, text }),
+    ),
     result,
   };
 }
@@ -20,7 +22,13 @@ export function factsOfRun(result: Result) {
 export function factsOfAnswer(answer: AskResult) {
   const { form, tone, findings = [], plan } = answer;
   const fixes = findings.flatMap(({ kind, set = [] }) => (kind === "remedy" ? changeOf(set) : []));
-  return { ...(form ? factsOfForm(form) : { fixes }), tone, findings, switches: plan?.switches, answer };
+  return {
+    ...(form ? factsOfForm(form) : { fixes }),
+    tone,
+    findings: findings.map((finding) => ({ ...finding, changes: finding.set?.length ?? 0 })),
+    switches: plan?.switches,
+    answer,
+  };
 }
 
 const plain = <Item extends { text: ReportCell }>(item: Item) => ({ ...item, text: cellText(item.text) });

@@ -1,4 +1,4 @@
-const isMap = (value: unknown): value is Record<string, unknown> =>
+export const isMap = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 type Operator = (items: readonly unknown[], patterns: readonly unknown[]) => boolean;
@@ -13,6 +13,8 @@ const OPERATORS: Readonly<Record<string, Operator>> = {
   only: (items, patterns) => items.length === patterns.length && has(items, patterns),
   none: (items, patterns) => !patterns.some((pattern) => has(items, [pattern])),
 };
+
+export const isOperator = (name: string): boolean => name in OPERATORS;
 
 /** Whether data fit a pattern. README.md describes patterns. */
 export function matches(actual: unknown, pattern: unknown): boolean {
@@ -34,8 +36,7 @@ export function matches(actual: unknown, pattern: unknown): boolean {
 
 function matchesList(items: readonly unknown[], pattern: unknown): boolean {
   if (Array.isArray(pattern)) return pattern.length === 0 ? items.length === 0 : has(items, pattern);
-  if (!isMap(pattern) || !Object.keys(pattern).some((name) => name in OPERATORS))
-    return has(items, [pattern]);
+  if (!isMap(pattern) || !Object.keys(pattern).some(isOperator)) return has(items, [pattern]);
   return Object.entries(pattern).every(([name, wanted]) => OPERATORS[name]?.(items, [wanted].flat()));
 }
 

@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: causes
     verdict: missed
-    causes: {keys: faults.grayPartner.off, counts: {unanswered: 0}, facts: {none: {text: "*minor*"}}}
+    causes: {keys: faults.grayPartner.off, counts: {unanswered: 0}, facts: {none: {kind: role}}}
 
 version: 1
 name: small

@@ -5,8 +5,7 @@ x-expect:
     verdict: missed
     causes: {keys: services.pg.maxConnections}
     notes:
-      has: {code: why, text: "*update*"}
-      none: {code: why, text: "*times out*"}
+      only: {code: why, text: "*update*"}
 
 version: 1
 name: small

@@ -5,7 +5,7 @@ x-expect:
     verdict: missed
     causes:
       keys: services.db.maxConnections
-      facts: {none: {text: "*minor*"}, has: {text: "*recovery*"}}
+      facts: {only: {kind: role, text: "*recovery*"}}
 
 version: 1
 name: small

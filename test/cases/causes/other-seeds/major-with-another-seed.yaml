@@ -2,7 +2,7 @@
 x-expect:
   - ask: why
     verdict: missed
-    causes: {keys: services.search.start.slower, notes: varies, facts: {none: {text: "*minor*"}}}
+    causes: {keys: services.search.start.slower, notes: varies, facts: {none: {kind: role}}}
 
 version: 1
 name: small

@@ -2,7 +2,7 @@
 x-expect:
   - ask: run
     verdict: missed
-    causes: {keys: faults.grayPartner.off, counts: {missing: 0}, facts: {none: {text: "*minor*"}}}
+    causes: {keys: faults.grayPartner.off, counts: {missing: 0}, facts: {none: {kind: role}}}
     fixes: {keys: queues.hooks.replayAfter, counts: {missing: 0}}
 
 version: 1

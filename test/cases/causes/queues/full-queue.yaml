@@ -7,7 +7,7 @@ x-expect:
       first: {keys: queues.jobs.depthMax}
     timeline:
       has: {event: overload, text: "*jobs is full*"}
-      none: {text: "*rejecting requests*"}
+      none: {event: overload, part: set-*}
 
 version: 1
 name: hidden cause

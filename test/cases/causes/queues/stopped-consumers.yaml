@@ -6,7 +6,7 @@ x-expect:
     causes:
       first: {keys: faults.stopConsumers.off, fewer: late}
     timeline:
-      none: {text: "*so far behind*"}
+      none: {event: queueLag, at: 11..}
 
 version: 1
 name: hidden cause

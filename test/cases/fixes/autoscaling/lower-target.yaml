@@ -3,7 +3,7 @@ x-expect:
   - ask: why
     verdict: missed
     causes:
-      none: [{keys: sets.*}, {text: "*database*"}]
+      only: [{keys: faults.loseIdc.off, changes: 1}, {keys: services.web.start.takes, changes: 1}]
   - ask: cure
     verdict: missed
     fixes: {set: {services.web.scaling.target: 60%}, notes: cost}

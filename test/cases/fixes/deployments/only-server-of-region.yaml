@@ -4,7 +4,7 @@ x-expect:
     verdict: missed
     fixes: {keys: faults.restartServers.maxSurge}
     timeline:
-      none: {text: "*saturated*"}
+      none: {event: overload}
 
 version: 1
 name: small

@@ -2,9 +2,11 @@
 x-expect:
   - ask: run
     verdict: missed
-    fixes: {keys: services.index.servers}
+    fixes:
+      has: {keys: services.index.servers}
+      none: {notes: chance}
     notes:
-      none: {text: "* of 1 seeds*"}
+      none: [{code: seeds}, {code: chance}]
 
 version: 1
 name: small

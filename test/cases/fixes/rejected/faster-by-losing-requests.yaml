@@ -6,7 +6,7 @@ x-expect:
       has: {keys: "*"}
       none: {keys: "*.retries", meets: fast, changes: 1}
     findings:
-      none: {text: "*retries=* met the goal*"}
+      none: {kind: risky}
 
 version: 1
 name: small

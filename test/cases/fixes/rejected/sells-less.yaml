@@ -3,8 +3,8 @@ x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      none: {text: admitting*}
-    answer: {search: {tried: {drawback: {kind: sellsLess}}}}
+      none: {set: {actions: "*requests.buy.admit*"}}
+    answer: {search: {tried: {set: "actions=*requests.buy.admit*", drawback: {kind: sellsLess}}}}
 
 version: 1
 name: small

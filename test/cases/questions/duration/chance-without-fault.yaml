@@ -3,7 +3,7 @@ x-expect:
   - ask: duration
     findings:
       has: {kind: limit, text: Even without*may be missed.}
-      none: {kind: limit, text: Even if*}
+    answer: {duration: {longestMs: 10..}}
 
 version: 1
 name: locked

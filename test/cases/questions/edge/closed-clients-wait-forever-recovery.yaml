@@ -3,10 +3,8 @@
 x-expect:
   - ask: edge
     findings:
-      none:
-        - {kind: recovery, text: The system recovers even*}
-        - {kind: recovery, text: "*current load, the system recovers even*"}
       has: {kind: endless, text: "*wait forever*"}
+    answer: {edge: {trouble: {isBack: false}, safe: {holds: null}, points: {load: 1, holds: null}}}
 
 version: 1
 name: small

@@ -3,7 +3,7 @@ x-expect:
   - ask: edge
     findings:
       has: {kind: blocked}
-      none: {kind: recovery, text: The system recovers *}
+      none: {kind: recovery, changes: 0}
 
 version: 1
 name: small

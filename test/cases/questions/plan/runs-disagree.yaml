@@ -3,7 +3,7 @@ x-expect:
   - ask: plan
     findings:
       has: {kind: unsureSwitch, text: "*disagree*shed*"}
-      none: [{kind: remedy, text: "*shed*"}, {kind: harmful, text: "*shed*"}]
+      none: [{kind: remedy}, {kind: harmful}]
 
 version: 1
 name: login

@@ -1,9 +1,9 @@
 # A plan sheds requests that are no core requests, and never switches a password check off.
 x-expect:
   - ask: plan
-    switches: {text: bots*, use: set}
+    switches: {only: [{text: bots*, use: set}, {text: access*}]}
     findings:
-      none: {text: "*bcrypt*"}
+      none: {set: "*bcrypt*"}
 
 version: 1
 name: small

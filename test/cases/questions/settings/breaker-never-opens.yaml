@@ -2,8 +2,8 @@
 x-expect:
   - ask: settings
     findings:
-      has: {kind: remedy, text: "*failure rate*never opens*"}
-      none: {kind: remedy, text: "*stays open*never opens*"}
+      - {kind: remedy, text: "*failure rate*never opens*"}
+      - {kind: remedy, set: "*.breaker.open=*", text: "*instead of 20 s. *"}
     fixes: {keys: services.api.calls.db.breaker.open}
 
 version: 1

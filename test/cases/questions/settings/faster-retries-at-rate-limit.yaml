@@ -1,8 +1,8 @@
 # Faster retries are no advice against a rate limit.
 x-expect:
   - ask: settings
-    findings:
-      none: {kind: remedy, text: "*a pause of * ms instead*"}
+    fixes:
+      none: {keys: "*.retryPause"}
 
 version: 1
 name: quota

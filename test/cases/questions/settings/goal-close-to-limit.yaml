@@ -3,7 +3,7 @@ x-expect:
   - ask: settings
     findings:
       has: [{kind: noWorse}, {kind: close}]
-      none: {text: "*All goals*"}
+      none: {kind: limit}
 
 version: 1
 name: small

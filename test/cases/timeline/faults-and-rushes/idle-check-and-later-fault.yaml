@@ -5,10 +5,7 @@ x-expect:
     verdict: noGoals
     timeline:
       has: {event: fault, text: "*never answers for 50 s"}
-      none:
-        - {event: reach, text: "*health check*"}
-        - {event: losses, text: "*until 12:02*"}
-        - {event: losses, text: "*until 12:03*"}
+      none: [{event: reach}, {event: losses}]
 
 version: 1
 name: small

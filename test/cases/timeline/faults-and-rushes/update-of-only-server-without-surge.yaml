@@ -5,8 +5,7 @@ x-expect:
     search: none
     verdict: noGoals
     timeline:
-      has: {event: fault}
-      none: {text: "*a second server*"}
+      has: {event: fault, text: "*rolling update for 15 s"}
 
 version: 1
 name: small

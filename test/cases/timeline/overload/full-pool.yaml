@@ -5,7 +5,7 @@ x-expect:
     verdict: noGoals
     timeline:
       has: {event: overload, text: bi *connection to dwh*}
-      none: {text: "*pool from bi to dwh is saturated*"}
+      none: {event: overload, part: bi > dwh*}
 
 version: 1
 name: small

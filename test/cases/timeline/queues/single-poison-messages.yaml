@@ -5,7 +5,7 @@ x-expect:
     verdict: noGoals
     timeline:
       has: {event: queueLag, at: 29..31, text: "*so far behind*"}
-      none: {at: ..28, text: "*so far behind*"}
+      none: {event: queueLag, at: ..28}
 
 version: 1
 name: small

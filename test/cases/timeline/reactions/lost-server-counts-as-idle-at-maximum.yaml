@@ -5,7 +5,7 @@ x-expect:
     search: none
     verdict: missed
     timeline:
-      none: {event: scaling, text: "*count as idle*"}
+      none: {event: scaling}
 
 version: 1
 name: small

@@ -5,7 +5,7 @@ x-expect:
     verdict: noGoals
     timeline:
       has: {event: health, at: 79..81}
-      none: {event: health, at: 82.., text: "*fails*"}
+      none: {event: health, at: 82..}
 
 version: 1
 name: small

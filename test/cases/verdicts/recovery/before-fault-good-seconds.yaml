@@ -5,7 +5,7 @@ x-expect:
     search: none
     verdict: missed
     notes:
-      none: {code: counting, text: "*before the fault*"}
+      none: {code: counting}
 
 version: 1
 name: small

@@ -6,7 +6,7 @@ x-expect:
     notes:
       none: {code: saturated}
     timeline:
-      none: {text: "*saturated*"}
+      none: [{event: overload}, {event: queueLag}]
 
 version: 1
 name: small

@@ -5,7 +5,7 @@ x-expect:
     search: none
     verdict: met
     notes:
-      none: {code: assumed, text: "*services.web.start.takes*"}
+      none: {code: assumed}
 
 version: 1
 name: small
