@@ -45,6 +45,24 @@ test.each(pages)("every source file that a table of %s names is in its folder, o
   expect(names.filter((name) => !isThere(name))).toEqual([]);
 });
 
+test("every promise names tests or scripts that exist", () => {
+  const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
+  const [, table = ""] = /^## Promises\n\n.*\n.*\n((?:\|.*\n)+)/m.exec(read("docs/ARCHITECTURE.md")) ?? [];
+  const { scripts } = JSON.parse(read("package.json"));
+  const tests = sources("test").flatMap(({ path }) => /^test\/(.*)\.test\.ts$/.exec(path)?.[1] ?? []);
+  const isThere = (name: string) => {
+    const [, script, file = ""] = /^npm run (\S+)(?: -- (\S+))?$/.exec(name) ?? [];
+    return script === undefined
+      ? tests.some((path) => path === name || dirname(path) === name)
+      : script in scripts && existsSync(join(ROOT, file));
+  };
+  for (const row of table.trimEnd().split("\n")) {
+    const names = Array.from(row.split("|")[2]?.matchAll(/`(.+?)`/g) ?? [], ([, name = ""]) => name);
+    expect.soft(names, row).not.toEqual([]);
+    expect.soft(names.filter((name) => !isThere(name))).toEqual([]);
+  }
+});
+
 /** Headings as GitHub names them in links. */
 function headingsOf(file: string): string[] {
   return [...readFileSync(file, "utf8").matchAll(/^#+ (.*)$/gm)].map(([, text = ""]) =>
