@@ -30,6 +30,7 @@ test("A goal is met without a named group of causes, and missed without only a p
       const alone = Array.from({ length: suspects }, (_, i) => i).filter((i) => isKept([i]));
       if (alone.length > 0) expect(ways).toEqual(alone.map((i) => [i]));
     }),
+    { seed: 1 },
   );
 });
 

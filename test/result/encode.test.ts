@@ -52,6 +52,7 @@ test("canonical JSON does not depend on the order of members, and parses back to
       expect(canonicalJson(reversed(value) as Json)).toBe(text);
       expect(JSON.parse(text)).toEqual(JSON.parse(JSON.stringify(value)));
     }),
+    { seed: 1 },
   );
 });
 

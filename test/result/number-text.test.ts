@@ -54,6 +54,7 @@ test("A share is printed as 0 % or 100 % only if it is exactly that.", () => {
         expect(percentText(x, digits)).not.toMatch(/^(0|100) %$/);
       },
     ),
+    { seed: 1 },
   );
 });
 
@@ -62,6 +63,7 @@ test("No count has four digits before the point.", () => {
     fc.property(fc.double({ min: 1, max: 9e14, noNaN: true }), (x) =>
       /^\d{1,3}(\.\d+)?( \w+)?$/.test(countText(x)),
     ),
+    { seed: 1 },
   );
 });
 

@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 import { roundFigure } from "../../src/result/round-figure.ts";
 
 test("an integer stays as it is, however large", () => {
-  fc.assert(fc.property(fc.maxSafeInteger(), (count) => roundFigure(count, "offered") === (count || 0)));
+  fc.assert(
+    fc.property(fc.maxSafeInteger(), (count) => roundFigure(count, "offered") === (count || 0)),
+    { seed: 1 },
+  );
 });
 
 test("a figure keeps six significant digits", () => {
@@ -31,6 +34,7 @@ test("rounding twice is rounding once", () => {
         return Object.is(roundFigure(once, name), once);
       },
     ),
+    { seed: 1 },
   );
 });
 
@@ -39,5 +43,6 @@ test("the error is at most half of the sixth digit", () => {
     fc.property(fc.double({ min: 1e-12, max: 1e12, noNaN: true }), (x) => {
       return Math.abs(roundFigure(x, "mean") - x) <= Math.max(5.0001e-6 * x, 0);
     }),
+    { seed: 1 },
   );
 });

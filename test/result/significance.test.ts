@@ -11,6 +11,7 @@ test("a rough number is the roundest within a tenth", () => {
     fc.property(fc.double({ min: 1e-6, max: 1e12, noNaN: true }), (value) => {
       expect(Math.abs(approximate(value) / value - 1)).toBeLessThanOrEqual(0.1 + 1e-9);
     }),
+    { seed: 1 },
   );
 });
 

@@ -20,6 +20,7 @@ test("A swap succeeds exactly if it overlaps no other successful swap.", () => {
         if (rivals.length === 0) won.push({ readMs: nowMs, swapMs });
       }
     }),
+    { seed: 1 },
   );
 });
 

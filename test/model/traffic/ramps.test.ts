@@ -22,7 +22,7 @@ test("each measured interval keeps its total, and no rate lies beyond the means 
         }
       });
     }),
-    { numRuns: 100 },
+    { numRuns: 100, seed: 1 },
   );
 });
 

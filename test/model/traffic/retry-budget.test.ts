@@ -25,5 +25,6 @@ test("Retries never exceed the burst plus a share of the first attempts.", () =>
         expect(spent).toBeLessThanOrEqual(burst + share * earned + 1e-6);
       }
     }),
+    { seed: 1 },
   );
 });

@@ -32,6 +32,7 @@ test("the printed fraction is within six percentage points of the share, and nev
       expect(part).toBeGreaterThan(0);
       expect(part).toBeLessThan(of);
     }),
+    { seed: 1 },
   );
 });
 

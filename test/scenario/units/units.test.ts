@@ -37,7 +37,10 @@ function named<Rest extends unknown[]>(cases: [Unit<number>, ...Rest][]): [strin
 
 describe("every unit", () => {
   test.each(UNITS)("%s prints a text that reads as exactly the same number", (_, values, unit) => {
-    fc.assert(fc.property(values, (value) => unit.parse(unit.print(value)) === value));
+    fc.assert(
+      fc.property(values, (value) => unit.parse(unit.print(value)) === value),
+      { seed: 1 },
+    );
   });
 
   test.each(UNITS)(
@@ -70,13 +73,17 @@ describe("every unit", () => {
           const parsed = unit.parse(text);
           return typeof parsed === "number" ? parsed >= 0 && Number.isFinite(parsed) : parsed.why.length > 0;
         }),
+        { seed: 1 },
       );
     },
   );
 
   test.each(UNITS)("%s matches its published pattern wherever it reads a text", (_, values, unit) => {
     const pattern = new RegExp(`^${unit.pattern}$`, "u");
-    fc.assert(fc.property(values, (value) => pattern.test(unit.print(value))));
+    fc.assert(
+      fc.property(values, (value) => pattern.test(unit.print(value))),
+      { seed: 1 },
+    );
   });
 });
 
