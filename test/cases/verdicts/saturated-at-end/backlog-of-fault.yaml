@@ -6,7 +6,7 @@ x-expect:
     notes:
       none: {code: saturated}
     timeline:
-      none: [{event: overload}, {event: queueLag}]
+      only: {event: fault}
 
 version: 1
 name: small
