@@ -67,6 +67,7 @@ const SLOW = [
   "cli/same-bytes",
   "cli/saved-meanwhile",
   "cli/window-options",
+  "databases/own-writes",
   "execute/executors",
   "fit/crowding",
   "fit/fit",

@@ -5,6 +5,7 @@ import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
+import { countsRequests } from "../scenario/budgets/counts-requests.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
@@ -248,7 +249,7 @@ function uncoveredHarm({ budgets, requests = {} }: Scenario, outcome: TrialOutco
       requests[step]?.core !== false &&
       outcome.people("unanswered", step) >=
         Math.max(REPORTED_MIN * outcome.trial.k, LOSS_SHARES.many * outcome.people("asked", step)) &&
-      !budgets.some((budget) => "steps" in budget && String(budget.steps) === step),
+      !budgets.some((budget) => countsRequests(budget) && String(budget.steps) === step),
   );
   const areMost = failing.every(
     (step) => outcome.people("unanswered", step) > LOSS_SHARES.most * outcome.people("asked", step),

@@ -259,7 +259,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
       of,
       of.budget.of === undefined
         ? ["pages out of date"]
-        : msg`reads of ${{ name: textMember(of.budget, "of") }} out of date`,
+        : msg`reads of ${{ name: textMember(of.budget, "of") }}${of.budget.steps === undefined ? [] : msg` by ${requestsOf(of)}`} out of date`,
     ),
   rto: (of) => ({
     text: msg`${{ name: textMember(of.budget, "of") }} without writes for ${atMost(of)} ${bound(of)}`,

@@ -2,7 +2,8 @@ import { least } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { instancesOf, primaryCampus } from "../../scenario/databases/instances.ts";
-import { callsWithSource, readsAfterWrites } from "../../scenario/databases/queries.ts";
+import { callsWithSource } from "../../scenario/databases/queries.ts";
+import { accessToDatabase, readsAfterWrites } from "../../scenario/databases/rereads.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
 import { activeFaults, idcIds } from "../../scenario/names.ts";
 import type { DatabaseSpec, ReplicaSpec } from "../../scenario/parts/databases.ts";
@@ -106,11 +107,11 @@ const written = ({ in: campus, sync, lag, applyRate, reads }: ReplicaSpec) => ({
 });
 
 function readsFromPrimary(name: string, scenario: Scenario): SettingChange {
-  const rereads = readsAfterWrites(scenario, name);
+  const rereads = readsAfterWrites(scenario, accessToDatabase(scenario, name));
   return {
     what: `reading from the primary of ${name} after a write`,
     sets: callsWithSource(scenario)
-      .filter(({ step, from }) => from !== "primary" && rereads.has(step))
+      .filter(({ step, from }) => from !== "primary" && rereads.some(({ operation }) => operation === step))
       .map(({ path }) => `${path.join(".")}=primary`),
   };
 }

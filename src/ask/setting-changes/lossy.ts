@@ -4,6 +4,7 @@ import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { stepsOf } from "../../result/steps.ts";
+import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
 import { isActiveFault } from "../../scenario/names.ts";
 import { isOfClosedClients } from "../../scenario/parts/traffic.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
@@ -123,7 +124,7 @@ function withoutTheLeastImportant(scenario: Scenario, result: Result, trouble: S
   const wanted = new Set(
     budgets.flatMap((budget): readonly string[] => {
       if ("step" in budget && typeof budget.step === "string") return [budget.step];
-      const steps = "steps" in budget ? budget.steps : "core";
+      const steps = countsRequests(budget) ? budget.steps : "core";
       return typeof steps === "object"
         ? steps
         : Object.keys(requests).filter((name) => steps === "whole" || requests[name]?.core !== false);

@@ -1,4 +1,5 @@
-import { queryKind, readsAfterWrites, sourcesOfCalls } from "../../scenario/databases/queries.ts";
+import { queryKind, sourcesOfCalls } from "../../scenario/databases/queries.ts";
+import { accessToDatabase, readsAfterWrites } from "../../scenario/databases/rereads.ts";
 import { READ_SOURCES } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { kindsCalled } from "../../scenario/services/work.ts";
@@ -6,7 +7,7 @@ import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { HURT } from "../service/tasks.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import { Endpoints } from "./endpoints.ts";
-import { emptyJournal } from "./journal.ts";
+import { emptyJournal, NO_STEP } from "./journal.ts";
 import { Primary, type PrimaryOptions } from "./primary.ts";
 
 /** What a database needs of the region's services. Its instances are their groups of servers from `firstGroup` on. */
@@ -42,7 +43,9 @@ export class NamedDatabase {
     );
     this.journal.logs.push(...this.primaries.flatMap((primary) => primary?.log ?? []));
     this.isWrite = kindsCalled(scenario).map((kind) => queryKind(scenario, kind) === "writes");
-    const rereads = Array.from(readsAfterWrites(scenario, topology.name), ({ call }) => call);
+    const rereads = readsAfterWrites(scenario, accessToDatabase(scenario, topology.name)).map(
+      ({ operation }) => operation.call,
+    );
     this.isReread = kindsCalled(scenario).map((kind) => rereads.includes(kind));
     this.hasRereads = rereads.length > 0;
     this.sources = Object.keys(scenario.services ?? {}).map((caller) =>
@@ -78,10 +81,14 @@ export class NamedDatabase {
     if (sim.now < fromMs) return;
     const { reads, rereads } = this.journal;
     const window = Math.floor((sim.now - fromMs) / PART_WINDOW_MS);
-    while (reads.length <= window) reads.push(0);
-    reads[window]++;
+    const step = tasks.step[task] < FIRST_OWN || tasks.isOfMessage[task] === 1 ? NO_STEP : tasks.step[task];
+    const counts = reads.get(step) ?? [];
+    if (counts.length === 0) reads.set(step, counts);
+    while (counts.length <= window) counts.push(0);
+    counts[window]++;
     if (!this.isReread[tasks.kind[task]] || tasks.step[task] < FIRST_OWN || this.isAtPrimary(task)) return;
     rereads.atMs.push(sim.now);
+    rereads.step.push(step);
     rereads.user.push(tasks.user[task]);
     rereads.instance.push(tasks.group[task] - firstGroup);
   }

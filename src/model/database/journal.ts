@@ -12,6 +12,9 @@ export interface TermLog {
   readonly alone: { fromMs: number; toMs: number }[];
 }
 
+/** The step of reads that none of the scenario's own requests makes, such as reads of consumers and health checks. */
+export const NO_STEP = -1;
+
 /**
  * What a region records about a database. Lag, stale reads and lost writes change no request, but need the records of several regions.
  * So they are worked out after the run (`run/databases`).
@@ -22,16 +25,21 @@ export interface Journal {
   /** When callers in this region tried to write, and when they heard that a write had succeeded [ms]. */
   readonly triedMs: number[];
   readonly succeededMs: number[];
-  /** All reads, by window of the parts' series. */
-  readonly reads: number[];
+  /** All reads, by step and by window of the parts' series. */
+  readonly reads: Map<number, number[]>;
   /** The reads from replicas whose users may have written before. */
-  readonly rereads: { readonly atMs: number[]; readonly user: number[]; readonly instance: number[] };
+  readonly rereads: {
+    readonly atMs: number[];
+    readonly user: number[];
+    readonly instance: number[];
+    readonly step: number[];
+  };
 }
 
 export const emptyJournal = (): Journal => ({
   logs: [],
   triedMs: [],
   succeededMs: [],
-  reads: [],
-  rereads: { atMs: [], user: [], instance: [] },
+  reads: new Map(),
+  rereads: { atMs: [], user: [], instance: [], step: [] },
 });

@@ -80,7 +80,7 @@ export function lostPeriodsOf({ losses }: History, run: Span): number[] {
 export function findStaleReads(
   { user, ackMs, visibleMs, lostMs }: History,
   journals: readonly Journal[],
-  found: (atMs: number, ageMs: number) => void,
+  found: (atMs: number, ageMs: number, step: number) => void,
 ): void {
   const newest = new Map<number, number>();
   const previous = new Int32Array(user.length);
@@ -98,7 +98,7 @@ export function findStaleReads(
         write = previous[write]
       )
         if (ackMs[write] <= atMs && atMs < lostMs[write]) missedMs = ackMs[write];
-      if (missedMs < NEVER) found(atMs, atMs - missedMs);
+      if (missedMs < NEVER) found(atMs, atMs - missedMs, rereads.step[read]);
     }
 }
 

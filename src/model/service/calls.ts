@@ -199,6 +199,7 @@ export class Calls {
     tasks.user[task] = tasks.user[caller];
     tasks.about[task] = tasks.about[caller];
     tasks.step[task] = tasks.step[caller];
+    tasks.isOfMessage[task] = tasks.isOfMessage[caller];
     tasks.call[task] = callNumber(tasks.call[caller], place);
     tasks.dueMs[task] = Number.POSITIVE_INFINITY;
     tasks.entry[task] = place;

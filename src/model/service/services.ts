@@ -321,11 +321,13 @@ export class Services {
     number = 0,
     origin = -1,
     shard = -1,
+    isOfMessage = false,
   ): void {
     const { tasks, calls, graph } = this;
     const task = tasks.take();
     tasks.about[task] = about;
     tasks.step[task] = step;
+    tasks.isOfMessage[task] = isOfMessage ? 1 : 0;
     tasks.call[task] = number;
     tasks.caller[task] = OUTSIDE;
     tasks.source[task] = 0;
@@ -381,6 +383,7 @@ export class Services {
       ? orderNumber(servers.group[server] - this.firstGroup[service], 0)
       : NO_ORDER;
     tasks.step[task] = 0;
+    tasks.isOfMessage[task] = 0;
     // No check is a retry of another.
     tasks.call[task] = this.links[link].calls;
     tasks.dueMs[task] = Number.POSITIVE_INFINITY;

@@ -68,6 +68,8 @@ export class Tasks extends Table {
   /** What the task's request is about, as sets number it, or -1, and the number of its step. */
   about = new Float64Array(this.room);
   step = new Uint8Array(this.room);
+  /** 1 if the task works for a consumer. Its `step` need not be that of the request that published the message. */
+  isOfMessage = new Uint8Array(this.room);
   /** Distinguishes the calls of a request or message, but not their attempts (`callNumber`). */
   call = new Int32Array(this.room);
   /** Next place of its work, and the number of calls that it waits for. */
@@ -125,6 +127,7 @@ export class Tasks extends Table {
     this.user[next] = this.user[task];
     this.about[next] = this.about[task];
     this.step[next] = this.step[task];
+    this.isOfMessage[next] = this.isOfMessage[task];
     this.call[next] = this.call[task];
     this.link[next] = this.link[task];
     this.kind[next] = this.kind[task];

@@ -17,7 +17,7 @@ export const isRemoteCall = (slot: number): boolean => slot < 0;
 
 /** Fields of `SERVICE_CALL` and `SERVICE_REPLY`. The ticket is the caller's task with its version. */
 const M_TICKET = 0;
-/** Call: link, kind of work, shard, and whether the caller cancels. Answer: its ending, and whether it is degraded. */
+/** Call: link, kind of work, shard, whether it is for a message, and whether the caller cancels. Answer: its ending, and whether it is degraded. */
 const M_WHAT = 1;
 const M_ABOUT = 3;
 const M_USER = 4;
@@ -101,7 +101,9 @@ export class RemoteCalls implements WayAbroad {
       to,
       tasks.step[task],
       this.ticketOf(task),
-      2 * ((link * KINDS + kind) * SHARDS + shard) + ((tasks.flags[task] & CANCELS) === 0 ? 0 : 1),
+      4 * ((link * KINDS + kind) * SHARDS + shard) +
+        2 * tasks.isOfMessage[task] +
+        ((tasks.flags[task] & CANCELS) === 0 ? 0 : 1),
       this.bytesOf(link, tasks.step[task])?.up ?? serviceBytes,
       tasks.about[task],
       tasks.user[task],
@@ -156,7 +158,7 @@ export class RemoteCalls implements WayAbroad {
     const { inbox } = this;
     const { services, serviceBytes } = this.options;
     const what = inbox.get(slot, M_WHAT);
-    const work = Math.floor(what / (2 * SHARDS));
+    const work = Math.floor(what / (4 * SHARDS));
     const number = this.take();
     const call = this.calls[number];
     call.district = fromRegion(inbox.arg[slot]);
@@ -174,7 +176,8 @@ export class RemoteCalls implements WayAbroad {
       call.step,
       inbox.get(slot, M_CALL),
       call.district,
-      Math.floor(what / 2) % SHARDS,
+      Math.floor(what / 4) % SHARDS,
+      what % 4 >= 2,
     );
   }
 
@@ -203,6 +206,8 @@ export class RemoteCalls implements WayAbroad {
       step,
       id,
       location,
+      -1,
+      true,
     );
   }
 

@@ -29,6 +29,7 @@ import { observeDatabase } from "../databases/database-budgets.ts";
 import { ageOfLost, withLastAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
+import { stepNumbers } from "./request-outcomes.ts";
 import { observeTimeToMask } from "./time-to-mask.ts";
 
 /** The figure that a budget limits, as measured in a run: a single figure, or one for each part. */
@@ -219,20 +220,27 @@ function observeStaleReads(
 ): BudgetMeasurements {
   const everything = budget.when === undefined && budget.slices === undefined;
   const span = inPartWindows(whole, world.params.fromMs);
-  const { reads, staleReads } = result.databases?.[budget.of ?? ""] ?? result.staleness;
+  const { of = "", steps } = budget;
+  const { parts } = result.series;
+  const ofSteps = steps && collectDatabases(world, stepNumbers(steps, world)).find(({ name }) => name === of);
+  const { reads, staleReads } = ofSteps?.totals ?? result.databases?.[of] ?? result.staleness;
+  const series = ofSteps?.series ?? parts.databases?.[of] ?? parts.staleness?.all;
   const slices = everything
     ? [readsRatio(staleReads, reads, result)]
-    : slicesOf(span, budget.slices?.each).map((slice) => readsIn(result, slice, budget.of));
+    : slicesOf(span, budget.slices?.each).map((slice) => readsIn(result, slice, series));
   return {
-    text: `stale reads${budget.of === undefined ? "" : ` of ${budget.of}`}`,
+    text: `stale reads${of && ` of ${of}`}${steps ? ` by ${listText(steps)} requests` : ""}`,
     span,
     parts: [{ part: "", slices }],
   };
 }
 
-function readsIn(result: Result, { fromMs, toMs }: Span, database = ""): Observation {
+function readsIn(
+  result: Result,
+  { fromMs, toMs }: Span,
+  all?: Readonly<Record<string, readonly (number | null)[]>>,
+): Observation {
   const { series } = result;
-  const all = series.parts.databases?.[database] ?? series.parts.staleness?.all;
   const first = (fromMs - series.fromMs) / series.partWindowMs;
   const end = (toMs - series.fromMs) / series.partWindowMs;
   const sum = (values: readonly (number | null)[] = []) =>

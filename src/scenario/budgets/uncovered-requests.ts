@@ -1,12 +1,13 @@
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { listedNames } from "../checks/finding.ts";
 import type { Scenario } from "../scenario.ts";
+import { countsRequests } from "./counts-requests.ts";
 
 /** The requests whose answers these budgets demand: names, "core" or "whole". */
 export const coveredSteps = (budgets: Scenario["budgets"]): string[] =>
   budgets.flatMap((budget): readonly string[] => {
     const isOfAnswers = budget.figure === "recovery" || budgetFigure(budget.figure)?.tells === "whether";
-    if ("steps" in budget && isOfAnswers) return [budget.steps].flat();
+    if (countsRequests(budget) && isOfAnswers) return [budget.steps].flat();
     // A request without an answer counts as too slow for a latency's `max`.
     return "clock" in budget && budget.max !== undefined && budget.min === undefined ? [budget.step] : [];
   });

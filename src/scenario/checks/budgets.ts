@@ -10,6 +10,7 @@ import {
   recoveryStart,
   wholeRun,
 } from "../budgets/budget-span.ts";
+import { countsRequests } from "../budgets/counts-requests.ts";
 import { faultSpan, namesOfParts } from "../names.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { count as countUnit, duration } from "../units/unit.ts";
@@ -28,6 +29,7 @@ export function checkBudgets(scenario: Scenario): Finding[] {
     return [
       ...checkLimit(budget, at),
       ...checkLists(budget, at),
+      ...checkReaders(budget, at),
       ...checkParts(budget, at, scenario),
       ...checkFault(budget, at, scenario),
       ...checkTime(budget, at, scenario),
@@ -49,6 +51,12 @@ function checkLists(budget: Budget, at: KeyPath): Finding[] {
     const names = (budget as Partial<Record<typeof key, string | readonly string[]>>)[key];
     return Array.isArray(names) ? names.flatMap((_, i) => repeated(names, i, [...at, key])) : [];
   });
+}
+
+function checkReaders(budget: Budget, at: KeyPath): Finding[] {
+  if (budget.figure !== "staleReads" || budget.steps === undefined || budget.of !== undefined) return [];
+  const expected = "`of` with one of `databases`, because sets do not count their reads by request";
+  return [contradiction([...at, "steps"], expected, [[...at, "of"]], "`steps` without `of`")];
 }
 
 function checkParts(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] {
@@ -144,7 +152,7 @@ function checkTime(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] {
 
 /** Width of the windows in which a budget's figure is measured [ms]. */
 function windowOf(budget: Budget): number {
-  return "steps" in budget || "step" in budget ? STEP_WINDOW_MS : PART_WINDOW_MS;
+  return countsRequests(budget) || "step" in budget ? STEP_WINDOW_MS : PART_WINDOW_MS;
 }
 
 function checkSlices(
@@ -163,10 +171,10 @@ function checkSlices(
     const expected = `whole windows of ${duration.print(windowMs)}`;
     return [contradiction([...path, "each"], expected, [[...at, "figure"]])];
   }
-  const span = "steps" in budget ? duringArrivals(covered, each, scenario.run.to) : covered;
+  const span = countsRequests(budget) ? duringArrivals(covered, each, scenario.run.to) : covered;
   const count = Math.floor((span.toMs - span.fromMs) / each);
   if (count < 1) {
-    const isLate = "steps" in budget && covered.fromMs >= scenario.run.to;
+    const isLate = countsRequests(budget) && covered.fromMs >= scenario.run.to;
     const expected = isLate ? "a time before the last arrivals" : "at most the period that the budget covers";
     return [contradiction(isLate ? [...at, "when"] : [...path, "each"], expected, uses)];
   }

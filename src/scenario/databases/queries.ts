@@ -1,5 +1,4 @@
-import { callsOf, type Operation, operationsOf, singleCalls, type WorkStep } from "../flow/operations.ts";
-import { queuesByName } from "../parts/queues.ts";
+import { callsOf, type Operation, type WorkStep } from "../flow/operations.ts";
 import type { ReadSource } from "../parts/services.ts";
 import type { Scenario } from "../scenario.ts";
 import { fallbackOf, kindsOfWork, serviceOf } from "../services/work.ts";
@@ -61,39 +60,4 @@ export function sourcesOfCalls(
   return new Set(
     callsOf(work).flatMap(({ to, from = "primary" }) => (serviceOf(to) === database ? from : [])),
   );
-}
-
-/**
- * The steps that can read a database after their user has written to it, in the same request or in one that leads to it.
- * Only these can be stale, because a file does not say which users share a row.
- */
-export function readsAfterWrites(scenario: Scenario, database: string): Set<Operation> {
-  const { requests = {}, services = {} } = scenario;
-  const [kinds, queues] = [kindsOfWork(services), queuesByName(scenario.queues)];
-  const found = new Set<Operation>();
-  /** Whether the user may have written after some work, by that work and by whether the user had before. */
-  const outcomes = new Map<string, boolean>();
-  const follow = (kind: string, work: readonly WorkStep[], hadWritten: boolean): boolean => {
-    const key = `${kind} ${hadWritten}`;
-    if (outcomes.has(key)) return outcomes.get(key) === true;
-    outcomes.set(key, hadWritten);
-    let hasWritten = hadWritten;
-    for (const step of operationsOf(work).flatMap(({ operation }) => singleCalls(operation))) {
-      const called = step.call ?? queues.get(step.publish ?? "")?.calls ?? "";
-      if (serviceOf(called) !== database)
-        hasWritten = follow(called, kinds.get(called)?.work ?? [], hasWritten);
-      else if (queryKind(scenario, called) === "writes") hasWritten = true;
-      else if (hasWritten) found.add(step);
-    }
-    outcomes.set(key, hasWritten);
-    return hasWritten;
-  };
-  const writes = (request: string, hadWritten: boolean) =>
-    follow(`/${request}`, requests[request]?.does ?? [], hadWritten);
-  const afterWrite = new Set(Object.keys(requests).filter((request) => writes(request, false)));
-  // The loop also visits the requests that it adds.
-  for (const earlier of afterWrite)
-    for (const { request } of requests[earlier]?.then ?? [])
-      if (writes(request, true)) afterWrite.add(request);
-  return found;
 }

@@ -106,6 +106,14 @@ const ofAnyDatabase = {
   ).optional(),
 };
 
+const ofReaders = {
+  steps: leaf(
+    z.array(stepLeaf()).min(1),
+    "The requests whose reads count, taken together; needs `of`. By default all reads count, also those of consumers",
+    { unit: "names", example: ["open"], expected: "a list of requests: [show, feed]" },
+  ).optional(),
+};
+
 const ofParts = {
   parts: leaf(z.array(z.string()).min(1), "The parts that the budget covers; all by default", {
     unit: "names",
@@ -165,7 +173,7 @@ export const budgetsSchema = z
       budget("rto", ofDatabase),
       budget("rpo", ofDatabase),
       budget("lostWrites", ofDatabase),
-      budget("staleReads", { ...ofAnyDatabase, ...inTime }),
+      budget("staleReads", { ...ofAnyDatabase, ...ofReaders, ...inTime }),
       budget("staleAge", {
         quantile: quantileLeaf(),
       }),

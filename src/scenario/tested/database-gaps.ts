@@ -1,5 +1,6 @@
 import { instancesHit } from "../databases/instances.ts";
-import { queryKind, readsAfterWrites } from "../databases/queries.ts";
+import { queryKind } from "../databases/queries.ts";
+import { accessToDatabase, accessToItem, type DataAccess, readsAfterWrites } from "../databases/rereads.ts";
 import { singleCalls } from "../flow/operations.ts";
 import { serviceOf } from "../services/work.ts";
 import { type Gap, gapUnless } from "./gaps.ts";
@@ -24,18 +25,44 @@ export const withoutReplicasOf: DatabaseGap = (name, use) =>
     `\`databases.${name}.replicas\``,
   );
 
-/** Reading from the primary is a design that the run tests, so any source will do. */
-export const withoutRereadsOf: DatabaseGap = (name, use) => {
-  const used = new Set(use.operations.flatMap(singleCalls));
-  return (
-    withoutReplicasOf(name, use) ??
-    gapUnless(
-      [...readsAfterWrites(use.scenario, name)].some((step) => used.has(step)),
-      `no user reads ${name} after writing to it, and only such reads count as stale`,
-      "a request that reads in the `then` of one that writes",
-    )
+/** @param steps the requests whose reads count; by default all requests and consumers */
+const rereadsInUse = (
+  { scenario, firstRequests }: PartsInUse,
+  access: DataAccess,
+  steps?: readonly string[],
+) =>
+  readsAfterWrites(scenario, access, firstRequests).filter(
+    ({ request = "" }) => steps?.includes(request) ?? true,
   );
-};
+
+/** Reading from the primary is a design that the run tests, so any source will do. */
+export const withoutRereadsOf = (name: string, use: PartsInUse, steps?: readonly string[]): Gap | undefined =>
+  withoutReplicasOf(name, use) ??
+  gapUnless(
+    rereadsInUse(use, accessToDatabase(use.scenario, name), steps).length > 0,
+    `no user reads ${name}${steps ? ` in ${steps.join(" or ")} requests` : ""} after writing to it, and only such reads count as stale`,
+    "a request that reads in the `then` of one that writes",
+  );
+
+/** Stale reads are counted from a write's commit. A user misses a write that waits in a queue before that, even at the primary. */
+export function withQueuedWrites(use: PartsInUse, only?: string, steps?: readonly string[]): Gap | undefined {
+  const { databases = {}, items = {} } = use.scenario;
+  const ofDatabase = (name: string) => ({ name, access: accessToDatabase(use.scenario, name) });
+  const ofItem = (name: string) => ({ name, access: accessToItem(name) });
+  const data =
+    only === undefined
+      ? [...Object.keys(databases).map(ofDatabase), ...Object.keys(items).map(ofItem)]
+      : [ofDatabase(only)];
+  for (const { name, access } of data)
+    for (const { queue } of rereadsInUse(use, access, steps))
+      if (queue !== undefined)
+        return {
+          isPartial: true,
+          why: `users read ${name} while their write may still wait in the queue ${queue}, and such reads do not count as stale`,
+          key: "that write in the request itself; for a write in a queue the figures are `queueAge` and `lag`",
+        };
+  return undefined;
+}
 
 /** A fault that is off counts: then the run without it is what the reader wants to see. */
 export const withoutOutageOf = (

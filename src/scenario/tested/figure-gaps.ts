@@ -1,3 +1,4 @@
+import { accessToItem } from "../databases/rereads.ts";
 import { activeFaults } from "../names.ts";
 import { campusesOfReplicas, campusesTakenBy } from "../places/locations.ts";
 import type { Budget } from "../scenario.ts";
@@ -11,6 +12,7 @@ import {
   withoutReplicasOf,
   withoutRereadsOf,
   withoutWritesTo,
+  withQueuedWrites,
 } from "./database-gaps.ts";
 import type { Gap } from "./gaps.ts";
 import {
@@ -33,7 +35,7 @@ export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
     case "lostWrites":
       return withoutLossOf(budget.of, use);
     case "staleReads":
-      return withoutStaleReads(use, budget.of);
+      return withoutStaleReads(use, budget.of, budget.steps);
     case "staleAge":
       return withoutStaleReads(use);
     case "lag":
@@ -94,7 +96,7 @@ export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
 }
 
 const isChanged = (item: string, { operations }: PartsInUse): boolean =>
-  operations.some(({ write, take, keep }) => [write, take, keep].includes(item));
+  operations.map(accessToItem(item)).includes("writes");
 
 /** A number of pages or rows says nothing about which, so such a read never misses a write. */
 function withoutSharedRow(use: PartsInUse): Gap | undefined {
@@ -107,8 +109,9 @@ function withoutSharedRow(use: PartsInUse): Gap | undefined {
   );
 }
 
-const withoutStaleReads = (use: PartsInUse, only?: string) =>
-  inAnyDatabase(use, withoutRereadsOf, withoutSharedRow(use), only);
+const withoutStaleReads = (use: PartsInUse, only?: string, steps?: readonly string[]) =>
+  withQueuedWrites(use, only, steps) ??
+  inAnyDatabase(use, (name) => withoutRereadsOf(name, use, steps), withoutSharedRow(use), only);
 
 /** Lost writes are counted at the replicas that are left. Without any, the loss depends on backups or on replicas that are only assumed. */
 function withoutSurvivor(use: PartsInUse): Gap | undefined {

@@ -4,6 +4,8 @@ import type { PartsInUse } from "./parts-in-use.ts";
 export interface Gap {
   readonly why: string;
   readonly key: string;
+  /** Whether the figure can move, but leaves out a part of the harm. */
+  readonly isPartial?: true;
 }
 
 export const gapUnless = (isThere: boolean, why: string, key: string): Gap | undefined =>

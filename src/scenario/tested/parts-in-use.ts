@@ -25,6 +25,8 @@ import { NO_LIMIT } from "../units/unit.ts";
 export interface PartsInUse {
   readonly scenario: Scenario;
   readonly hasPackets: boolean;
+  /** The scenario's own requests that have traffic. */
+  readonly firstRequests: readonly string[];
   /** Kinds of work and partners, as calls name them; and the services and partners that they belong to. */
   readonly kinds: ReadonlySet<string>;
   readonly called: ReadonlySet<string>;
@@ -43,8 +45,11 @@ export function partsInUse(scenario: Scenario): PartsInUse {
   const { requests = {}, services = {}, chain, regions, access } = scenario;
   const hasPackets = !hasOnlyCustomRequests(scenario);
   const specs = queuesByName(scenario.queues);
+  const firstRequests = Object.keys(requests).filter(
+    (name) => customTraffic(scenario.traffic, name) !== undefined,
+  );
   const asked = traverseCalls(
-    Object.keys(requests).filter((name) => customTraffic(scenario.traffic, name) !== undefined),
+    firstRequests,
     new Map(Object.entries(requests).map(([name, { then }]) => [name, then.map(({ request }) => request)])),
   ).met;
   const ofRequests = [...asked].flatMap((name): readonly WorkStep[] => requests[name]?.does ?? []);
@@ -76,6 +81,7 @@ export function partsInUse(scenario: Scenario): PartsInUse {
   return {
     scenario,
     hasPackets,
+    firstRequests,
     kinds,
     called: new Set([...kinds].map(serviceOf)),
     queues: new Set([...builtIn, ...published]),

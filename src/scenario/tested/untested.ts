@@ -39,7 +39,7 @@ export function bearsOn({ fault, budget: own }: Untested, budget: Budget, period
 }
 
 /** "faults.0 (line cut) acts on nothing: …" */
-export const untestedText = ({ path, fault, budget, why, key }: Untested): string =>
-  `${path} (${fault === undefined ? `${budget?.figure}) cannot move` : `${faultText(fault)}) acts on nothing`}: ${why}. It needs ${key}`;
+export const untestedText = ({ path, fault, budget, why, key, isPartial }: Untested): string =>
+  `${path} (${fault === undefined ? `${budget?.figure}) ${isPartial ? "is incomplete" : "cannot move"}` : `${faultText(fault)}) acts on nothing`}: ${why}. It needs ${key}`;
 
 export const notesOnUntested = (scenario: Scenario): string[] => untestedIn(scenario).map(untestedText);
