@@ -1,12 +1,14 @@
 import { serviceKey } from "../result/service-key.ts";
+import { outlineOf } from "./checks/traffic.ts";
 import { isWritten, nodeAt, type SourceNode } from "./located.ts";
 import type { KindOfNote } from "./notes/kind-of-note.ts";
 import { WAIT_CONTROLS } from "./parts/overload.ts";
 import { isBuiltIn, queuesByName } from "./parts/queues.ts";
-import { usesCarriers } from "./parts/traffic.ts";
+import { customTraffic, usesCarriers } from "./parts/traffic.ts";
 import type { Scenario } from "./scenario.ts";
 import { needsSets, uncalledServices } from "./services/work.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
+import { partsInUse } from "./tested/parts-in-use.ts";
 
 /** The limit of the built-in queues. */
 const LAG_KEY = "queues.allowedLag";
@@ -86,6 +88,8 @@ export function notesOnIdle(scenario: Scenario, tree: SourceNode): KindOfNote[] 
     notesOnPoolMin(scenario),
     notesOnBrokers(scenario, tree),
     notesOnPartitionKeys(scenario, tree),
+    notesOnCallTimeout(scenario, tree),
+    notesOnBatches(scenario),
     !needsSets(scenario) && isWritten(nodeAt(tree, ["sets"]))
       ? ["sets: no effect on requests, because none uses a set"]
       : [],
@@ -174,6 +178,23 @@ function notesOnPoolMin({ services = {} }: Scenario): string[] {
         : [`services.${name}.calls.${to}.poolMin: no effect, because ${to} has no maxConnections`],
     ),
   );
+}
+
+function notesOnCallTimeout(scenario: Scenario, tree: SourceNode): string[] {
+  if (!isWritten(nodeAt(tree, ["network", "callTimeout"])) || partsInUse(scenario).visitsSets) return [];
+  return [
+    "network.callTimeout: no effect on calls to services, databases or partners: set services.NAME.calls.NAME.timeout or requests.NAME.timeout",
+  ];
+}
+
+/** A request may have a rate beside its closed clients. Batches apply to that rate. */
+function notesOnBatches({ requests = {}, traffic }: Scenario): string[] {
+  return Object.keys(requests).flatMap((name) => {
+    const curve = customTraffic(traffic, name);
+    return curve?.closed !== undefined && (curve.batch ?? 1) > 1 && outlineOf(curve).corners.length === 0
+      ? [`traffic.${name}.batch: no effect, because closed clients send one request at a time`]
+      : [];
+  });
 }
 
 function notesOnKeys(scenario: Scenario, tree: SourceNode): string[] {

@@ -125,3 +125,30 @@ test("crowding is reported if no requests share a core", () => {
   expect(of("threads: none, cores: 1")).toEqual([note]);
   expect(of("threads: 50, cores: 1")).toEqual([]);
 });
+
+const CALLS = [
+  "requests.a.does=[call: web]",
+  "services={web: {threads: 50, does: [call: api]}, api: {threads: 50, does: [wait: 5ms]}}",
+];
+
+test.each([
+  ["network.callTimeout", "1ms", CALLS, "services.api.does=[write: 1]"],
+  [
+    "traffic.a.batch",
+    "50",
+    ["traffic.a={closed: {clients: 5, think: 1s}}"],
+    "traffic.a.background=[{from: 0s, to: 5s, rate: 50/s}]",
+  ],
+])("%s has a note only where it changes nothing", async (key, value, system, needed) => {
+  const effectIn = async (...set: string[]) => {
+    const latency = async (...more: string[]) =>
+      JSON.stringify((await run(loaded(OWN, ...set, ...more).scenario)).latencyMs);
+    return {
+      keys: notes(OWN, ...set, `${key}=${value}`).map((note) => note.split(":")[0]),
+      isSame: (await latency()) === (await latency(`${key}=${value}`)),
+    };
+  };
+  expect(notes(OWN, ...system)).toEqual([]);
+  expect(await effectIn(...system)).toEqual({ keys: [key], isSame: true });
+  expect(await effectIn(...system, needed)).toEqual({ keys: [], isSame: false });
+});

@@ -49,7 +49,13 @@ export const networkSchema = z
     }).prefault("0.75ms"),
     callTimeout: positive(
       duration,
-      role("wait", assumed("How long a service waits for the answer of another service", "no source")),
+      role(
+        "wait",
+        assumed(
+          "How long a caller waits for the answer of a set. Calls between `services` have `services.NAME.calls.NAME.timeout` instead",
+          "no source",
+        ),
+      ),
     ).prefault("1s"),
     callRetries: quantity(
       count,

@@ -96,7 +96,7 @@ export function trafficSchema(custom?: CustomNames) {
 const DEPENDENT_ARRIVALS = {
   batch: positive(
     count,
-    "Number of requests that arrive at once, for example from a page or a job; rates count each request",
+    "Number of requests that arrive at once, for example from a page or a job; rates count each request. It does not apply to `closed` clients",
     { max: 100_000 },
   ).optional(),
   closed: z
