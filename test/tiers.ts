@@ -52,6 +52,7 @@ const SLOW = [
   "bench/benches",
   "capacity/order/order",
   "capacity/search",
+  "catastrophes/*",
   "cells/verdicts",
   "check/scale-table",
   "cli/capacity-failures",

@@ -4,7 +4,7 @@ import { unsettledIn } from "../result/figures/unsettled.ts";
 import type { Verdict } from "./check-report.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import { judge, marginOf, type PlacedBudget, seedWithoutLevel } from "./judge.ts";
-import { alphaOf, isJudged, type Limit, limitCount } from "./limit.ts";
+import { alphaOf, FURTHER_LOOK, isJudged, type Limit, LOOKS, limitCount } from "./limit.ts";
 
 /** From fewer seeds, a figure on the wrong side of its limit proves nothing, even if a queue grows. */
 const SEEDS_MIN = 20;
@@ -25,19 +25,31 @@ const isMissed = ({ estimate, max, min }: Verdict): boolean =>
 
 /**
  * Judges the budgets of a scenario while replications finish. It evaluates them after 5, 10 and 20 replications, for example. Each
- * evaluation is a *look*, and the schedule is fixed before the first run. A fail is final, and usually a pass is, too.
+ * evaluation is a *look*, and the schedule is fixed before the first verdict. A fail is final, and usually a pass is, too.
  */
 export class Decision {
-  readonly looks: readonly number[];
+  private readonly usualLooks: readonly number[];
+  private readonly mayLookFurther: boolean;
   private readonly asked: readonly PlacedBudget[];
   private readonly verdicts = new Map<string, Verdict>();
   private look = 0;
   private seen: readonly Replication[] = [];
 
-  /** @param looks the ascending numbers of replications after which to evaluate the budgets */
-  constructor(budgets: readonly Limit[], looks: readonly number[]) {
-    this.looks = looks;
+  /** @param looks the ascending numbers of replications after which to evaluate the budgets; by default, short runs may get `FURTHER_LOOK` */
+  constructor(budgets: readonly Limit[], looks?: readonly number[]) {
+    this.usualLooks = looks ?? LOOKS;
+    this.mayLookFurther = looks === undefined;
     this.asked = budgets.flatMap((budget, index) => (isJudged(budget) ? [{ budget, index }] : []));
+  }
+
+  /** All looks that may be taken. They share the risk of a wrong verdict, whether they are needed or not. */
+  private get looks(): readonly number[] {
+    const isShort = (this.seen[0]?.events ?? 0) < SHORT_EVENTS;
+    return this.mayLookFurther && isShort ? [...this.usualLooks, FURTHER_LOOK] : this.usualLooks;
+  }
+
+  private get hasUsualLooks(): boolean {
+    return this.look >= this.usualLooks.length;
   }
 
   /** Number of replications for the next look; undefined if no further look can help. */
@@ -60,7 +72,7 @@ export class Decision {
   private isSettled(judged: Verdict): boolean {
     const { id, verdict, samples, samplesMin, replications } = judged;
     if (verdict === "undecided") return this.isGrowing(id) && !isMissed(judged);
-    if (verdict !== "no data") return !this.mayTip(judged);
+    if (verdict !== "no data") return this.hasUsualLooks || !this.mayTip(judged);
     if (samples >= samplesMin && budgetFigures(this.seen, id)[0]?.untested !== undefined) return true;
     if (seedWithoutLevel(id, this.seen) !== undefined) return true;
     const most = this.looks.at(-1) ?? 0;
@@ -69,7 +81,7 @@ export class Decision {
 
   /**
    * Retries or blocked threads may bring a system down with some seeds only, and a single rare event misses a limit of 0. The other seeds show
-   * nothing of either. So if runs are short, a pass needs all looks.
+   * nothing of either. So if runs are short, a pass needs all usual looks.
    */
   private mayTip({ verdict, max }: Verdict): boolean {
     return verdict === "pass" && needsAllSeeds(this.seen, max);
@@ -81,7 +93,7 @@ export class Decision {
 
   /** Whether a limit is still missed at the last look, and a queue grows: then a longer run misses the limit by more. */
   private isLost(judged: Verdict): boolean {
-    const isLast = this.look === this.looks.length && this.seen.length >= SEEDS_MIN;
+    const isLast = this.hasUsualLooks && this.seen.length >= SEEDS_MIN;
     const isWhole = this.seen.every(({ complete }) => complete);
     return (
       judged.verdict === "undecided" && isLast && isWhole && isMissed(judged) && this.isGrowing(judged.id)

@@ -32,6 +32,9 @@ export const REPLICATIONS_MIN = 5;
 /** The default schedule: the numbers of replications after which budgets are evaluated. */
 export const LOOKS: readonly number[] = [5, 10, 20];
 
+/** If that schedule leaves short runs without a verdict, they get one further look. */
+export const FURTHER_LOOK = 40;
+
 /** Half of the risk is held back, because intervals from few and skewed replications are wrong more often than they say. */
 const HELD_BACK = 2;
 

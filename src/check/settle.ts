@@ -23,12 +23,19 @@ interface Open extends Bounds {
  * @param runMs length of a run, if a longer run has more requests of the same kind [ms]
  */
 export function openText(open: Open, ofSeeds: (seeds: number) => string, runMs?: number): string {
+  if (!Number.isFinite(open.value <= open.limit ? open.high : open.low)) {
+    const more = open.seeds < SEEDS_MAX ? ofSeeds(Math.min(SEEDS_MAX, MORE * open.seeds)) : "a longer run";
+    return `${WITHIN}, which has no end with so few samples: ${more} may decide it`;
+  }
   const enough = seedsToSettle(open);
   if (enough <= SEEDS_MAX) return `${WITHIN}: ${ofSeeds(enough)} would likely decide it`;
   return runMs === undefined || enough > LONGER_MAX * open.seeds
     ? `${WITHIN}, and more seeds would hardly help`
     : `${WITHIN}: a run of ${durationText((runMs * enough) / open.seeds, 2)} would likely decide it, if any faults grow with it`;
 }
+
+/** An open interval cannot be extrapolated, so the advice is this many times the seeds. */
+const MORE = 6;
 
 /** A run that would have to be longer by a larger factor is no advice. */
 const LONGER_MAX = 1000;

@@ -12,6 +12,7 @@ import {
 } from "../check/check-report.ts";
 import { coarseVerdict } from "../check/coarse-verdict.ts";
 import { Decision } from "../check/decide.ts";
+import { FURTHER_LOOK, LOOKS } from "../check/limit.ts";
 import { type ReplicationOutcome, replicate } from "../execute/replicate.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import { asksForGood, type Replication } from "../result/figures/figure.ts";
@@ -28,7 +29,8 @@ import { replayCommand } from "./repeat-command.ts";
 import { scaleOf } from "./window-options.ts";
 
 interface CheckOptions extends GateOptions {
-  looks: readonly number[];
+  /** Undefined for the default schedule. */
+  looks: readonly number[] | undefined;
 }
 
 /** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
@@ -38,7 +40,8 @@ export async function checkScenarios(
   options: CheckOptions,
 ): Promise<CheckReport> {
   const checked = await Promise.all(scenarios.map((scenario) => checkScenario(scenario, options)));
-  return reportOf(checked, options.looks, leftOut);
+  const hasLookedFurther = checked.some(({ seeds }) => seeds.length === FURTHER_LOOK);
+  return reportOf(checked, options.looks ?? (hasLookedFurther ? [...LOOKS, FURTHER_LOOK] : LOOKS), leftOut);
 }
 
 /** The document of a check. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Decision } from "../../src/check/decide.ts";
 import { alphaOf } from "../../src/check/limit.ts";
+import { openText } from "../../src/check/settle.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import type { Figure, Observation, Replication } from "../../src/result/figures/figure.ts";
 import { seedsOf } from "../../src/result/seeds.ts";
@@ -353,4 +354,38 @@ describe("each further look costs certainty", () => {
 test("Looks and limits share half of the allowed risk.", () => {
   expect(alphaOf(0.99, 1, 1)).toBeCloseTo(0.005, 12);
   expect(alphaOf(0.95, 3, 8)).toBeCloseTo(0.025 / 24, 12);
+});
+
+describe("the default schedule", () => {
+  function byDefault(make: (n: number) => Replication[], changes: Partial<Replication> = {}) {
+    const decision = new Decision([budget("a", { max: 10 })]);
+    for (let wanted = decision.wanted; wanted !== undefined; wanted = decision.wanted)
+      decision.see(make(wanted).map((run) => ({ ...run, ...changes })));
+    return decision.all[0];
+  }
+  const close = runs(9.35, 1);
+
+  test("looks once more at an undecided budget, unless runs are long or the user has chosen the seeds", () => {
+    expect(byDefault(close)).toMatchObject({ verdict: "pass", replications: 40 });
+    expect(byDefault(close, { events: 1e7 })).toMatchObject({ verdict: "undecided", replications: 20 });
+    expect(decide([budget("a", { max: 10 })], close).verdicts).toMatchObject([
+      { verdict: "undecided", replications: 20 },
+    ]);
+  });
+
+  test("pays for that look with wider intervals, even if it is not needed", () => {
+    const highAfter = (looks: number[]) =>
+      decide([budget("a", { max: 10 })], runs(5, 1), looks).verdicts[0]?.high;
+    expect(byDefault(runs(5, 1))?.high).toBe(highAfter([5, 10, 20, 40]));
+    expect(byDefault(runs(5, 1), { events: 1e7 })?.high).toBe(highAfter([5, 10, 20]));
+  });
+
+  test("passes a system that may retry after 20 seeds", () => {
+    expect(byDefault(runs(5, 0.1), { mayRetry: true })).toMatchObject({ verdict: "pass", replications: 20 });
+  });
+});
+
+test("An interval without an end asks for more seeds.", () => {
+  const open = { value: 539, low: 413, high: Number.POSITIVE_INFINITY, limit: 800, seeds: 5, alpha: 0.001 };
+  expect(openText(open, (seeds) => `--seeds ${seeds}`)).toContain("--seeds 30");
 });

@@ -1,5 +1,4 @@
 import { Decision } from "../../src/check/decide.ts";
-import { LOOKS } from "../../src/check/limit.ts";
 import { openStream, type RandomStream } from "../../src/kernel/random.ts";
 import type { Figure, Observation, Replication } from "../../src/result/figures/figure.ts";
 import { histogramTimes } from "../../src/result/figures/histogram-times.ts";
@@ -135,7 +134,7 @@ export function tallyOf(known: KnownFigure, beyond: number, checks: number, budg
   };
   const tally = { pass: 0, fail: 0, undecided: 0, replications: 0 };
   for (let check = 0; check < checks; check++) {
-    const decision = new Decision([budget], LOOKS);
+    const decision = new Decision([budget]);
     const replications: Replication[] = [];
     for (let wanted = decision.wanted; wanted !== undefined; wanted = decision.wanted) {
       for (const seed of seedsOf(`check ${check}`, wanted).slice(replications.length))

@@ -1,5 +1,4 @@
 import { Decision } from "../../src/check/decide.ts";
-import { LOOKS } from "../../src/check/limit.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
 import { replicate } from "../../src/execute/replicate.ts";
 import { seedsOf } from "../../src/result/seeds.ts";
@@ -9,7 +8,7 @@ import { scenarioOf } from "./small-night.ts";
 /** What `hongbao check` says of each budget of a file: "pass", "fail", "undecided" or "no data". */
 export async function verdictsOf(text: string, ...sets: string[]): Promise<Record<string, string>> {
   const scenario = scenarioOf(text, sets);
-  const decision = new Decision(limitsOf(scenario), LOOKS);
+  const decision = new Decision(limitsOf(scenario));
   const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
   const { error } = await replicate({ scenario }, seeds, decision, inProcess());
   if (error !== null) throw new Error(error);

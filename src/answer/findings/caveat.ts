@@ -22,6 +22,7 @@ import { endOfFault } from "./harm-at-time.ts";
 import { idleFaultText } from "./idle-fault.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
+import { unmeasuredText } from "./unmeasured.ts";
 
 interface Source {
   readonly kind: Caveat["kind"];
@@ -35,6 +36,7 @@ const SOURCES: readonly Source[] = [
   { kind: "untested", textOf: idleFaultText },
   { kind: "standstill", textOf: standstillText },
   { kind: "untested", textOf: cutOffText },
+  { kind: "untested", textOf: unmeasuredText },
   { kind: "model", textOf: lenientCheckText },
   { kind: "model", textOf: recognisedText },
   { kind: "unrecovered", textOf: stillDegradedText },
@@ -172,22 +174,21 @@ export function hasRetriesByUsers(result: Result): boolean {
 export const mayBeLuckyRun = (result: Result): boolean =>
   hasRetries(result) || hasServiceAbove(result, BUSY) || caveatsOf(result).length > 0;
 
-/** Whether a fault or a saturated service may make services or users repeat calls that have timed out. */
+/** Whether services may repeat calls that have timed out, or a saturated service may make users repeat requests. */
 export function mayRetryUnderStress(result: Result): boolean {
-  const names = Object.keys(result.services ?? {});
-  if (names.length === 0) return false;
-  const isRetried = (from: string, to: string) =>
-    ["retries", "timeout"].every(
-      (key) => Number(scenarioValue(result, "services", from, "calls", to, key)) > 0,
-    );
-  const callees = [...names, ...Object.keys(result.series.parts.partners ?? {})];
-  const areCallsRetried = names.some((from) => callees.some((to) => isRetried(from, to)));
-  if (areCallsRetried && result.incidents?.length) return true;
+  const isRetried = (from: string, to: string) => {
+    const term = (key: string) => scenarioValue(result, "services", from, "calls", to, key);
+    const timeout = term("timeout") ?? scenarioValue(result, "partners", to, "timeout");
+    return Number(term("retries")) > 0 && Number(timeout) > 0;
+  };
+  const calleesOf = (from: string) => Object.keys(scenarioValue(result, "services", from, "calls") ?? {});
+  if (Object.keys(result.services ?? {}).some((from) => calleesOf(from).some((to) => isRetried(from, to))))
+    return true;
   const mayUsersRetry = coreStepsOf(result).some(
     (step) =>
       Number(
         scenarioValue(result, "requests", step, "retries") ?? scenarioValue(result, "client", "retries"),
       ) > 0,
   );
-  return (areCallsRetried || mayUsersRetry) && hasServiceAbove(result, FULL);
+  return mayUsersRetry && hasServiceAbove(result, FULL);
 }

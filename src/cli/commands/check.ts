@@ -34,7 +34,9 @@ export const checkCommand: Command = {
         .options(WINDOW_OPTIONS)
         .option(
           "seeds",
-          oneValue("Evaluate after this many seeds; stop when every budget has a verdict [default: 5,10,20]"),
+          oneValue(
+            "Evaluate after this many seeds; stop when every budget has a verdict [default: 5,10,20, and 40 for short runs]",
+          ),
         )
         .options(WHERE_OPTIONS)
         .option(
@@ -116,8 +118,8 @@ function withoutStudies(all: readonly Runnable[]): Record<"scenarios" | "leftOut
 }
 
 /** `--seeds 5,10,20`: after how many replications the budgets are evaluated. */
-function looksOption(text: string | undefined): readonly number[] {
-  if (text === undefined) return LOOKS;
+function looksOption(text: string | undefined): readonly number[] | undefined {
+  if (text === undefined) return undefined;
   const looks = text.split(",").map((word) => (/^\d+$/.test(word.trim()) ? Number(word) : Number.NaN));
   const ascends = looks.every((look, i) => i === 0 || look > (looks[i - 1] as number));
   if (ascends && looks.every((look) => look >= REPLICATIONS_MIN && look <= SEEDS_MAX)) return looks;

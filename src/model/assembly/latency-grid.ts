@@ -26,7 +26,7 @@ export function latencyGrid({
     const span = budgetSpan(when, scenario);
     // Other budgets only need the histograms of the whole run.
     if (isMisfit(span) || (when === undefined && slices === undefined)) continue;
-    const bounds = [span.fromMs - fromMs, slices?.each ?? span.toMs - fromMs];
+    const bounds = [span.fromMs - fromMs, slices?.each ?? 0, when === undefined ? 0 : span.toMs - fromMs];
     if (bounds.some((ms) => ms % PART_WINDOW_MS !== 0))
       grid[budget.clock][steps.lastIndexOf(budget.step)] = STEP_WINDOW_MS;
   }

@@ -1,6 +1,7 @@
-import { bisectLeft, max } from "d3-array";
+import { bisectLeft, max, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { Steps, turnsOf } from "../network/steps.ts";
 import type { History } from "./history.ts";
 import type { Journal } from "./journal.ts";
 
@@ -51,6 +52,17 @@ export function lagOf(
   for (const [write, atMs] of commitMs.entries())
     ages.add(atMs, Math.min(visibleMs[instance][write], lostMs[write]), lastUpMs);
   return ages.values;
+}
+
+/** The time within a period in which a database with replicas had fewer than two running instances [ms]. */
+export function timeWithoutReplica({ topology: { down } }: History, period: Span): number {
+  if (down.length < 2) return 0;
+  const alone = new Steps(turnsOf(down), (atMs) =>
+    Number(down.filter((one) => one.at(atMs) === 0).length < 2),
+  );
+  return sum(alone.periodsOf(1), ({ fromMs, toMs }) =>
+    Math.max(0, Math.min(toMs, period.toMs) - Math.max(fromMs, period.fromMs)),
+  );
 }
 
 /** The lag that the writes will reach which a running instance lacks when the traffic ends; Infinity if the run does not show it [ms]. */

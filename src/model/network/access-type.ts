@@ -47,7 +47,7 @@ export class AccessType {
   /** Share of messages whose first transmission is lost, including bursts. */
   readonly loss: number;
   readonly retransmit: number;
-  private readonly giveUpMs: number;
+  readonly giveUpMs: number;
   readonly sleep: RadioSleep | undefined;
   /** The channel of the last lost message. Each handset has its own, but all are alike, so one object is reused. */
   private readonly channel: GilbertElliott | undefined;

@@ -91,7 +91,11 @@ export const BUDGET_FIGURES = {
   wrongRecords: figure("count", "less", "Number of records that are missing, or were made twice"),
   soldOut: figure("ms", "less", "Time from the start of the run until no unit is free"),
   lapsed: figure("share", "less", "Share of the answers that say that the hold on a unit has expired"),
-  ledgerError: figure("fen", "less", "Money missing from the books, and double credits never taken back"),
+  ledgerError: figure(
+    "fen",
+    "less",
+    "Money missing from the books, credits lost for good, and double credits never taken back",
+  ),
   count: figure("count", "less", "Any count in result.json"),
   utilisation: figure(
     "share",

@@ -160,7 +160,7 @@ export const replicationSchema = z.strictObject({
   people: peopleSchema.optional(),
   /** Whether many calls to a service were sent again. With another seed, such a system may collapse. */
   isRetrying: z.literal(true).optional(),
-  /** Whether the run has a fault or a saturated service, and calls that are sent again after a timeout. A lucky run has no such timeout. */
+  /** Whether calls, or requests to a saturated service, are sent again after a timeout. A lucky run has no such timeout. */
   mayRetry: z.literal(true).optional(),
   /** Whether a service was so busy at some time that waits differ much from seed to seed. */
   isBusy: z.literal(true).optional(),

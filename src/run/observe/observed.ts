@@ -53,13 +53,13 @@ export interface ObservedRun {
   result: Result;
 }
 
-/** Cuts a span into slices of `eachMs`, and drops a shorter rest at the end. Without `eachMs`, the whole span is the only slice. */
+/** Cuts a span into slices of `eachMs`; the last may be shorter. Without `eachMs`, the whole span is the only slice. */
 export function slicesOf(span: Span, eachMs: number | undefined): Span[] {
   if (eachMs === undefined) return [span];
-  const count = Math.floor((span.toMs - span.fromMs) / eachMs);
+  const count = Math.ceil((span.toMs - span.fromMs) / eachMs);
   return Array.from({ length: count }, (_, i) => {
     const fromMs = span.fromMs + i * eachMs;
-    return { fromMs, toMs: fromMs + eachMs };
+    return { fromMs, toMs: Math.min(span.toMs, fromMs + eachMs) };
   });
 }
 

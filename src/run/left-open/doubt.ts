@@ -1,0 +1,63 @@
+import type { Figure, Observation } from "../../result/figures/figure.ts";
+import type { Span } from "../../result/span.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { withMore } from "../../stats/log-bins.ts";
+import { type ObservedRun, slicesOf } from "../observe/observed.ts";
+import { BEYOND } from "../observe/unanswered.ts";
+
+/** Something that a run has left open, and that is not in the value of a figure. */
+export interface Doubt {
+  readonly why: string;
+  /** The figure if it ends badly; undefined if it has no bound. */
+  readonly worst?: Figure;
+}
+
+export type BudgetOn<Name extends Budget["figure"]> = Extract<Budget, { figure: Name }>;
+
+/** Looks for one kind of doubt about a figure that meets its budget. */
+export type Source<Of extends Budget = Budget> = (
+  budget: Of,
+  figure: Figure,
+  run: ObservedRun,
+) => Doubt | undefined;
+
+/** Whether the period of a figure lasts until the traffic ends. */
+export const reachesEnd = (budget: Budget, { toMs }: Figure, { result }: ObservedRun): boolean =>
+  !("when" in budget) || budget.when === undefined || toMs >= result.clock.toMs;
+
+/** Whether a figure covers a part of its budget. With `judge: each`, each part has a figure of its own. */
+export const coversPart = ({ parts }: Figure, name: string): boolean =>
+  parts.some(({ part }) => part === "" || part === name);
+
+export function withSlices(figure: Figure, change: (seen: Observation, slice: Span) => Observation): Figure {
+  const spans = slicesOf(figure, figure.sliceMs);
+  const parts = figure.parts.map(({ part, slices }) => ({
+    part,
+    slices: slices.map((seen, i) => change(seen, spans[i] ?? figure)),
+  }));
+  return { ...figure, parts };
+}
+
+/** A share or a distribution with further simulated samples, all of them bad. */
+export const withBadSamples = (
+  { max = 0 }: Budget,
+  figure: Figure,
+  countIn: (slice: Span) => number,
+): Figure =>
+  withSlices(figure, (seen, slice) => {
+    if (seen.kind === "level") return seen;
+    const more = countIn(slice);
+    const samples = seen.samples + more;
+    if (seen.kind === "ratio")
+      return {
+        ...seen,
+        samples,
+        whole: seen.whole + more,
+        part: seen.part + (figure.better === "less" ? more : 0),
+      };
+    const bins = withMore(seen, Math.max(1, BEYOND * max), more);
+    return { ...seen, samples, bins, beyond: (seen.beyond ?? 0) + more };
+  });
+
+export const withLevel = (figure: Figure, worst: (level: number) => number): Figure =>
+  withSlices(figure, (seen) => (seen.kind === "level" ? { ...seen, value: worst(seen.value ?? 0) } : seen));

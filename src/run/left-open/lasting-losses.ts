@@ -1,0 +1,72 @@
+import { max } from "d3-array";
+import { figureText } from "../../result/figure-text.ts";
+import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { durationText } from "../../result/number-text.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { comparedValue, isKeptWell, isMissed } from "../goals.ts";
+import { observeLatency, observeRequests, type RequestBudget } from "../observe/observe-requests.ts";
+import { figuresOf, type ObservedRun } from "../observe/observed.ts";
+import { outcomesIn } from "../observe/request-outcomes.ts";
+import type { LatencyBudget } from "../observe/unanswered.ts";
+import { trafficSteadySince } from "../settling/steady-span.ts";
+import type { Source } from "./doubt.ts";
+import { requestsBehind } from "./requests-behind.ts";
+
+type OfRequests = RequestBudget | LatencyBudget;
+
+/** The shortest time at the end of a run that is judged alone. Each further one is twice as long. */
+const LAST_MS = 5000;
+
+/**
+ * A figure of requests meets its budget only because the run ends during an outage. The outage must reach the end, and the traffic must
+ * be steady: a peak would end by itself.
+ */
+export const lastingLosses: Source<OfRequests> = (budget, figure, run) => {
+  if (budget.when !== undefined || budget.slices !== undefined) return undefined;
+  const { fromMs, toMs } = run.world.params;
+  const longestMs = toMs - Math.max((fromMs + toMs) / 2, ...trafficSteadySince(run.world));
+  for (let ms = LAST_MS; ms <= longestMs; ms *= 2) {
+    const last = figuresInLast(ms, budget, run).find(({ id }) => id === figure.id);
+    const value = last && comparedValue(budget, last);
+    if (last === undefined || typeof value !== "number" || isKeptWell(budget, last)) return undefined;
+    if (isMissed(last, budget) && lossesIn(budget, last, run) >= REPORTED_MIN)
+      return {
+        why: `“${figure.id}” is met over the whole run, but not in its last ${durationText(last.sliceMs)} (${figureText(value, last.unit)}${outcomeText(budget)}), so a longer run may miss it`,
+      };
+  }
+  return undefined;
+};
+
+function outcomeText(budget: OfRequests): string {
+  if (budget.figure === "availability") return budget.answers === "full" ? " answered in full" : " answered";
+  return budget.figure === "failed" || budget.figure === "refused" ? ` ${budget.figure}` : "";
+}
+
+/** They count however few their samples are, because the number of losses rules chance out. */
+function figuresInLast(ms: number, budget: OfRequests, run: ObservedRun): Figure[] {
+  const { fromMs: originMs, toMs } = run.world.params;
+  const fromMs = toMs - ms;
+  // Long runs keep latencies only in the windows of parts.
+  const seen =
+    "step" in budget
+      ? observeLatency(budget, run, { fromMs: fromMs - ((fromMs - originMs) % PART_WINDOW_MS), toMs }, false)
+      : observeRequests(budget, run, { fromMs, toMs });
+  return figuresOf(budget, seen).map((figure) => ({ ...figure, samplesMin: 1 }));
+}
+
+/** Simulated requests that were lost, and count against a figure. Slow answers are left out, because a few slow seconds are chance. */
+function lossesIn(budget: OfRequests, figure: Figure, run: ObservedRun): number {
+  if (budget.figure === "goodput" || budget.figure === "amplification") {
+    const { counts, steps } = requestsBehind(budget, figure, run);
+    const { refused, failed } = outcomesIn(counts, steps, figure);
+    return refused + failed;
+  }
+  const slices = figure.parts.flatMap(({ slices }) => slices);
+  return (
+    max(slices, (one) => {
+      if (one.kind !== "ratio") return unansweredIn(one);
+      return figure.better === "more" ? one.whole - one.part : one.part;
+    }) ?? 0
+  );
+}

@@ -1,0 +1,64 @@
+import type { Figure } from "../../result/figures/figure.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { isKeptWell } from "../goals.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+import { blockedClients, unsentRequests } from "./blocked-clients.ts";
+import type { BudgetOn, Source } from "./doubt.ts";
+import { lastingLosses } from "./lasting-losses.ts";
+import {
+  caughtUpWithoutTraffic,
+  goneMessages,
+  neverRight,
+  stoppedQueue,
+  uncreditedMoney,
+  unwrittenRecords,
+  waitingAge,
+  waitingMessages,
+} from "./messages.ts";
+import { unseenFault } from "./unseen-fault.ts";
+import { exposedWrites, lostDatabase, pendingWrites, stalledSetReplica, unendedOutage } from "./writes.ts";
+
+/** The sources of doubt about a figure, or the reason why it has none. */
+type Row<Of extends Budget> = readonly [Source<Of>, ...Source<Of>[]] | string;
+
+/** What can keep each figure from passing, although its value is within the limit. Work that is known to be lost belongs in the value. */
+const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
+  latency: [unsentRequests, lastingLosses],
+  meanLatency: [unsentRequests, lastingLosses],
+  availability: [unsentRequests, lastingLosses],
+  failed: [unsentRequests, lastingLosses],
+  refused: [lastingLosses],
+  amplification: [lastingLosses],
+  goodput: [blockedClients, lastingLosses],
+  recovery: [blockedClients],
+  queueAge: [waitingAge, unseenFault],
+  lateCredits: [stoppedQueue, waitingMessages],
+  lateRecords: [stoppedQueue, waitingMessages],
+  bookLag: [stoppedQueue, unwrittenRecords],
+  wrongRecords: [stoppedQueue, goneMessages],
+  moneyRight: [neverRight, goneMessages],
+  allRight: [neverRight, goneMessages, caughtUpWithoutTraffic],
+  ledgerError: [stoppedQueue, uncreditedMoney],
+  lag: [pendingWrites, stalledSetReplica, unseenFault],
+  rto: [lostDatabase, unendedOutage],
+  rpo: [lostDatabase, exposedWrites],
+  lostWrites: [lostDatabase, exposedWrites],
+  blastRadius: [blockedClients, unseenFault],
+  utilisation: [unseenFault],
+  staleReads: "it describes the reads that were answered",
+  staleAge: "it describes the reads that were answered",
+  lapsed: "it describes the answers",
+  count: "it describes what happened in this run",
+  timeToMask: "a mask that never came leaves no value",
+  soldOut: "a stock that never sold out leaves no value",
+};
+
+/** Why a budget that a run meets cannot pass: it is missed if something that the run has left open ends badly. */
+export function leftOpen(budget: Budget, figure: Figure, run: ObservedRun): string | undefined {
+  const row = DOUBTS[budget.figure] as Row<Budget>;
+  for (const source of typeof row === "string" ? [] : row) {
+    const doubt = source(budget, figure, run);
+    if (doubt && (doubt.worst === undefined || !isKeptWell(budget, doubt.worst))) return doubt.why;
+  }
+  return undefined;
+}

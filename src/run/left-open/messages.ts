@@ -1,0 +1,116 @@
+/** Doubts about messages. Those that a healthy queue is handling when the run ends are neither missing nor wrong. */
+import { mean } from "d3-array";
+import { lastPartWindow } from "../../result/last-window.ts";
+import { countText } from "../../result/number-text.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { withMore } from "../../stats/log-bins.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+import { queueBehind } from "../settling/waits.ts";
+import { reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
+
+/** Maximum number of windows at the end of a run that show how fast consumers are. */
+const RECENT = 6;
+/** A queue has stopped if this many of its newest simulated messages in a row never arrived. */
+const STOPPED_MIN = 10;
+
+/** The queue of a budget when the run ends. Of the messages that have not arrived, `missing` are overdue and `waiting` are not. */
+function queueOf(budget: Budget, { world, result }: ObservedRun) {
+  const name = budget.figure === "ledgerError" ? "wallet" : queueBehind(budget);
+  const { owed = 0, written = 0, missing = 0, rightAgainAtMs = 0 } = result.books?.[name] ?? {};
+  const series = result.series.parts.queues?.[name] ?? {};
+  const books = world.idcs.flatMap(({ cells }) => cells.flatMap((cell) => cell.books));
+  const { k } = result.scale;
+  return {
+    name,
+    series,
+    missing,
+    rightAgainAtMs,
+    // Sums are inexact if k is not a whole number.
+    waiting: k * Math.round((owed - written - missing) / k),
+    centres: books.flatMap((book) => (book.name === name ? book.centre : [])),
+    isFedToEnd: (series.publishedRps?.[lastPartWindow(result)] ?? 0) > 0,
+  };
+}
+
+const waitingText = (count: number, queue: string): string =>
+  `${countText(count)} ${queue} messages still wait when the run ends, and may come too late: a longer \`run.drain\` shows it`;
+
+export const waitingMessages: Source = (budget, figure, run) => {
+  const { name, waiting } = queueOf(budget, run);
+  return {
+    why: waitingText(waiting, name),
+    worst: withBadSamples(budget, figure, () => waiting / run.result.scale.k),
+  };
+};
+
+/** A missing record is in the value with the length of the run, which may be within the limit. */
+export const unwrittenRecords: Source = (budget, figure, run) => {
+  const { name, waiting, missing } = queueOf(budget, run);
+  const { k } = run.result.scale;
+  const counted = Math.round(missing / k);
+  const written = withSlices(figure, (seen) =>
+    seen.kind === "times"
+      ? { ...seen, samples: seen.samples - counted, bins: withMore(seen, figure.sliceMs, -counted) }
+      : seen,
+  );
+  return {
+    why: `${countText(waiting + missing)} ${name} messages have not arrived when the run ends`,
+    worst: withBadSamples(budget, written, () => counted + waiting / k),
+  };
+};
+
+/** How old the last waiting message will be when it is done, if consumers stay as fast as they were while the oldest one waited. */
+export const waitingAge: Source = (budget, figure, run) => {
+  const { name, waiting, missing, series } = queueOf(budget, run);
+  const { oldestAgeMs = [], depth = [], creditedRps = [], doneRps = creditedRps } = series;
+  const all = waiting + (reachesEnd(budget, figure, run) ? Math.min(missing, depth.at(-1) ?? 0) : 0);
+  if (all <= 0) return undefined;
+  const ageMs = oldestAgeMs.at(-1) ?? 0;
+  const windows = Math.min(RECENT, Math.floor(ageMs / PART_WINDOW_MS)) || RECENT;
+  const rate = mean(doneRps.slice(-windows), (value) => value ?? 0) ?? 0;
+  return { why: waitingText(all, name), worst: withLevel(figure, () => ageMs + (1000 * all) / rate) };
+};
+
+/** The run ends during an outage of a queue: its newest messages never arrived, and some are overdue. */
+export const stoppedQueue: Source = (budget, _, run) => {
+  const { name, centres, isFedToEnd } = queueOf(budget, run);
+  return isFedToEnd && centres.some(({ missing, lastOwed }) => missing > 0 && lastOwed >= STOPPED_MIN)
+    ? {
+        why: `the last ${name} messages never arrived, so a longer run may have more that are late or missing`,
+      }
+    : undefined;
+};
+
+/** Messages that are gone, but not yet overdue. */
+export const goneMessages: Source = (budget, figure, run) => {
+  const { name, waiting, centres } = queueOf(budget, run);
+  if (waiting <= 0 || centres.every(({ lostFromMs }) => lostFromMs.length === 0)) return undefined;
+  return {
+    why: `${name} messages were lost, but are not yet overdue when the run ends: a longer \`run.drain\` shows whether they are repaired`,
+    ...(figure.unit === "count" && { worst: withLevel(figure, (count) => count + waiting) }),
+  };
+};
+
+export const neverRight: Source = (budget, _, run) => {
+  const { name, rightAgainAtMs } = queueOf(budget, run);
+  return rightAgainAtMs === null
+    ? { why: `records of ${name} are still wrong when the run ends` }
+    : undefined;
+};
+
+/** With new messages, a queue takes longer to catch up. */
+export const caughtUpWithoutTraffic: Source = (budget, _, run) => {
+  const { name, rightAgainAtMs, isFedToEnd } = queueOf(budget, run);
+  return isFedToEnd && (rightAgainAtMs ?? 0) > run.result.clock.toMs
+    ? {
+        why: `${name} caught up only after the traffic had ended, so a later \`run.to\` may show a longer time`,
+      }
+    : undefined;
+};
+
+/** Money whose message is gone, and that a repair has yet to find. Money that waits in a queue is late, not missing. */
+export const uncreditedMoney: Source = (_, figure, { result }) => ({
+  why: "credits have lost their messages, and are not repaired when the run ends: a longer `run.drain` shows whether they will be",
+  worst: withLevel(figure, (fen) => fen + (result.money.unrepairedFen ?? 0)),
+});

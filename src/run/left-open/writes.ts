@@ -1,0 +1,65 @@
+/** Doubts about databases and their replicas. */
+import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
+import { durationText } from "../../result/number-text.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+/** A replica stands still if its lag grows by more than this share of the time. */
+const STALLED = 0.8;
+
+const stillBehind = (name: string | undefined): Doubt | undefined =>
+  name === undefined
+    ? undefined
+    : {
+        why: `a replica of ${name} is still behind when the run ends, so a later \`run.to\` may show a longer lag`,
+      };
+
+/** Writes that a running replica of a named database lacks when the traffic ends. */
+export const pendingWrites: Source<BudgetOn<"lag">> = (budget, figure, run) => {
+  const { of, sets, max = NEVER } = budget;
+  if (sets !== undefined || !reachesEnd(budget, figure, run)) return undefined;
+  const behind = Object.entries(run.result.databases ?? {}).find(
+    ([name, { pendingLagMs }]) =>
+      (of ?? name) === name && coversPart(figure, name) && (pendingLagMs ?? NEVER) > max,
+  );
+  return stillBehind(behind?.[0]);
+};
+
+export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) => {
+  const { series, databases = {} } = run.result;
+  if (!reachesEnd(budget, figure, run)) return undefined;
+  const stalled = Object.entries(series.parts.replicas ?? {})
+    .filter(
+      ([, { lagMaxMs = [] }]) => (lagMaxMs.at(-1) ?? 0) - (lagMaxMs.at(-2) ?? 0) > STALLED * PART_WINDOW_MS,
+    )
+    .flatMap(([replica]) => REPLICA_LAG.partOf(replica) ?? []);
+  const isAsked = (set: string) => budget.sets?.includes(set) ?? budget.of === undefined;
+  return stillBehind(
+    stalled.find((set) => !Object.hasOwn(databases, set) && isAsked(set) && coversPart(figure, set)),
+  );
+};
+
+export const lostDatabase: Source<BudgetOn<"rto" | "rpo" | "lostWrites">> = ({ of }, _, { result }) =>
+  result.databases?.[of]?.isLost
+    ? { why: `every instance of ${of} is lost for good, and backups are not simulated` }
+    : undefined;
+
+export const unendedOutage: Source<BudgetOn<"rto">> = ({ of }, figure, { result }) => {
+  const { isDown, unappliedMs = 0 } = result.databases?.[of] ?? {};
+  if (isDown) return { why: `${of} has acknowledged no write again when the run ends` };
+  return {
+    why: `the promoted replica of ${of} would first need ${durationText(unappliedMs, 2)} to apply its log: add that to \`databases.${of}.failover\``,
+    worst: withLevel(figure, (ms) => ms + unappliedMs),
+  };
+};
+
+/** What the same failure would have lost at a less lucky moment: at least one write, and the time for which it was exposed. */
+export const exposedWrites: Source<BudgetOn<"rpo" | "lostWrites">> = (budget, figure, { result }) => {
+  const { exposedMs = 0 } = result.databases?.[budget.of] ?? {};
+  if (exposedMs === 0) return undefined;
+  return {
+    why: `${budget.of} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept them: use \`sync: true\`, or allow that loss`,
+    worst: withLevel(figure, (lost) => Math.max(lost, budget.figure === "rpo" ? exposedMs : 1)),
+  };
+};

@@ -1,0 +1,9 @@
+version: 1
+name: lag still grows
+defaults: neutral
+run: {to: 2min}
+client: {retries: 0}
+traffic: {get: {background: [{from: 0s, to: 1h, rate: 10/s}]}}
+requests: {get: {does: [write: 1]}}
+faults: [{kind: crashReplica, set: set-00, replica: 2, at: 70s}]
+budgets: [{id: lag, figure: lag, max: 1min}]
