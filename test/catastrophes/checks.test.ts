@@ -109,3 +109,15 @@ test("Calls with retries and a timeout need 20 seeds, which find a collapse that
 test("A flawless system that 20 seeds leave undecided passes at the further look.", async () => {
   expect(await check("deploy-with-local-caches")).toMatchObject({ ...PASS, seeds: 40 });
 });
+
+test.each(["scale-pool", "scale-token-bucket", "scale-consumers"])(
+  "A scale that would hide a bottleneck is replaced by a finer one: %s.",
+  async (name) => {
+    expect(await check(name)).toMatchObject(FAIL);
+    expect(await check(name, "traffic.load=0.1")).toMatchObject(PASS);
+  },
+);
+
+test("A scaled database is as fast as the real one.", async () => {
+  expect(await check("scale-database")).toMatchObject(PASS);
+});

@@ -44,6 +44,9 @@ test("The coarsest scale keeps ten servers of each service, and enough threads o
   expect(coarsest()).toBe(2);
   // Then the partner rules: 120 connections of 300 ms are 400 calls a second, and 25 have to be left.
   expect(coarsest("services.shop.servers=1k")).toBe(16);
-  // One server for each of 4 shards, busy for 31 %: (1.5 / 0.69)^2 = 4.7 threads have to be left.
-  expect(coarsest("services.shop.shards=4", "services.shop.servers=4", "services.shop.threads=50")).toBe(10);
+  const shards = ["services.shop.shards=4", "services.shop.servers=4", "services.shop.threads=50"];
+  // One server for each of 4 shards, busy for 30 %: (1.5 / 0.7)^2 = 4.6 threads have to be left.
+  expect(coarsest(...shards, "services.shop.does=[call: payer]")).toBe(10);
+  // A tenth of a server would need 100 ms for its logic.
+  expect(coarsest(...shards)).toBe(1);
 });

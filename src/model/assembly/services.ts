@@ -70,9 +70,9 @@ export function makeServices(
         ? Math.ceil(serverCount(services[name], scenario) / params.plan.sets.length / k)
         : undefined,
     isCalledFromAfar: (spec) => isCalledFromAfar(scenario, spec),
-    overloadOf: ({ overload }) =>
+    overloadOf: ({ overload }, speed) =>
       overload &&
-      overloadParams(overload, { businesses: makePriorities(scenario, overload).businesses, k: 1 }),
+      overloadParams(overload, { businesses: makePriorities(scenario, overload).businesses, k: 1, speed }),
   });
   return new Services({
     sim,

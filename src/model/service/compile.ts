@@ -33,7 +33,8 @@ interface CompileOptions {
   serversOfCellAfar?: (name: string) => number | undefined;
   /** Whether some region has no servers of a service. */
   isCalledFromAfar?: (spec: ServiceSpec) => boolean;
-  overloadOf?: (spec: ServiceSpec) => OverloadParams | undefined;
+  /** @param size how many real servers a simulated one represents */
+  overloadOf?: (spec: ServiceSpec, size: number) => OverloadParams | undefined;
 }
 
 /** One step of the compiled work. */
@@ -126,12 +127,14 @@ export function compileServices({
       links.push({ ...linkPlan(), timeoutMs: health.timeout, from: -1, to: service });
     }
     const serversFor = (servers: number) => serversOf(name, spec, servers).servers;
-    const plan = { ...planOf(name, spec), ...serversOf(name, spec), serversFor };
+    const atScale = serversOf(name, spec);
+    const whole = { ...planOf(name, spec), ...atScale, coreSpeed: atScale.size, serversFor };
+    const plan = Object.hasOwn(databases, name) ? shrunk(whole) : whole;
     if (serversAfar?.(name) !== undefined) return plan;
     return {
       ...plan,
       scaling: spec.scaling && scalingOf(spec.scaling, serversFor),
-      overload: overloadOf?.(spec),
+      overload: overloadOf?.(spec, plan.size),
       health:
         health.answeredBy === "nobody" && health.passive === undefined
           ? undefined
@@ -175,6 +178,23 @@ export function compileServices({
   };
 }
 
+/** Parts of a core are multiples of this, so that their sums are exact. */
+const CORE_GRAIN = 2 ** -10;
+
+/**
+ * A database has one machine for each instance at any scale. So the machine gets fewer cores, threads and waiting places, and a query takes
+ * its real time. Cores become slower only if less than one is left, or if they have a CPU limit.
+ */
+function shrunk(plan: ServicePlan): ServicePlan {
+  const { size, cores, cpuLimit, takeTurns, queueMax } = plan;
+  if (size === 1 || cpuLimit < cores) return plan;
+  const places = { ...plan, threadsSize: size, queueMax: Math.ceil(queueMax * size) };
+  if (cores === verbs.UNLIMITED) return { ...places, coreSpeed: 1 };
+  if (!takeTurns) return plan;
+  const left = Math.max(1, CORE_GRAIN * Math.round((cores * size) / CORE_GRAIN));
+  return { ...places, cores: left, cpuLimit: left, coreSpeed: Math.min(1, cores * size) };
+}
+
 /** A caller does not choose among the servers of another region, so its pools to each of them work as one. */
 function withPoolAfar(
   plan: ReturnType<typeof linkPlan>,
@@ -213,7 +233,10 @@ function scalingOf(
   };
 }
 
-function planOf(name: string, spec: ServiceSpec): Omit<ServicePlan, keyof ServersAtScale | "serversFor"> {
+function planOf(
+  name: string,
+  spec: ServiceSpec,
+): Omit<ServicePlan, keyof ServersAtScale | "serversFor" | "coreSpeed"> {
   const {
     threads,
     threadsPerPeer = 0,
@@ -271,6 +294,7 @@ function planOfPartner(
     name,
     servers: [0],
     size: 1,
+    coreSpeed: 1,
     threadsSize: 1,
     serversFor: () => [0],
     ...unlimited,

@@ -70,7 +70,9 @@ export interface ServicePlan {
   readonly largest?: number | undefined;
   /** How many real servers each simulated server represents at the run's scale: about 1. */
   readonly size: number;
-  /** Factor on the threads of a server. Work takes 1 / `size` as long here, but waiting does not. */
+  /** Speed of a core, where a real one has 1. */
+  readonly coreSpeed: number;
+  /** Factor on the threads of a server. Work takes 1 / `coreSpeed` as long here, but waiting does not. */
   readonly threadsSize: number;
   /** Tasks that each server handles concurrently, waiting included. */
   readonly threads: number;
@@ -78,7 +80,7 @@ export interface ServicePlan {
   readonly threadsPerPeer: number;
   /** Open connections that each server takes from all callers together; undefined: no limit. */
   readonly maxConnections?: number | undefined;
-  /** Cores of each server that can work at the same time, and how many it may use on average. */
+  /** Cores of each server that can work at the same time, and how many it may use on average. A scaled database may have a part of a core. */
   readonly cores: number;
   readonly cpuLimit: number;
   /** Whether threads take turns on the cores. Otherwise a core does one task after another. */

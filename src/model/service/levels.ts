@@ -1,11 +1,11 @@
 /** Numbers that go up and down, such as threads taken, and their integrals over time. */
 export class Gauges {
-  readonly value: Int32Array;
+  readonly value: Float64Array;
   /** `value` x now minus this is the integral, so a change costs one addition. */
   private readonly offset: Float64Array;
 
   constructor(count: number) {
-    this.value = new Int32Array(count);
+    this.value = new Float64Array(count);
     this.offset = new Float64Array(count);
   }
 

@@ -1,5 +1,6 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import { COARSE_BURST } from "../../scenario/scale/partners.ts";
 import { Pool } from "../storage/pool.ts";
 import { RateLimit } from "../storage/rate-limit.ts";
 import { type FaultEffect, FaultSchedule } from "./fault-effect.ts";
@@ -24,9 +25,6 @@ interface PartnerOptions {
   k: number;
   stream: RandomStream;
 }
-
-/** Minimum burst at a coarse scale, where this many calls may coincide by chance. */
-const COARSE_BURST = 12;
 
 /**
  * A third-party service. Only its limits and its response time are known, so the end of a call is known when it is made, and

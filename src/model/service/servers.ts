@@ -52,7 +52,9 @@ class ServerTable extends Table {
   /** Busy threads that are reserved for other servers of the group. */
   kept = new Int32Array(this.room);
   queueMax = new Int32Array(this.room);
+  /** Its whole cores, and the part of another one that threads use once they take turns. */
   cores = new Int32Array(this.room);
+  partOfCore = new Float64Array(this.room);
   /** Cores that it may use on average in each period. */
   cpuLimit = new Float64Array(this.room);
   /** Whether threads take turns on the cores. */
@@ -153,7 +155,8 @@ export class Servers extends ServerTable {
     this.group[server] = group;
     this.index[server] = index;
     this.threads[server] = terms.threads;
-    this.cores[server] = terms.cores;
+    this.cores[server] = Math.floor(terms.cores);
+    this.partOfCore[server] = terms.cores % 1;
     this.cpuLimit[server] = terms.cpuLimit;
     this.takeTurns[server] = terms.takeTurns ? 1 : 0;
     this.crowding[server] = terms.crowding;

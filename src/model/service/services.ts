@@ -224,13 +224,13 @@ export class Services {
   /** Builds another server of a service, which gets no requests yet. */
   private addServer(service: number, shard: number, builtMs = this.sim.now): number {
     const plan = this.graph.services[service];
-    const { size, threadsSize, overload } = plan;
+    const { threadsSize, overload } = plan;
     const index = this.built[service];
     this.built[service] = index + 1;
     // Whole threads, distributed so that the total equals that of the real servers.
     const threadsUpTo = (servers: number) => Math.floor(servers * threadsSize * plan.threads);
     const threads = threadsUpTo(index + 1) - threadsUpTo(index);
-    const terms = { ...plan, threads: Math.max(1, threads), coreSpeed: size };
+    const terms = { ...plan, threads: Math.max(1, threads) };
     const control = overload && createOverloadControl(overload);
     const group = this.firstGroup[service] + shard;
     const server = this.servers.add(group, index, terms, control);

@@ -1,0 +1,62 @@
+/** The coarsest scales that the limits of partners allow. */
+import { sum } from "d3-array";
+import type { LoadEstimate } from "../flow/flow.ts";
+import { meanMs } from "../flow/times.ts";
+import { activeFaults } from "../names.ts";
+import type { Scenario } from "../scenario.ts";
+import { BUSY_MIN, ofPool, placesForNoLoss, shortestGoalMs } from "./pools.ts";
+
+type Partner = NonNullable<Scenario["partners"]>[string];
+
+/** At a coarse scale, this many simulated calls may exceed a limit by chance, and neither wait nor fail. */
+export const COARSE_BURST = 12;
+/** Minimum number of simulated connections that may fill up at once. The burst is then a tenth of them. */
+const FILLING_MIN = 10 * COARSE_BURST;
+/** A smaller share of rejected calls changes no verdict. */
+const RARE = 1e-4;
+
+export function ofPartners(scenario: Scenario, flow: LoadEstimate): number[] {
+  const goalMs = shortestGoalMs(scenario.budgets);
+  return Object.entries(scenario.partners ?? {}).flatMap(([name, partner]) => {
+    const rateRps = sum(flow.partners.get(name)?.loads ?? [], ({ rateRps }) => rateRps);
+    return [
+      ...ofConnections(partner, rateRps, slowestMs(scenario, name, partner), goalMs),
+      ...ofRateLimit(partner, rateRps, goalMs),
+    ];
+  });
+}
+
+/** Mean time for which a call holds a connection during the worst fault; 0 without a fault that lengthens it. */
+function slowestMs(scenario: Scenario, name: string, { serviceTime, timeout }: Partner): number {
+  const usualMs = meanMs(serviceTime);
+  const times = activeFaults(scenario).map((fault) => {
+    if (fault.kind !== "grayPartner" || fault.partner !== name) return 0;
+    const { slower = 1, delay = 0, silent = 0 } = fault;
+    return (1 - silent) * (usualMs * slower + delay) + (silent && silent * timeout);
+  });
+  return Math.max(0, ...times.filter((ms) => ms > usualMs));
+}
+
+function ofConnections(partner: Partner, rateRps: number, slowMs: number, goalMs: number): number[] {
+  const { connections, serviceTime, whenFull } = partner;
+  if (connections === undefined) return [];
+  const loadAt = (heldMs: number) => (rateRps * heldMs) / 1000 / connections;
+  const usualMs = meanMs(serviceTime);
+  const refuses = whenFull === "refuse";
+  const limits = [usualMs, slowMs].flatMap((heldMs) => {
+    const load = loadAt(heldMs);
+    // A backlog rejects nothing below saturation, but a small pool does.
+    if (refuses && load > 0 && load < 1 && connections < placesForNoLoss(load)) return 1;
+    return ofPool(connections, heldMs, load, goalMs);
+  });
+  const mayFill = loadAt(refuses ? Math.max(usualMs, slowMs) : slowMs) >= BUSY_MIN;
+  return mayFill ? [...limits, connections / FILLING_MIN] : limits;
+}
+
+function ofRateLimit({ limit, burst = 1, whenFull }: Partner, rateRps: number, goalMs: number): number[] {
+  if (limit === undefined) return [];
+  const load = rateRps / limit;
+  if (whenFull !== "refuse") return ofPool(1, 1000 / limit, load, goalMs);
+  // A coarse token bucket is never smaller than the burst. That matters if the real one rejects calls, which is rarer than load ^ burst.
+  return burst * Math.log(load) < Math.log(RARE) ? [] : [burst / COARSE_BURST];
+}

@@ -1,0 +1,52 @@
+/** How small a simulated pool of threads, cores or connections may be. Each function named `of…` returns limits on the k of a scale 1/k. */
+import type { Scenario } from "../scenario.ts";
+
+const freeShare = (load: number): number => 1 - Math.min(0.95, load);
+
+/** Free places that a pool needs, in standard deviations of the places in use: if further requests wait, and if they are rejected. */
+const SPARE_MIN = 1.5;
+const SPARE_FOR_NO_LOSS = 3;
+
+/** Smallest pool in which requests hardly ever wait below saturation. */
+export const placesFor = (load: number): number => (SPARE_MIN / freeShare(load)) ** 2;
+
+/** Smallest pool that rejects only about one in 10,000 requests below saturation (Erlang B). */
+export const placesForNoLoss = (load: number): number => (SPARE_FOR_NO_LOSS / freeShare(load)) ** 2;
+
+/**
+ * Minimum number of free places in a server. A simulated server may stand for 0.95 of a real server, but has a whole number of threads:
+ * rounding 4 threads down to 3 could make it fail.
+ */
+const FREE_MIN = 2;
+
+/** Smallest number of places that leaves `FREE_MIN` of them free. */
+export const placesWithSpare = (load: number): number => FREE_MIN / freeShare(load);
+
+export const hasSpare = (places: number, load: number): boolean => places * freeShare(load) >= FREE_MIN;
+
+/** Delays below this share of the shortest latency goal do not change a verdict. */
+export const NOTICED = 0.02;
+/** Assumed latency goal if the scenario has none [ms]. */
+const USUAL_MS = 1000;
+
+export const shortestGoalMs = (budgets: Scenario["budgets"]): number =>
+  Math.min(
+    USUAL_MS,
+    ...budgets.flatMap(({ figure, max }) => (/latency/i.test(figure) && max !== undefined ? [max] : [])),
+  );
+
+/** Smallest pool whose p99 of waits is too short to notice beside a goal (M/M/c, as if all requests had to wait). */
+export const placesForShortWaits = (heldMs: number, load: number, goalMs: number): number =>
+  (heldMs * Math.log(100)) / (freeShare(load) * NOTICED * goalMs);
+
+/** Below this load, a pool has hardly a queue at any scale. */
+export const BUSY_MIN = 0.5;
+/** Minimum capacity of a simulated pool [requests/s]. */
+const CAPACITY_MIN = 25;
+
+/** Limit from a pool that a coarse scale simulates as a backlog of work. Below saturation, a small pool has waits that a backlog does not show. */
+export function ofPool(places: number, heldMs: number, load: number, goalMs: number): number[] {
+  if (load < BUSY_MIN) return [];
+  const hasWaits = load < 1 && places < Math.min(placesFor(load), placesForShortWaits(heldMs, load, goalMs));
+  return [hasWaits ? 1 : (places * 1000) / heldMs / CAPACITY_MIN];
+}

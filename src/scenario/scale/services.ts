@@ -1,0 +1,112 @@
+/** The coarsest scales that services, named databases and the consumers that call them allow. */
+import { max, min } from "d3-array";
+import { busyCores, busyPlaces, inPlaces, type LoadEstimate, type PartLoad } from "../flow/flow.ts";
+import { activeActions, activeFaults } from "../names.ts";
+import { queuesByName } from "../parts/queues.ts";
+import { serversIn } from "../places/service-places.ts";
+import type { Scenario } from "../scenario.ts";
+import { groupCount } from "../services/shards.ts";
+import { type ServiceSpec, serverCount, serviceOf } from "../services/work.ts";
+import {
+  hasSpare,
+  NOTICED,
+  placesFor,
+  placesForNoLoss,
+  placesForShortWaits,
+  placesWithSpare,
+  shortestGoalMs,
+} from "./pools.ts";
+
+/** A coarser scale leaves out whole servers and consumers. With this many, rounding changes their number by a twentieth at most. */
+const WHOLE_MIN = 10;
+
+export function ofServices(scenario: Scenario, flow: LoadEstimate): number[] {
+  const goalMs = shortestGoalMs(scenario.budgets);
+  return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
+    const part = flow.services.get(name);
+    if (part === undefined || busyPlaces(part) === 0) return [];
+    const isDatabase = Object.hasOwn(scenario.databases ?? {}, name);
+    const groups = isDatabase ? 1 : groupCount(service, scenario);
+    const servers = serverCount(service, scenario) / groups;
+    const busy = busyPlaces(part) / groups;
+    const { maxConnections } = service;
+    return [
+      ...(maxConnections === undefined ? [] : [ofRejecting(servers * maxConnections, busy)]),
+      ...(isDatabase
+        ? ofDatabase(service, part, goalMs)
+        : ofServers(service, smallestGroup(scenario, service), part, goalMs / slowdownOf(scenario, name))),
+    ];
+  });
+}
+
+const ofRejecting = (places: number, busy: number): number => places / placesForNoLoss(busy / places);
+
+/** Servers of the smallest shard in any region that has users. */
+const smallestGroup = (scenario: Scenario, service: ServiceSpec): number =>
+  min(
+    scenario.regions
+      .flatMap(({ users }, region) =>
+        users > 0 || typeof service.servers === "object" ? serversIn(scenario, region, service) : [],
+      )
+      .filter((servers) => servers > 0),
+  ) ?? 1;
+
+/** The largest factor by which a fault slows the work of a service. */
+const slowdownOf = (scenario: Scenario, name: string): number =>
+  Math.max(
+    1,
+    ...activeFaults(scenario).map((fault) =>
+      fault.kind === "grayService" && fault.service === name ? (fault.slower ?? 1) : 1,
+    ),
+  );
+
+const longestWorkMs = ({ loads }: PartLoad): number =>
+  max(loads, ({ rateRps, workMs }) => (rateRps > 0 ? workMs : 0)) ?? 0;
+
+/** If less than one server of a shard is left, it has fewer threads and slower cores, but all its other limits. */
+function ofServers(service: ServiceSpec, servers: number, part: PartLoad, goalMs: number): number[] {
+  const { threads, shards } = service;
+  const load = inPlaces(part);
+  if (threads !== "none" && !hasSpare(threads, load)) return [1];
+  const ofWhole = servers / WHOLE_MIN;
+  if (hasLimitsOfEachServer(service) || (threads !== "none" && shards === 1)) return [ofWhole];
+  const slowedMs = longestWorkMs(part) / (1 - Math.min(0.95, busyCores(part) / part.cores));
+  return [
+    Math.max(ofWhole, (servers * NOTICED * goalMs) / slowedMs),
+    ...(threads === "none" ? [] : [(servers * threads) / placesFor(load)]),
+  ];
+}
+
+const hasLimitsOfEachServer = ({ overload, scaling, calls }: ServiceSpec): boolean =>
+  (overload !== undefined && overload.kind !== "none") ||
+  scaling !== undefined ||
+  Object.values(calls).some((terms) => terms?.pool !== undefined);
+
+/** A database keeps its machines, with a k-th of their cores and threads. Fewer cores have longer waits at the same load. */
+function ofDatabase(
+  { threads, cores, nodeCores = 0 }: ServiceSpec,
+  part: PartLoad,
+  goalMs: number,
+): number[] {
+  const ofThreads = threads === "none" ? [] : [ofRejecting(threads, busyPlaces(part))];
+  if (cores === undefined || longestWorkMs(part) === 0) return ofThreads;
+  // A CPU limit throttles single queries.
+  if (cores < Math.max(Math.ceil(cores), nodeCores)) return [1];
+  const load = busyCores(part) / cores;
+  const withShortWaits = Math.max(
+    placesWithSpare(load),
+    placesForShortWaits(longestWorkMs(part), load, goalMs),
+  );
+  return [...ofThreads, cores / Math.min(placesFor(load), withShortWaits)];
+}
+
+/** Consumers that call a service are whole. An owner of partitions does one message at a time at any scale. */
+export function ofCallingConsumers(scenario: Scenario): number[] {
+  return [...queuesByName(scenario.queues)].flatMap(([name, { calls = "", consumers, readBy }]) => {
+    if (!Object.hasOwn(scenario.services ?? {}, serviceOf(calls))) return [];
+    const byHand = activeActions(scenario).flatMap(({ set, to }) =>
+      set === `queues.${name}.consumers` ? Number(to) : [],
+    );
+    return readBy === "owner" ? 1 : Math.min(consumers, ...byHand) / WHOLE_MIN;
+  });
+}
