@@ -77,7 +77,7 @@ test("Work in progress at the end of a healthy run is not lost.", async () => {
     "services.api.does=[wait: 4s]",
     "budgets=[{id: rate, figure: goodput, min: 1/s}]",
   ];
-  expect(await check("closed-clients-hang", HEALTHY, ...slow)).toMatchObject(PASS);
+  expect(await check("closed-clients-hang", "faults=[]", ...slow)).toMatchObject(PASS);
 });
 
 test("Lost credits that reconciliation may still find leave the books undecided.", async () => {
