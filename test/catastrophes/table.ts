@@ -234,6 +234,18 @@ const PLACE_LOST = { campusLost: ofCampus("a").campusLost, ...HOME_LOST };
 const OF_PRIMARY = { dead: ofServers({ servers: 1 }).dead, all: ofServers().dead, ...PLACE_LOST };
 const OF_LEADER = { dead: ofSet("crashReplica", { replica: 0, disk: "lost" }), ...PLACE_LOST };
 
+/** No write is under way when the primary fails, so none is lost by chance. */
+const PAUSED = {
+  traffic: {
+    get: {
+      background: [
+        { from: "0s", to: "18s", rate: "5/s" },
+        { from: "22s", to: "1h", rate: "5/s" },
+      ],
+    },
+  },
+};
+
 const losses = [
   row("loss:alone", database({}), OF_PRIMARY, LOSS),
   row("loss:async", database(FAR, BEHIND), OF_PRIMARY, LOSS),
@@ -244,7 +256,7 @@ const losses = [
     OF_PRIMARY,
     LOSS,
   ),
-  row("loss:exposed", database({ ...NEAR, failover: "10s" }), OF_PRIMARY, [
+  row("loss:exposed", database({ ...NEAR, failover: "10s" }, PAUSED), OF_PRIMARY, [
     budget("rpo", { of: "x", max: "0s" }),
     budget("lostWrites", { of: "x", max: 0 }),
   ]),

@@ -3,6 +3,8 @@ import { figureText } from "../../result/figure-text.ts";
 import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { durationText } from "../../result/number-text.ts";
+import type { Span } from "../../result/span.ts";
+import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { comparedValue, isKeptWell, isMissed } from "../goals.ts";
 import { observeLatency, observeRequests, type RequestBudget } from "../observe/observe-requests.ts";
@@ -25,6 +27,9 @@ const LAST_MS = 5000;
 export const lastingLosses: Source<OfRequests> = (budget, figure, run) => {
   if (budget.when !== undefined || budget.slices !== undefined) return undefined;
   const { fromMs, toMs } = run.world.params;
+  // The last window of latencies may hold an outage that has ended.
+  if ("step" in budget && lostIn({ fromMs: toMs - LAST_MS, toMs }, budget, figure, run) === 0)
+    return undefined;
   const longestMs = toMs - Math.max((fromMs + toMs) / 2, ...trafficSteadySince(run.world));
   for (let ms = LAST_MS; ms <= longestMs; ms *= 2) {
     const last = figuresInLast(ms, budget, run).find(({ id }) => id === figure.id);
@@ -57,11 +62,8 @@ function figuresInLast(ms: number, budget: OfRequests, run: ObservedRun): Figure
 
 /** Simulated requests that were lost, and count against a figure. Slow answers are left out, because a few slow seconds are chance. */
 function lossesIn(budget: OfRequests, figure: Figure, run: ObservedRun): number {
-  if (budget.figure === "goodput" || budget.figure === "amplification") {
-    const { counts, steps } = requestsBehind(budget, figure, run);
-    const { refused, failed } = outcomesIn(counts, steps, figure);
-    return refused + failed;
-  }
+  if (budget.figure === "goodput" || budget.figure === "amplification")
+    return lostIn(figure, budget, figure, run);
   const slices = figure.parts.flatMap(({ slices }) => slices);
   return (
     max(slices, (one) => {
@@ -69,4 +71,11 @@ function lossesIn(budget: OfRequests, figure: Figure, run: ObservedRun): number 
       return figure.better === "more" ? one.whole - one.part : one.part;
     }) ?? 0
   );
+}
+
+/** Simulated requests of a figure that began in a period, and got no answer. */
+function lostIn(period: Span, budget: OfRequests, figure: Figure, run: ObservedRun): number {
+  const { counts, steps } = requestsBehind(budget, figure, run);
+  const { refused, failed } = outcomesIn(counts, steps, inStepWindows(period));
+  return refused + failed;
 }
