@@ -1,4 +1,5 @@
 # Retries are a cause if the system collapses without its fault, and an unreliable fix says how often it fails.
+x-seeds: 20
 x-expect:
   - ask: run
     verdict: missed

@@ -1,4 +1,5 @@
 # Retries that are advised are not advised against, and are tried together with the fix of another trouble.
+x-seeds: 20
 x-expect:
   - ask: cure
     verdict: missed

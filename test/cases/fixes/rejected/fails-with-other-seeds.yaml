@@ -1,4 +1,5 @@
 # A fix that other seeds refute is named among the changes that were tried.
+x-seeds: 20
 x-expect:
   - ask: cure
     verdict: missed

@@ -1,4 +1,5 @@
 # A change that newly misses a goal on messages is no fix, if the requests that it saves publish none.
+x-seeds: 20
 x-expect:
   - ask: cure
     verdict: missed

@@ -1,4 +1,5 @@
 # A goal that chance decides without a fault is not blamed on the shortest fault.
+x-seeds: 20
 x-expect:
   - ask: duration
     findings:

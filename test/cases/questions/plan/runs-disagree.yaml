@@ -1,4 +1,5 @@
 # A switch that only changes which runs collapse is neither advised nor forbidden.
+x-seeds: 8
 x-expect:
   - ask: plan
     findings:
