@@ -70,6 +70,78 @@ test("An asynchronous replica meets an RPO of 0 only by luck, and one of a secon
   expect(await check(name, "databases.db.replicas=[{in: eu-b, sync: true}]")).toMatchObject(PASS);
 });
 
+test("At a coarse scale, no lost write does not meet a limit below one simulated write.", async () => {
+  const coarse = (max: number) =>
+    check(
+      "zero-rpo-with-an-asynchronous-standby",
+      "run.scale=1/5",
+      "requests.save.does=[call: db/put]",
+      "services=null",
+      "databases.db.cores=null",
+      `budgets=[{id: lost, figure: lostWrites, of: db, max: ${max}}]`,
+    );
+  expect(await coarse(2)).toMatchObject(UNDECIDED);
+  expect(await coarse(5)).toMatchObject(PASS);
+});
+
+test.each([1, 5])(
+  "An outage to the end does not pass because %i closed clients wait for their timeouts.",
+  async (clients) => {
+    const sets = [
+      "requests.get.timeout=29.5s",
+      "services.api.threads=none",
+      `traffic.get.closed.clients=${clients}`,
+      "budgets=[{id: up, figure: availability, min: 90%}, {id: rate, figure: goodput, min: 0.5/s}]",
+    ];
+    expect(await check("closed-clients-hang", ...sets)).toMatchObject(UNDECIDED);
+    expect(await check("closed-clients-hang", ...sets, "faults.0.for=1min")).toMatchObject(PASS);
+  },
+);
+
+test("Slices do not hide an outage at the end.", async () => {
+  const sets = [
+    "budgets=[{id: long, figure: availability, min: 70%, slices: {each: 1min}}, {id: spare, figure: latency, step: get, quantile: 50%, max: 1s, slices: {each: 10s, bad: 1}}]",
+    "faults=[{kind: grayService, service: api, failures: 100%, at: 170s}]",
+  ];
+  expect(await check("down-at-the-end", ...sets)).toMatchObject(UNDECIDED);
+  expect(await check("down-at-the-end", ...sets, "faults.0.for=4s")).toMatchObject(PASS);
+});
+
+test("Steady rare losses do not prolong an outage that has ended.", async () => {
+  const sets = [
+    "traffic.load=4",
+    "faults=[{kind: grayService, service: api, failures: 100%, at: 171s, for: 3s}, {kind: degradeCalls, from: access, to: api, loss: 2%, at: 0s}]",
+    "services.api.threads=none",
+  ];
+  expect(await check("down-at-the-end", ...sets)).toMatchObject(PASS);
+});
+
+test("A queue that stops after the period of a budget leaves it its verdict.", async () => {
+  const until = (to: string) =>
+    check(
+      "consumers-down-at-the-end",
+      "run.drain=10s",
+      "queues.allowedLag=1min",
+      "faults.0.at=155s",
+      `budgets=[{id: age, figure: queueAge, max: 20s, when: {to: ${to}}}]`,
+    );
+  expect(await until("150s")).toMatchObject(PASS);
+  expect(await until("160s")).toMatchObject(UNDECIDED);
+});
+
+test("The idle seconds after the traffic do not miss a minimum of load.", async () => {
+  const atLeast = (min: string) =>
+    check(
+      "down-at-the-end",
+      "faults=[]",
+      "run.to=61s",
+      "services.api.cores=1",
+      `budgets=[{id: used, figure: utilisation, of: services, min: ${min}, slices: {each: 30s}}]`,
+    );
+  expect(await atLeast("5%")).toMatchObject(PASS);
+  expect(await atLeast("30%")).toMatchObject(FAIL);
+});
+
 test("Work in progress at the end of a healthy run is not lost.", async () => {
   expect(await check("healthy-without-a-drain")).toMatchObject(PASS);
   const slow = [

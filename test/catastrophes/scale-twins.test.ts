@@ -74,6 +74,16 @@ function scenarioWith(file: Keys, trouble: Keys, k = 1) {
   return scenarioOf(JSON.stringify(merged(BASE, LOAD, file, { faults, run: { scale: `1/${k}` } })));
 }
 
+test("A few connections make calls wait below half load, which only the full size shows.", () => {
+  const coarsestAt = (rate: string, connections: number) => {
+    const traffic = { get: { background: [{ from: "0s", to: "30s", rate }] } };
+    const file = { ...partner({ serviceTime: "100ms", connections }), traffic };
+    return coarsestScale(scenarioWith(file, TROUBLES.none));
+  };
+  expect(coarsestAt("9/s", 2)).toBe(1);
+  expect([coarsestAt("0.5/s", 2), coarsestAt("90/s", 20)]).not.toContain(1);
+});
+
 /** The share of the work that is done in time, and its mean duration. */
 async function figuresOf(...args: Parameters<typeof scenarioWith>) {
   const { books, totals, latencyMs } = await run(scenarioWith(...args));

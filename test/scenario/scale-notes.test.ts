@@ -107,8 +107,8 @@ requests: {pay: {does: [call: provider]}}
   };
   expect(await failed(1)).toBeGreaterThan(3 * (await failed(5)));
   expect(scaleNotes(load(text), 5)).toEqual([expect.stringContaining("use 1/1")]);
-  // At half the load hardly anybody waits there, and of 200 connections one is always free.
-  expect(scaleNotes(load(text, ["traffic.load=0.45"]), 5)).toEqual([]);
+  // At a fifth of the load few calls wait there, and of 200 connections one is always free.
+  expect(scaleNotes(load(text, ["traffic.load=0.2"]), 5)).toEqual([]);
   expect(scaleNotes(load(text, ["traffic.load=90", "partners.provider.connections=200"]), 5)).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 import { max } from "d3-array";
 import { figureText } from "../../result/figure-text.ts";
 import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
-import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { LONG_MS, REPORTED_MIN } from "../../result/loss-windows.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
 import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
@@ -19,23 +19,31 @@ type OfRequests = RequestBudget | LatencyBudget;
 
 /** The shortest time at the end of a run that is judged alone. Each further one is twice as long. */
 const LAST_MS = 5000;
+/** Fewer losses than `REPORTED_MIN` are no chance either, if they are this many and nothing was answered for a long time. */
+const IN_A_ROW_MIN = 5;
 
 /**
  * A figure of requests meets its budget only because the run ends during an outage. The outage must reach the end, and the traffic must
  * be steady: a peak would end by itself.
  */
-export const lastingLosses: Source<OfRequests> = (budget, figure, run) => {
-  if (budget.when !== undefined || budget.slices !== undefined) return undefined;
+export const lastingLosses: Source<OfRequests> = (sliced, figure, run) => {
+  if (sliced.when !== undefined) return undefined;
+  // In a longer run, the outage fills any number of slices.
+  const { slices: _, ...budget } = sliced;
   const { fromMs, toMs } = run.world.params;
-  // The last window of latencies may hold an outage that has ended.
-  if ("step" in budget && lostIn({ fromMs: toMs - LAST_MS, toMs }, budget, figure, run) === 0)
-    return undefined;
+  const atEnd = lostIn({ fromMs: toMs - LAST_MS, toMs }, budget, figure, run);
   const longestMs = toMs - Math.max((fromMs + toMs) / 2, ...trafficSteadySince(run.world));
   for (let ms = LAST_MS; ms <= longestMs; ms *= 2) {
     const last = figuresInLast(ms, budget, run).find(({ id }) => id === figure.id);
-    const value = last && comparedValue(budget, last);
-    if (last === undefined || typeof value !== "number" || isKeptWell(budget, last)) return undefined;
-    if (isMissed(last, budget) && lossesIn(budget, last, run) >= REPORTED_MIN)
+    if (last === undefined || isKeptWell(budget, last)) return undefined;
+    const value = comparedValue(budget, last);
+    // Closed clients begin no request while they wait for their timeout.
+    if (value === null) continue;
+    const lost = lostIn(last, budget, figure, run);
+    // The last window of latencies may hold an outage that has ended.
+    if ("step" in budget && atEnd.share < lost.share / 2) return undefined;
+    const isDown = ms >= LONG_MS && lost.share === 1 && lost.count >= IN_A_ROW_MIN;
+    if (isDown || (isMissed(last, budget) && lossesIn(budget, last, run) >= REPORTED_MIN))
       return {
         why: `“${figure.id}” is met over the whole run, but not in its last ${durationText(last.sliceMs)} (${figureText(value, last.unit)}${outcomeText(budget)}), so a longer run may miss it`,
       };
@@ -63,7 +71,7 @@ function figuresInLast(ms: number, budget: OfRequests, run: ObservedRun): Figure
 /** Simulated requests that were lost, and count against a figure. Slow answers are left out, because a few slow seconds are chance. */
 function lossesIn(budget: OfRequests, figure: Figure, run: ObservedRun): number {
   if (budget.figure === "goodput" || budget.figure === "amplification")
-    return lostIn(figure, budget, figure, run);
+    return lostIn(figure, budget, figure, run).count;
   const slices = figure.parts.flatMap(({ slices }) => slices);
   return (
     max(slices, (one) => {
@@ -73,9 +81,9 @@ function lossesIn(budget: OfRequests, figure: Figure, run: ObservedRun): number 
   );
 }
 
-/** Simulated requests of a figure that began in a period, and got no answer. */
-function lostIn(period: Span, budget: OfRequests, figure: Figure, run: ObservedRun): number {
+/** Simulated requests of a figure that began in a period, and got no answer. Their share is NaN if none began. */
+function lostIn(period: Span, budget: OfRequests, figure: Figure, run: ObservedRun) {
   const { counts, steps } = requestsBehind(budget, figure, run);
-  const { refused, failed } = outcomesIn(counts, steps, inStepWindows(period));
-  return refused + failed;
+  const { offered, refused, failed } = outcomesIn(counts, steps, inStepWindows(period));
+  return { count: refused + failed, share: (refused + failed) / offered };
 }

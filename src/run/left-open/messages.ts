@@ -64,9 +64,13 @@ export const unwrittenRecords: Source = (budget, figure, run) => {
 export const waitingAge: Source = (budget, figure, run) => {
   const { name, waiting, missing, series } = queueOf(budget, run);
   const { oldestAgeMs = [], depth = [], creditedRps = [], doneRps = creditedRps } = series;
-  const all = waiting + (reachesEnd(budget, figure, run) ? Math.min(missing, depth.at(-1) ?? 0) : 0);
+  const isToEnd = reachesEnd(budget, figure, run);
+  const all = waiting + (isToEnd ? Math.min(missing, depth.at(-1) ?? 0) : 0);
   if (all <= 0) return undefined;
   const ageMs = oldestAgeMs.at(-1) ?? 0;
+  const oldestFromMs = run.result.series.fromMs + oldestAgeMs.length * PART_WINDOW_MS - ageMs;
+  // Messages that were published after a budget's period do not concern it.
+  if (!isToEnd && ageMs > 0 && oldestFromMs >= figure.toMs) return undefined;
   const windows = Math.min(RECENT, Math.floor(ageMs / PART_WINDOW_MS)) || RECENT;
   const rate = mean(doneRps.slice(-windows), (value) => value ?? 0) ?? 0;
   return { why: waitingText(all, name), worst: withLevel(figure, () => ageMs + (1000 * all) / rate) };

@@ -1,6 +1,6 @@
 /** Doubts about databases and their replicas. */
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
-import { durationText } from "../../result/number-text.ts";
+import { countText, durationText } from "../../result/number-text.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
 
@@ -54,12 +54,18 @@ export const unendedOutage: Source<BudgetOn<"rto">> = ({ of }, figure, { result 
   };
 };
 
-/** What the same failure would have lost at a less lucky moment: at least one write, and the time for which it was exposed. */
+/** What the same failure would have lost at a less lucky moment: at least one simulated write, and the time for which it was exposed. */
 export const exposedWrites: Source<BudgetOn<"rpo" | "lostWrites">> = (budget, figure, { result }) => {
   const { exposedMs = 0 } = result.databases?.[budget.of] ?? {};
   if (exposedMs === 0) return undefined;
+  const { k } = result.scale;
+  const isCount = budget.figure === "lostWrites";
+  const remedy =
+    isCount && (budget.max ?? 0) >= 1
+      ? `a simulated write stands for ${countText(k)}, so use a finer scale`
+      : "use `sync: true`, or allow that loss";
   return {
-    why: `${budget.of} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept them: use \`sync: true\`, or allow that loss`,
-    worst: withLevel(figure, (lost) => Math.max(lost, budget.figure === "rpo" ? exposedMs : 1)),
+    why: `${budget.of} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept them: ${remedy}`,
+    worst: withLevel(figure, (lost) => Math.max(lost, isCount ? k : exposedMs)),
   };
 };

@@ -22,6 +22,7 @@ import { faultInWords, faultSpan, isLeftOut, namesOfParts } from "../../scenario
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
 import { share } from "../../scenario/units/unit.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { staleAges } from "../collect-money.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
@@ -154,6 +155,7 @@ function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whol
     budget.figure === "queueAge" ? ageOfLost(budget, world, group, slice) : undefined;
   const highestIn = (group: readonly string[], slice: Span) => {
     const seen = highestLevel(result, of, new Set(group), slice);
+    if (isDiluted(budget, seen, slice, world)) return { kind: "level" as const, value: null, samples: 0 };
     const isOpen = budget.when === undefined && slice.toMs === span.toMs;
     const hasEnd = slice.fromMs < world.nowMs && (world.nowMs <= slice.toMs || isOpen);
     return budget.figure === "queueAge" && hasEnd ? withLastAge(seen, budget, world, group) : seen;
@@ -168,6 +170,18 @@ function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whol
   const lostMs = lostIn(budgetedParts, span)?.value;
   return { text: lostMs ? `${text}, ${LOST_COUNTS} ${durationText(lostMs)}` : text, span, parts };
 }
+
+/** After the last whole window of traffic, parts are partly idle. Their load can still exceed a `max`, but says nothing about a `min`. */
+const isDiluted = (
+  { figure, min = 0 }: LevelBudget,
+  seen: Observation,
+  slice: Span,
+  { params }: WorldSnapshot,
+) =>
+  figure === "utilisation" &&
+  slice.fromMs + PART_WINDOW_MS > params.toMs &&
+  seen.kind === "level" &&
+  (seen.value ?? min) < min;
 
 function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
   switch (budget.figure) {

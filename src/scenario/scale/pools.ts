@@ -39,14 +39,24 @@ export const shortestGoalMs = (budgets: Scenario["budgets"]): number =>
 export const placesForShortWaits = (heldMs: number, load: number, goalMs: number): number =>
   (heldMs * Math.log(100)) / (freeShare(load) * NOTICED * goalMs);
 
-/** Below this load, a pool has hardly a queue at any scale. */
+/** Below this load, only a pool of a few places has a queue. */
 export const BUSY_MIN = 0.5;
 /** Minimum capacity of a simulated pool [requests/s]. */
 const CAPACITY_MIN = 25;
 
+/** The p99 of the waits for a pool below saturation (M/M/c, by Erlang's formulas B and C) [ms]. */
+function rareWaitMs(places: number, heldMs: number, load: number): number {
+  const busy = places * load;
+  let rejected = 1;
+  for (let place = 1; place <= places; place++) rejected = (busy * rejected) / (place + busy * rejected);
+  const waiting = rejected / (1 - load * (1 - rejected));
+  return (heldMs * Math.log(Math.max(1, 100 * waiting))) / (places - busy);
+}
+
 /** Limit from a pool that a coarse scale simulates as a backlog of work. Below saturation, a small pool has waits that a backlog does not show. */
 export function ofPool(places: number, heldMs: number, load: number, goalMs: number): number[] {
-  if (load < BUSY_MIN) return [];
+  if (load < BUSY_MIN)
+    return places < placesFor(load) && rareWaitMs(places, heldMs, load) > NOTICED * goalMs ? [1] : [];
   const hasWaits = load < 1 && places < Math.min(placesFor(load), placesForShortWaits(heldMs, load, goalMs));
   return [hasWaits ? 1 : (places * 1000) / heldMs / CAPACITY_MIN];
 }
