@@ -152,6 +152,17 @@ test("Work in progress at the end of a healthy run is not lost.", async () => {
   expect(await check("closed-clients-hang", "faults=[]", ...slow)).toMatchObject(PASS);
 });
 
+test("A client that hangs for good with a few seeds only would do so with all in a longer run.", async () => {
+  const rare = [
+    "run.to=1min",
+    "traffic.get.closed.clients=1",
+    "budgets=[{id: up, figure: availability, min: 99%}]",
+    "faults=[{kind: grayService, service: api, silent: 0.06%, at: 0s}]",
+  ];
+  expect(await check("closed-clients-hang", ...rare)).toMatchObject(UNDECIDED);
+  expect(await check("closed-clients-hang", ...rare, "requests.get.timeout=2s")).toMatchObject(PASS);
+});
+
 test("Lost credits that reconciliation may still find leave the books undecided.", async () => {
   const sets = ["queues.reconciliation.enabled=true", "faults.0.for=20s"];
   expect(await check("money-lost", ...sets, "queues.reconciliation.every=1h")).toMatchObject(UNDECIDED);

@@ -55,6 +55,8 @@ const unsettled = z.strictObject({
   why: z.string(),
   /** Whether the figure grows without limit with that part's queue. Otherwise its value is unknown. */
   endless: z.boolean(),
+  /** Set if the run shows damage that never heals. Every seed would meet it in a longer run, so one run is evidence enough. */
+  isForGood: z.literal(true).optional(),
 });
 
 export const figureSchema = z.strictObject({

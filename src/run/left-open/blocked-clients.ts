@@ -31,13 +31,13 @@ export const unsentRequests: Source = (budget, figure, run) => {
   const counted = (one: Blocked) => (hasPeriod ? one : { ...one, fromMs: figure.fromMs });
   const unsentIn = (slice: Span) =>
     sum(kinds, ({ blocked, rate }) => rate * waitedMs(blocked.map(counted), slice));
-  return { why: blockedText(kinds, run), worst: withBadSamples(budget, figure, unsentIn) };
+  return { why: blockedText(kinds, run), worst: withBadSamples(budget, figure, unsentIn), isForGood: true };
 };
 
 /** For figures that samples do not bound. */
 export const blockedClients: Source = (budget, figure, run) => {
   const kinds = blockedKinds(budget, figure, run);
-  return kinds.length === 0 ? undefined : { why: blockedText(kinds, run) };
+  return kinds.length === 0 ? undefined : { why: blockedText(kinds, run), isForGood: true };
 };
 
 function blockedText(kinds: ReturnType<typeof blockedKinds>, { result }: ObservedRun): string {

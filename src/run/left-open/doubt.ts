@@ -10,6 +10,8 @@ export interface Doubt {
   readonly why: string;
   /** The figure if it ends badly; undefined if it has no bound. */
   readonly worst?: Figure;
+  /** Set if the damage never heals, and only grows in a longer run. */
+  readonly isForGood?: true;
 }
 
 export type BudgetOn<Name extends Budget["figure"]> = Extract<Budget, { figure: Name }>;
