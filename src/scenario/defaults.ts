@@ -255,6 +255,7 @@ export const NEUTRAL = {
     logic: { servers: "none", overload: { kind: "none" } },
     storage: { commits: "none" },
   },
+  network: { resend: "tcp" },
   ladder: { rungs: [] },
   // Nobody wins packets, and sent packets go to no group.
   packets: { release: { rate: "0/s" }, personal: { shares: 1, kept: 1 } },

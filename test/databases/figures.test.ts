@@ -9,7 +9,7 @@ const runFile = (path: string) => run(scenarioOf(readFileSync(new URL(path, impo
 
 test.each([
   ["chatty-overseas", 565, 575],
-  ["synchronous-standby", 0.72, 0.75],
+  ["synchronous-standby", 0.54, 0.57],
   ["dns-faster-than-database", 70_000, 72_000],
   ["read-copy-overseas", 6, 8],
   ["multi-az-database", 30_000, 32_000],

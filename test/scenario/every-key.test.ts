@@ -272,6 +272,7 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "faults.crash.disk": { when: "a copy is rebuilt" },
   "faults.broker.sets": { when: "it names some of the sets" },
   "queues.mail.brokers.count": { when: "the queue has partitions" },
+  "queues.mail.bytes": { when: "the queue is in another region" },
   "partners.payments.burst": { when: "the partner refuses calls", text: BURST },
   "faults.servers.shards": { when: "a service has several" },
 };

@@ -27,7 +27,7 @@ import type { PlannedSet } from "./plan.ts";
 import { makePriorities, type WorldParams } from "./world-params.ts";
 
 export function makeEntries(params: WorldParams, region: number): CarrierEntry[] {
-  const { carriers, client, regions } = params.scenario;
+  const { carriers, client, network, regions } = params.scenario;
   const giveUpMs = timeoutsMs(client.timeout);
   const access = ACCESS_TYPES.map((type, i) => {
     const { rtt, loss, bursts, retransmit, radio } = carriers.access[type];
@@ -56,6 +56,7 @@ export function makeEntries(params: WorldParams, region: number): CarrierEntry[]
         uplink: link(entry.uplink ?? carriers.uplink),
         downlink: link(entry.downlink ?? carriers.downlink),
         scaleK: params.k,
+        resends: network.resend === "tcp",
       }),
   );
   const { interconnect } = carriers;
@@ -283,7 +284,7 @@ export function keepAlive(
     return to === region || bytes === 0 ? [] : [{ to, bytes }];
   });
   const tick = sim.register(() => {
-    for (const { to, bytes } of flows) post.keepAlive(sim.now, to, bytes);
+    for (const { to, bytes } of flows) post.keepAlive(to, bytes);
     if (sim.now + KEEP_ALIVE_TICK_MS <= endMs) sim.after(KEEP_ALIVE_TICK_MS, tick);
   }, "keep alive");
   sim.after(KEEP_ALIVE_TICK_MS, tick);

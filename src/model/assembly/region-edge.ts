@@ -15,6 +15,7 @@ import type { BlastCounts } from "../measure/blast-counts.ts";
 import { ChainCounts } from "../measure/chain-counts.ts";
 import { Tallies } from "../measure/tallies.ts";
 import type { CarrierEntry } from "../network/carrier.ts";
+import { USE_COPIES } from "../network/line.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { AccessCampuses } from "../places/access-campuses.ts";
 import { probePaths } from "../places/route-ends.ts";
@@ -27,14 +28,16 @@ import { CallDeadlines } from "../workflow/call-deadlines.ts";
 import { CampusGate } from "../workflow/campus-gate.ts";
 import type { IdleConnections } from "../workflow/idle-connections.ts";
 import { Journey } from "../workflow/journey.ts";
-import { LinePost, type WayTo } from "../workflow/line-post.ts";
+import { LinePost } from "../workflow/line-post.ts";
 import { bringsPacket, type Directory } from "../workflow/mail.ts";
+import type { WayTo } from "../workflow/region-lines.ts";
 import { RegionMail } from "../workflow/region-mail.ts";
 import { RemoteCalls } from "../workflow/remote-calls.ts";
 import { ServiceCalls } from "../workflow/service-calls.ts";
 import { type OwnVisits, SetCalls } from "../workflow/set-calls.ts";
 import type { Shake } from "../workflow/shake.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
+import { StreamPost } from "../workflow/stream-post.ts";
 import { AccessLadder } from "./access-ladder.ts";
 import { makeAccessClusters } from "./access-lanes.ts";
 import {
@@ -67,6 +70,8 @@ interface RegionEdgeOptions {
   /** Counts of the region's requests for each fault. */
   blasts: readonly BlastCounts[];
   sharedQueues: SharedQueues;
+  /** The mail handler of the `streams` of a region, which may be built later. */
+  streamHandlerOf: (region: number) => number;
   timeline: TimelineLog;
 }
 
@@ -92,6 +97,7 @@ export class RegionEdge {
   readonly connections: IdleConnections | undefined;
   readonly tallies: Tallies;
   readonly mail: RegionMail;
+  readonly streams: StreamPost;
   readonly ways: readonly (WayTo | undefined)[];
   readonly timeline: TimelineLog;
   readonly journey: Journey;
@@ -131,6 +137,12 @@ export class RegionEdge {
     this.scheduleJoins(ownSets);
     this.gate = this.makeGate();
     const post = this.makePost(options);
+    this.streams = new StreamPost({
+      federation,
+      region,
+      lines: post.lines,
+      handlerOf: options.streamHandlerOf,
+    });
     this.connections = idleConnections(params, region, this.access);
     keepAlive(params, region, this.sim, post);
     this.mail = this.makeMail(options, post);
@@ -166,6 +178,7 @@ export class RegionEdge {
         region,
         paths,
         post,
+        logLines: this.streams.linesFor(USE_COPIES),
         services,
         serviceBytes: scenario.bytes.service,
         requestBytes: steps.map((step) => scenario.requests?.[step]?.bytes),
@@ -210,7 +223,9 @@ export class RegionEdge {
   atRest(): boolean {
     const isComing = (this.shake?.coming.atMs ?? Number.POSITIVE_INFINITY) < Number.POSITIVE_INFINITY;
     if (isComing || this.requests.size + (this.crowd?.size ?? 0) > 0) return false;
-    return (this.mail.showings?.underWay ?? 0) === 0 && !bringsPacket(this.mail.inbox);
+    const { showings, inbox, post } = this.mail;
+    const isResent = post.resends !== undefined && bringsPacket(post.resends.held);
+    return (showings?.underWay ?? 0) === 0 && !bringsPacket(inbox) && !isResent;
   }
 
   private stream(cause: string): RandomStream {
@@ -281,6 +296,10 @@ export class RegionEdge {
       stream: this.stream("lines"),
       probeStream: this.stream("lost probes"),
       showsAgain: network.showRetries > 0,
+      tcp:
+        network.resend === "tcp"
+          ? { callTimeoutMs: network.callTimeout, lost: params.paths.lost[region] }
+          : undefined,
     });
   }
 

@@ -2,7 +2,9 @@ import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { BackOffice } from "../messaging/back-office.ts";
 import type { Outbox } from "../messaging/outbox.ts";
+import type { StreamLines } from "../network/stream.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
+import { MessageStreams } from "./message-streams.ts";
 import type { WorldParams } from "./world-params.ts";
 
 /** The set whose books include the queues that all sets share. */
@@ -20,7 +22,8 @@ const REFUSAL = 2;
  * Connects publishers with the queues that all sets share. These are simulated in the district of the first set, wherever their places are.
  *
  * A publisher tries until its message is there. The book owes the message from its publication, so one that never arrives is missing. For
- * this the mail to the book takes the usual delay even while the path is cut, and carries the true time of arrival.
+ * this the mail to the book takes the usual delay even while the path is cut, and carries the true time of arrival. That of a message from
+ * another region is not known yet, because it depends on the load of the lines.
  */
 export class SharedQueues {
   private readonly params: WorldParams;
@@ -30,12 +33,18 @@ export class SharedQueues {
   private readonly places: readonly (QueuePlaces | undefined)[];
   private readonly office: () => BackOffice;
   private readonly handler: number;
+  private readonly streams: MessageStreams;
   /** Other districts with publishers, and by queue whether they were told that it is full. */
   private readonly listeners: { district: number; handler: number }[] = [];
   private readonly toldFull: boolean[] = [];
 
-  /** @param office the books of the first set, which is built later */
-  constructor(params: WorldParams, federation: Federation, office: () => BackOffice) {
+  /** The books of the first set and the lines of the regions are built later. */
+  constructor(
+    params: WorldParams,
+    federation: Federation,
+    office: () => BackOffice,
+    linesOf: (region: number) => StreamLines,
+  ) {
     const { scenario, plan } = params;
     this.params = params;
     this.federation = federation;
@@ -56,6 +65,17 @@ export class SharedQueues {
         inbox.get(slot, 4),
       );
     this.handler = federation.onMessage(this.home, receive, "message from another campus");
+    this.streams = new MessageStreams({
+      params,
+      federation,
+      home: this.home,
+      places: this.places,
+      linesOf,
+      soonestMs: (region) => this.soonestMs(region),
+      owe: (region, what, queue, publisher, atMs, user) =>
+        this.mail(region, what, queue, publisher, atMs, user, false),
+      arrive: (queue, publisher) => office().bookAt(queue).arrive(publisher, sim.now),
+    });
   }
 
   /** The end of the publishers in a district. */
@@ -70,23 +90,9 @@ export class SharedQueues {
       this.listeners.push({ district, handler: federation.onMessage(district, hear, "queue is full") });
     }
     const send = (what: number, queue: number, publisher: number, atMs: number, user: number) => {
-      const path = (places[queue] as QueuePlaces).pathFrom(publisher);
-      const arrivalMs = path.arrivalMs(atMs);
-      const dueMs = Math.min(arrivalMs, atMs + Math.max(0, path.usualMs));
-      if (district === home) this.receive(what, queue, publisher, user, atMs, dueMs, arrivalMs);
-      else
-        federation.send(
-          district,
-          home,
-          Math.max(dueMs, sim.now + this.soonestMs(district)),
-          this.handler,
-          what,
-          queue,
-          publisher,
-          user,
-          atMs,
-          arrivalMs,
-        );
+      if (what !== REFUSAL && this.streams.crosses(district, queue))
+        this.streams.send(district, what, queue, publisher, atMs, user);
+      else this.mail(district, what, queue, publisher, atMs, user, true);
     };
     return {
       isShared: (queue) => places[queue] !== undefined,
@@ -99,6 +105,34 @@ export class SharedQueues {
       publish: (queue, publisher, atMs, user, isAgain) =>
         send(isAgain ? MESSAGE_AGAIN : MESSAGE, queue, publisher, atMs, user),
     };
+  }
+
+  /**
+   * Tells the book of a publication. Returns when the book hears of it [ms].
+   *
+   * @param arrives whether the message takes the time of its path; otherwise it waits at its publisher
+   */
+  private mail(
+    district: number,
+    what: number,
+    queue: number,
+    publisher: number,
+    atMs: number,
+    user: number,
+    arrives: boolean,
+  ): number {
+    const { federation, home, handler } = this;
+    const path = (this.places[queue] as QueuePlaces).pathFrom(publisher);
+    const overPathMs = path.arrivalMs(atMs);
+    const dueMs = Math.min(overPathMs, atMs + Math.max(0, path.usualMs));
+    const arrivalMs = arrives ? overPathMs : Number.POSITIVE_INFINITY;
+    if (district === home) {
+      this.receive(what, queue, publisher, user, atMs, dueMs, arrivalMs);
+      return dueMs;
+    }
+    const heardMs = Math.max(dueMs, federation.district(district).now + this.soonestMs(district));
+    federation.send(district, home, heardMs, handler, what, queue, publisher, user, atMs, arrivalMs);
+    return heardMs;
   }
 
   /** The least time that mail between the queues' district and another may take [ms]. */

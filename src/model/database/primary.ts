@@ -1,7 +1,10 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { Path } from "../network/paths.ts";
+import { NO_REGION, Stream, type StreamLines } from "../network/stream.ts";
 import { COMMITS, GONE, HURT, type Tasks } from "../service/tasks.ts";
 import type { TermLog } from "./journal.ts";
-import { Stream } from "./stream.ts";
+import { LogPath } from "./log-path.ts";
 import type { Term, Topology } from "./topology.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -9,11 +12,11 @@ const NEVER = Number.POSITIVE_INFINITY;
 export interface PrimaryOptions {
   sim: Simulation;
   tasks: Tasks;
+  scenario: Scenario;
   topology: Topology;
   /** Continues a task whose commit has ended. */
   goOn: (task: number) => void;
-  /** Puts bytes on the line to a region. Returns when they have left, or Infinity [ms]. */
-  transmit: (region: number, bytes: number) => number;
+  lines: StreamLines;
 }
 
 /** An instance during its term: it logs writes, streams them to the replicas, and lets commits wait for a synchronous one. */
@@ -59,7 +62,7 @@ export class Primary {
     const write = log.commitMs.push(sim.now) - 1;
     log.ackMs.push(NEVER);
     log.user.push(user);
-    for (const stream of this.streams) stream.send();
+    for (const stream of this.streams) stream.add();
     if (!this.isSynchronous) {
       this.acknowledge(task, write);
       return true;
@@ -72,34 +75,40 @@ export class Primary {
   }
 
   private streamTo(replica: number, isSync: boolean): Stream {
-    const { sim, topology, transmit } = this.options;
+    const { sim, topology, lines } = this.options;
     const { term, log } = this;
     const { region } = topology.instances[replica];
-    const back = topology.path(term, replica, term.primary);
-    const arrivalMs = log.arrivalMs[replica];
-    const handler = sim.register((write) => this.received(write, arrivalMs.length), "replica acknowledges");
-    const answer = (write: number) => {
-      const atMs = back.arrivalMs(arrivalMs[write]);
-      if (atMs < NEVER) sim.post(atMs, handler, write);
-    };
-    return new Stream({
+    const to = region === topology.instances[term.primary].region ? NO_REGION : region;
+    const back = this.pathBetween(replica, term.primary);
+    const handler = sim.register((write) => this.received(write, stream.isCaughtUp), "replica acknowledges");
+    const stream: Stream = new Stream({
       sim,
-      path: topology.path(term, term.primary, replica),
-      commitMs: log.commitMs,
-      arrivalMs,
-      transmit:
-        region === topology.instances[term.primary].region
-          ? undefined
-          : () => transmit(region, topology.spec.logBytes),
-      sent: isSync ? answer : undefined,
+      path: this.pathBetween(term.primary, replica),
+      bytes: topology.spec.logBytes,
+      lines,
+      destination: () => to,
+      arrives: (arrivalMs) => {
+        const write = log.arrivalMs[replica].push(arrivalMs) - 1;
+        const answerMs = isSync ? back.arrivalMs(arrivalMs) : NEVER;
+        if (answerMs < NEVER) sim.post(Math.max(sim.now, answerMs), handler, write);
+      },
     });
+    return stream;
   }
 
-  /** A synchronous replica has all writes up to this one. @param sent number of writes that have left for it */
-  private received(write: number, sent: number): void {
+  private pathBetween(from: number, to: number): Path {
+    const { scenario, topology } = this.options;
+    const path = topology.path(this.term, from, to);
+    return scenario.network.resend === "tcp"
+      ? new LogPath(path, [topology.silent[from], topology.silent[to]])
+      : path;
+  }
+
+  /** A synchronous replica has all writes up to this one. @param isCaughtUp whether all later writes have left for it */
+  private received(write: number, isCaughtUp: boolean): void {
     const { commitMs, alone } = this.log;
     const nowMs = this.options.sim.now;
-    if (!this.isSynchronous && sent === commitMs.length && nowMs < commitMs[write] + this.ackTimeoutMs) {
+    if (!this.isSynchronous && isCaughtUp && nowMs < commitMs[write] + this.ackTimeoutMs) {
       this.isSynchronous = true;
       alone[alone.length - 1].toMs = nowMs;
     }

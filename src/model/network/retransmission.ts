@@ -1,8 +1,35 @@
 import type { RandomStream } from "../../kernel/random.ts";
+import { furtherRounds } from "../../scenario/places/tcp.ts";
 import type { GilbertElliott } from "./gilbert-elliott.ts";
 
 /** Maximum number of retransmissions, as in TCP on Linux. */
 export const RETRANSMISSIONS_MAX = 15;
+
+/** Linux waits for a round trip and this time before it sends a lost segment again, and never longer than the maximum [ms]. */
+export const RETRANSMIT_MIN_MS = 200;
+export const RETRANSMIT_MAX_MS = 120_000;
+
+/** Maximum number of rounds of a message that are drawn. They stand for all its rounds. */
+const DRAWS_MAX = 256;
+
+/**
+ * The delay of a large message by its further rounds under loss [ms]. Each takes a round trip, and can be lost like a small message. A
+ * message of one round takes no random number.
+ */
+export function furtherRoundsMs(
+  bytes: number,
+  loss: number,
+  roundTripMs: number,
+  firstTimeoutMs: number,
+  stream: RandomStream,
+): number {
+  const rounds = furtherRounds(bytes, loss);
+  if (rounds === 0) return 0;
+  const draws = Math.min(rounds, DRAWS_MAX);
+  let waitedMs = 0;
+  for (let i = 0; i < draws; i++) waitedMs += retransmissionMs(firstTimeoutMs, loss, stream.uniform());
+  return rounds * (roundTripMs + waitedMs / draws);
+}
 
 /**
  * The delay of a lost message by its retransmissions [ms]. The first timeout doubles until a transmission succeeds.

@@ -235,9 +235,7 @@ export class Route {
 
   private use(path: number): void {
     const from = this.inUse;
-    const { preference } = this;
-    const isBack =
-      path !== NO_PATH && (from === NO_PATH || preference.indexOf(path) < preference.indexOf(from));
+    const isBack = path !== NO_PATH && (from === NO_PATH || path < from);
     this.inUse = path;
     this.switches.push({ atMs: this.sim.now, from, to: path });
     const text = `from ${this.nameOf(from)} to ${this.nameOf(path)}`;

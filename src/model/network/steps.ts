@@ -32,6 +32,12 @@ export class Steps {
     return this.fromMs[this.indexAt(atMs)];
   }
 
+  /** Until when the value at `atMs` holds [ms]. */
+  untilMs(atMs: number): number {
+    const next = this.indexAt(atMs) + 1;
+    return next < this.fromMs.length ? this.fromMs[next] : NEVER;
+  }
+
   /** The periods in which it has this value. */
   periodsOf(value: number): Span[] {
     return [...this.fromMs].flatMap((fromMs, i) =>

@@ -6,7 +6,7 @@ import { linesBetween } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import type { Impairment } from "../network/impairments.ts";
 import type { Steps } from "../network/steps.ts";
-import type { WayTo } from "../workflow/line-post.ts";
+import type { WayTo } from "../workflow/region-lines.ts";
 
 /** A period in which one direction of a line is cut or degraded. */
 export interface LineTrouble extends Span {

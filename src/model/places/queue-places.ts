@@ -52,17 +52,22 @@ export class QueuePlaces {
     return NOWHERE;
   }
 
+  /** The location of a publisher; `NOWHERE` while it is down. */
+  placeOf(publisher: number): Steps {
+    const { paths, setPlaces } = this.params;
+    return publisher < 0
+      ? setPlaces[setsAsPublisher(publisher)]
+      : new Steps(turnsOf([paths.lost[publisher]]), (atMs) =>
+          paths.isUp(publisher, atMs) ? publisher : NOWHERE,
+        );
+  }
+
   /** The path from a publisher to the nearest broker that it reaches. A publisher that is down keeps its messages on its disk. */
   pathFrom(publisher: number): Path {
     const known = this.paths.get(publisher);
     if (known !== undefined) return known;
-    const { paths, setPlaces } = this.params;
-    const source =
-      publisher < 0
-        ? setPlaces[setsAsPublisher(publisher)]
-        : new Steps(turnsOf([paths.lost[publisher]]), (atMs) =>
-            paths.isUp(publisher, atMs) ? publisher : NOWHERE,
-          );
+    const { paths } = this.params;
+    const source = this.placeOf(publisher);
     const between = (from: readonly number[], to: readonly number[]) =>
       cross(new Set(from), new Set(to)).flatMap(([a, b]) =>
         a === NOWHERE || b === NOWHERE ? [] : paths.between(a, b),

@@ -6,8 +6,9 @@ import type { TimelineLog } from "../control/timeline.ts";
 import { IncomingLine, Line } from "../network/line.ts";
 import { PathProbes } from "../network/path-probes.ts";
 import { Route } from "../network/route.ts";
-import type { WayTo } from "../workflow/line-post.ts";
+import { during } from "../network/steps.ts";
 import { HELLO, type LinePost } from "../workflow/line-post.ts";
+import type { WayTo } from "../workflow/region-lines.ts";
 
 /** What the network of a world is built from. */
 export type NetworkParams = Pick<WorldParams, "scenario" | "seed" | "k" | "endMs" | "lineTroubles">;
@@ -55,7 +56,10 @@ export function makeRouteEnds(
 }
 
 function makeLine(params: NetworkParams, line: LineSpec, from: string): Line {
-  return new Line({ ...line, name: `${line.id} from ${from}`, scaleK: params.k });
+  const cuts = params.lineTroubles.filter(
+    (trouble) => trouble.line === line.id && trouble.from === from && trouble.impairment === undefined,
+  );
+  return new Line({ ...line, name: `${line.id} from ${from}`, scaleK: params.k, plannedCuts: during(cuts) });
 }
 
 type LineSpec = Scenario["lines"][number];

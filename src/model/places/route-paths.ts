@@ -2,13 +2,11 @@ import { bisectRight, sum } from "d3-array";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { IncomingLine } from "../network/line.ts";
 import { CUT, Path, SWITCHING } from "../network/paths.ts";
+import { RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
 import { during, Steps, turnsOf } from "../network/steps.ts";
-import type { WayTo } from "../workflow/line-post.ts";
+import type { WayTo } from "../workflow/region-lines.ts";
 import { rehearseRoutes } from "./rehearse-routes.ts";
 import type { NetworkParams } from "./route-ends.ts";
-
-/** Linux' shortest time until TCP sends a lost segment again [ms]. */
-const RETRANSMIT_MS = 200;
 
 /** The paths between regions, as streams meet them: the line or detour that the route uses at each time. */
 export class RoutePaths {
@@ -62,7 +60,7 @@ export class RoutePaths {
       for (const { impairment, when } of impaired) if (when.at(atMs) === 1) state.impair(atMs, impairment);
       const { oneWayMs, lossShare } = state;
       if (cuts.at(atMs) === 1 || lossShare === 1) return CUT;
-      return oneWayMs + ((2 * oneWayMs + RETRANSMIT_MS) * lossShare) / (1 - lossShare);
+      return oneWayMs + ((2 * oneWayMs + RETRANSMIT_MIN_MS) * lossShare) / (1 - lossShare);
     });
   }
 }

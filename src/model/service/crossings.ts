@@ -2,6 +2,7 @@ import { pairs, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
 import { turnsOf } from "../network/steps.ts";
+import type { StreamLines } from "../network/stream.ts";
 import type { Calls } from "./calls.ts";
 import type { ServiceGraph } from "./graph.ts";
 import { LOST } from "./link.ts";
@@ -17,8 +18,10 @@ export interface WayAbroad {
   hasPathTo(region: number): boolean;
   /** Sends a task's call to the services of a region. Its answer comes as `Crossings.answered`, or never. */
   send(task: number, region: number): void;
-  /** Puts bytes of a database's log on the line to a region. Returns when they have left; Infinity if it does not take them [ms]. */
-  transmit(region: number, bytes: number): number;
+  /** Whether TCP sends lost calls and answers again. */
+  readonly resends: boolean;
+  /** The lines, as the logs of databases use them. */
+  readonly logLines: StreamLines;
 }
 
 interface CrossingsOptions {
@@ -41,7 +44,7 @@ export const callsCrossPaths = ({ paths, region, services }: Placement, graph: S
 
 /**
  * Takes calls, answers and health checks over the paths between callers and servers. A caller learns of a loss by its timeout. Without one,
- * it waits until the path works again and its connection is reset.
+ * it waits until the path works again and its connection is reset, unless TCP sends the call again.
  */
 export class Crossings {
   private readonly options: CrossingsOptions;
@@ -88,8 +91,8 @@ export class Crossings {
     return hosts[nearest % hosts.length];
   }
 
-  transmit(region: number, bytes: number): number {
-    return (this.abroad as WayAbroad).transmit(region, bytes);
+  get logLines(): StreamLines {
+    return (this.abroad as WayAbroad).logLines;
   }
 
   /** Sends a task to a server of this region, or to the nearest region that has servers. */
@@ -167,6 +170,18 @@ export class Crossings {
       : paths.isPresent(origin, atMs) && paths.between(region, target).works(atMs);
   }
 
+  /** Whether TCP takes a call to another region, and its answer, through a cut: both ends have been there since the call began. */
+  private isResent(task: number): boolean {
+    const { sim, tasks, placement } = this.options;
+    const { paths, region } = placement;
+    return (
+      this.abroad?.resends === true &&
+      paths.regionOf[tasks.target[task]] !== region &&
+      paths.gone[tasks.origin[task]].sinceMs(sim.now) < tasks.calledMs[task] &&
+      paths.lost[tasks.target[task]].sinceMs(sim.now) < tasks.calledMs[task]
+    );
+  }
+
   /** Ends the calls without a timeout whose path works again. */
   private reset(beforeMs: number): void {
     const { sim, tasks, calls } = this.options;
@@ -174,6 +189,7 @@ export class Crossings {
       (tasks.flags[task] & ADRIFT) !== 0 &&
       tasks.dueMs[task] === NEVER &&
       tasks.calledMs[task] < sim.now &&
+      !this.isResent(task) &&
       !this.connects(tasks.origin[task], tasks.target[task], beforeMs) &&
       this.connects(tasks.origin[task], tasks.target[task], sim.now);
     for (let task = 0; task < tasks.used; task++) if (isReset(task)) calls.leave(task, LOST);

@@ -135,7 +135,9 @@ export class Services {
         tasks,
         firstGroup: firstGroup[service],
         goOn: (task) => this.work.step(task),
-        transmit: (region, bytes) => (this.crossings as Crossings).transmit(region, bytes),
+        lines: {
+          carry: (stream, to, bytes) => (this.crossings as Crossings).logLines.carry(stream, to, bytes),
+        },
       }),
     );
     this.calls = new Calls({

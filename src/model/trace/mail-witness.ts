@@ -1,3 +1,4 @@
+import { MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { Line } from "../network/line.ts";
 import {
   CALL,
@@ -112,6 +113,13 @@ export class MailWitness {
           `finds no line to ${there}: the message is lost`,
         );
     };
+    around(post, "sendAgain", (go, { arg, fields }, slot) => {
+      const [caller, tag] = [M_SLOT, M_TAG].map((field) => fields[slot * MESSAGE_FIELDS + field]);
+      const draft = this.byKind(kindOf(arg[slot]), fromRegion(arg[slot]), toRegion(arg[slot]), caller, tag);
+      if (draft !== undefined)
+        addTraceSpan(draft, this.edge.sim.now, `${this.edge.name} edge`, "waits until TCP sends it again");
+      go();
+    });
     around(post, "send", leaves);
     around(post, "relay", leaves);
     const lines = new Set<Line>(this.edge.ways.flatMap((way) => way?.lines ?? []));
@@ -130,6 +138,8 @@ export class MailWitness {
           addTraceEvent(draft, this.leaveMs, line.name, "has a full buffer: the message is lost");
         else if (dueMs === Number.POSITIVE_INFINITY)
           addTraceEvent(draft, this.leaveMs, line.name, "loses the message");
+        else if (post.resends !== undefined && line.nextCutMs(this.leaveMs) < dueMs)
+          addTraceEvent(draft, this.leaveMs, line.name, "is cut while the message is on it");
         else addTraceSpan(draft, dueMs + (this.leaveMs - nowMs), line.name, "queue and distance");
         return dueMs;
       });

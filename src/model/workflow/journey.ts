@@ -23,6 +23,7 @@ import type { BlockingWorkers } from "../site/blocking-workers.ts";
 import type { RequestTable } from "../site/request-table.ts";
 import type { Client } from "../traffic/client.ts";
 import { Attempts } from "./attempts.ts";
+import { BUSY_PAGE, DEGRADED_ANSWER, DroppedAnswers, ERROR_PAGE, FULL_ANSWER } from "./dropped-answers.ts";
 import { FIRST_OWN, GRAB, OPEN, SEND, SHAKE, SHARE } from "./step.ts";
 import type { Feed, NeededServices, StepWorkflow } from "./step-workflow.ts";
 import { FED_FORWARD_MAX_MS, NOT_REFUSED } from "./step-workflow.ts";
@@ -93,6 +94,7 @@ export class Journey {
   private readonly enterHandler: number;
   private readonly serveHandler: number;
   readonly attempts: Attempts;
+  private readonly dropped: DroppedAnswers;
 
   constructor(options: JourneyOptions) {
     this.parts = options;
@@ -124,6 +126,9 @@ export class Journey {
       left: (slot, next) => this.steps.left(this.requests.step(slot), slot, next),
       gaveUp: (slot, why, atMs) => this.gaveUp(slot, why, atMs),
     });
+    this.dropped = new DroppedAnswers(this.sim, (slot, kind, detail, leaveMs) =>
+      this.answerAgain(slot, kind, detail, leaveMs),
+    );
   }
 
   /** Whether requests carry the deadline of their handset. */
@@ -174,21 +179,21 @@ export class Journey {
 
   /** Handles an attempt that is already counted and comes off the air at `nowMs` into a congested network. */
   enterNetwork(slot: number, nowMs: number): void {
-    const delayMs = this.entryOf(slot).congestionMs(this.requests.path(slot), this.stream);
+    const delayMs = this.congestionMs(slot);
     if (delayMs > 0) this.landAt(slot, nowMs + delayMs);
     else this.enter(slot, nowMs);
   }
 
   /** Handles a counted attempt that waited `wakeMs` for its radio. Without the wait it would have come off the air at `nowMs`. */
   enterNetworkAfterRadio(slot: number, nowMs: number, wakeMs: number): void {
-    const delayMs = wakeMs + this.entryOf(slot).congestionMs(this.requests.path(slot), this.stream);
+    const delayMs = wakeMs + this.congestionMs(slot);
     this.landAt(slot, Math.max(nowMs + delayMs, this.sim.now));
   }
 
   /** Handles an attempt that waits in the uplink until `clearMs`; Infinity: it was dropped there. */
   enterAfterUplink(slot: number, clearMs: number): void {
-    if (clearMs === Number.POSITIVE_INFINITY) this.attempts.unanswered(slot, FAILED_CARRIER);
-    else this.sim.post(clearMs, this.serveHandler, slot);
+    if (clearMs < Number.POSITIVE_INFINITY) this.sim.post(clearMs, this.serveHandler, slot);
+    else this.landAt(slot, this.resendMs(slot, this.requests.attemptMs(slot)));
   }
 
   /** Handles an attempt that came off the air at `nowMs` and found no access server at `enteredMs`, or was rejected by it. */
@@ -199,9 +204,38 @@ export class Journey {
     else this.refuse(slot, nowMs, enteredMs + server.heldMs, server.refusedBy);
   }
 
-  /** Handles an answer that reaches the handset too late, at `readMs`; Infinity: never. */
-  endWithLateAnswer(slot: number, readMs: number): void {
-    this.attempts.unanswered(slot, readMs < Number.POSITIVE_INFINITY ? FAILED_TIMEOUT : FAILED_CARRIER);
+  /**
+   * Handles an answer that left at `leaveMs` and reaches the handset too late, at `readMs`; Infinity: it was dropped. `kind` and `detail`
+   * are those of `DroppedAnswers`.
+   */
+  endWithLateAnswer(slot: number, readMs: number, leaveMs: number, kind: number, detail: number): void {
+    const isDropped = readMs === Number.POSITIVE_INFINITY;
+    const againMs = isDropped ? this.resendMs(slot, leaveMs) : Number.POSITIVE_INFINITY;
+    if (againMs < this.attempts.deadlineMs(slot)) {
+      // Calls that are still open must not answer the request a second time.
+      this.requests.renew(slot);
+      this.dropped.hold(againMs, slot, kind, detail, leaveMs);
+    } else this.attempts.unanswered(slot, isDropped ? FAILED_CARRIER : FAILED_TIMEOUT);
+  }
+
+  private answerAgain(slot: number, kind: number, detail: number, leaveMs: number): void {
+    const nowMs = this.sim.now;
+    this.catchUp();
+    if (kind === BUSY_PAGE) this.refuse(slot, nowMs, leaveMs, detail);
+    else if (kind === ERROR_PAGE) this.fail(slot, nowMs, leaveMs, detail);
+    else this.answer(slot, nowMs, leaveMs, kind === DEGRADED_ANSWER, detail);
+  }
+
+  /** When TCP repeats a message of a request that was first sent at `firstMs`, and has just been dropped; Infinity if never [ms]. */
+  private resendMs(slot: number, firstMs: number): number {
+    return this.entryOf(slot).resendMs(this.requests.path(slot), firstMs, this.sim.now);
+  }
+
+  /** The delay of an attempt by a congested network [ms]. */
+  private congestionMs(slot: number): number {
+    const { requests } = this;
+    const bytes = this.upBytes[requests.step(slot)];
+    return this.entryOf(slot).congestionMs(requests.path(slot), bytes, this.stream);
   }
 
   /**
@@ -214,7 +248,7 @@ export class Journey {
     if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
     if (this.isAbandoned(slot)) return;
     const step = this.requests.step(slot);
-    const readMs = this.readMs(slot, nowMs, leaveMs);
+    const readMs = this.readMs(slot, nowMs, leaveMs, degraded ? DEGRADED_ANSWER : FULL_ANSWER, outcome);
     if (!(readMs < Number.POSITIVE_INFINITY)) return;
     if (this.isCounted(slot)) {
       const tally = this.tallies.answersTo(step, this.requests.entry(slot));
@@ -237,7 +271,7 @@ export class Journey {
   refuse(slot: number, nowMs: number, leaveMs: number, by: number): void {
     if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
     if (this.isAbandoned(slot)) return;
-    const readMs = this.readMs(slot, nowMs, leaveMs);
+    const readMs = this.readMs(slot, nowMs, leaveMs, BUSY_PAGE, by);
     if (!(readMs < Number.POSITIVE_INFINITY)) return;
     const step = this.requests.step(slot);
     if (by !== TOLD_LATER) {
@@ -265,7 +299,7 @@ export class Journey {
   fail(slot: number, nowMs: number, leaveMs: number, why: number): void {
     if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
     if (this.isAbandoned(slot)) return;
-    const readMs = this.readMs(slot, nowMs, leaveMs);
+    const readMs = this.readMs(slot, nowMs, leaveMs, ERROR_PAGE, why);
     if (!(readMs < Number.POSITIVE_INFINITY)) return;
     const { requests } = this;
     const isTried = requests.step(slot) >= FIRST_OWN && why !== FAILED_LAPSED;
@@ -324,14 +358,15 @@ export class Journey {
     entry.countTransit();
     // The previous attempt has woken the radio.
     if (entry.radiosSleep) entry.radios++;
-    this.landAt(slot, nowMs + accessMs + entry.congestionMs(path, this.stream));
+    this.landAt(slot, nowMs + accessMs + this.congestionMs(slot));
   }
 
   /**
    * The attempt comes off the air at atMs, unless the handset has timed out by then and closed the connection.
    */
   private landAt(slot: number, atMs: number): void {
-    if (atMs <= this.attempts.deadlineMs(slot)) this.sim.post(atMs, this.enterHandler, slot);
+    if (atMs <= this.attempts.deadlineMs(slot) && atMs < Number.POSITIVE_INFINITY)
+      this.sim.post(atMs, this.enterHandler, slot);
     else this.attempts.unanswered(slot, FAILED_CARRIER);
   }
 
@@ -452,14 +487,16 @@ export class Journey {
   }
 
   /** When the handset reads an answer that leaves the access layer at `leaveMs` [ms]; Infinity if it is lost or too late. */
-  private readMs(slot: number, nowMs: number, leaveMs: number): number {
+  private readMs(slot: number, nowMs: number, leaveMs: number, kind: number, detail: number): number {
     const { requests } = this;
     const entry = this.entryOf(slot);
     const path = requests.path(slot);
     const bytes = this.downBytes[requests.step(slot)];
-    const readMs = entry.down(nowMs, path, bytes, this.stream, leaveMs - nowMs);
+    // An answer that is sent again has its first `leaveMs`, in the past.
+    const aheadMs = Math.max(0, leaveMs - nowMs);
+    const readMs = entry.down(nowMs, path, bytes, this.stream, aheadMs);
     if (readMs <= this.attempts.deadlineMs(slot) && readMs < Number.POSITIVE_INFINITY) return readMs;
-    this.attempts.unanswered(slot, readMs < Number.POSITIVE_INFINITY ? FAILED_TIMEOUT : FAILED_CARRIER);
+    this.endWithLateAnswer(slot, readMs, leaveMs, kind, detail);
     return Number.POSITIVE_INFINITY;
   }
 

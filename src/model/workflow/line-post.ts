@@ -1,11 +1,12 @@
 import type { Federation } from "../../kernel/federation.ts";
+import { type Inbox, MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import type { BlastCounts } from "../measure/blast-counts.ts";
 import type { ChainCounts } from "../measure/chain-counts.ts";
-import type { IncomingLine, Line } from "../network/line.ts";
+import type { Line } from "../network/line.ts";
 import {
   USE_ANSWERS,
   USE_CALLS,
@@ -15,12 +16,14 @@ import {
   USE_SHOWN,
   USE_TRANSIT,
 } from "../network/line.ts";
-import type { Route } from "../network/route.ts";
+import { furtherRoundsMs, RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
 import { NO_PATH } from "../network/route.ts";
+import type { Steps } from "../network/steps.ts";
 import type { Directory } from "./mail.ts";
 import {
   address,
   CALL,
+  COPY,
   ECHO,
   FAN_OUT,
   fromRegion,
@@ -28,25 +31,23 @@ import {
   kindOf,
   lineOf,
   M_BYTES,
+  M_MEMBERS,
   M_ON_LINE,
   M_PATH,
   M_PROBE,
+  onLine,
   PROBE,
   SERVICE_CALL,
+  stepOf,
   toRegion,
 } from "./mail.ts";
+import { NO_LINE, RegionLines, type WayTo } from "./region-lines.ts";
+import { firstStamp, nextStamp, pauseMsOf, Resends, untilMsOf } from "./resends.ts";
 
-/** The paths from this region to another: the route, its lines, and their opposite directions. */
-export interface WayTo {
-  route: Route;
-  lines: readonly Line[];
-  /** Names of the lines in the scenario. */
-  names: readonly string[];
-  /** The lines' opposite directions, as this end sees them. */
-  back: readonly IncomingLine[];
-  /** Regions through which the route's indirect paths lead. These paths follow the lines. */
-  via: readonly number[];
-}
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** In place of a stamp: the message is sent for the first time. */
+export const FIRST_TRY = -1;
 
 /** Receives the echo of a probe, or of a `HELLO`, for a path to a region. */
 type EchoSink = (region: number, path: number, probe: number) => void;
@@ -78,11 +79,17 @@ const HEADER_BYTES = 66;
  * A region's ends of the lines: chooses the path of messages to other regions, and computes their loss and delay.
  *
  * If a route has no line left, messages go through a third region, which forwards them over one line of its own. No part is
- * notified when a line loses a message.
+ * notified when a line loses a message. With TCP, the sending region sends it again until its caller gives up.
  */
 export class LinePost {
   /** By region: messages without a path. */
   readonly unsent: Float64Array;
+  /** By region, with TCP: tries after the first, and messages that were lost for good. */
+  readonly resent: Float64Array;
+  readonly givenUp: Float64Array;
+  readonly lines: RegionLines;
+  /** Only with TCP. */
+  readonly resends: Resends | undefined;
   /** By second: group members who were not shown a packet, so they could not grab. */
   readonly unseen = new WindowedCounts(1, STEP_WINDOW_MS);
   private readonly federation: Federation;
@@ -99,6 +106,7 @@ export class LinePost {
   private readonly stream: RandomStream;
   private readonly probeStream: RandomStream;
   private readonly showsAgain: boolean;
+  private readonly callTimeoutMs: number;
   private echoSink: EchoSink = () => {};
 
   constructor(options: {
@@ -123,6 +131,8 @@ export class LinePost {
     probeStream: RandomStream;
     /** Whether a message that shows a packet is sent again after a loss. */
     showsAgain: boolean;
+    /** Only if TCP resends messages: how long callers of sets wait [ms], and 1 while the region is lost. */
+    tcp?: { callTimeoutMs: number; lost: Steps } | undefined;
   }) {
     this.federation = options.federation;
     this.sim = options.federation.district(options.district);
@@ -139,6 +149,20 @@ export class LinePost {
     this.stream = options.stream;
     this.probeStream = options.probeStream;
     this.showsAgain = options.showsAgain;
+    this.resent = new Float64Array(options.ways.length);
+    this.givenUp = new Float64Array(options.ways.length);
+    this.lines = new RegionLines(options.ways);
+    this.callTimeoutMs = options.tcp?.callTimeoutMs ?? 0;
+    this.resends =
+      options.tcp &&
+      new Resends({
+        sim: this.sim,
+        lines: this.lines,
+        lost: options.tcp.lost,
+        send: (held, slot) => this.sendAgain(held, slot),
+        giveUp: (held, slot) =>
+          this.giveUp(kindOf(held.arg[slot]), held.get(slot, M_MEMBERS), toRegion(held.arg[slot])),
+      });
   }
 
   /** Sends a message at `leaveMs`, now or slightly later, over the current path to another region. */
@@ -155,47 +179,72 @@ export class LinePost {
     f4 = 0,
     f5 = 0,
     f6 = 0,
+    stamp = FIRST_TRY,
   ): void {
-    const paths = this.ways[to];
-    const path = paths === undefined ? -1 : paths.route.current;
-    if (paths === undefined || path < 0) {
-      this.hasNoPath(to, kind, f1);
-      return;
-    }
-    const hop = nextHop(paths, path, to);
+    const { lines } = this;
+    const path = lines.pathTo(to);
+    const hop = path === NO_PATH ? to : lines.hopOn(path, to);
+    const index = path === NO_PATH ? NO_LINE : lines.indexOn(path, hop, to);
     const use = hop === to && from === this.region ? USE_OF[kind] : USE_TRANSIT;
-    const line = this.lineOn(path, hop, to);
-    this.over(line, hop, use, leaveMs, kind, from, to, step, f0, f1, f2, f3, f4, f5, f6);
+    const state =
+      this.resends !== undefined && stamp === FIRST_TRY
+        ? firstStamp(kind >= SERVICE_CALL ? f5 : leaveMs + this.callTimeoutMs)
+        : stamp;
+    const arg = address(kind, from, to, step);
+    this.over(index, hop, use, leaveMs, arg, f0, f1, f2, f3, f4, f5, f6, state, this.region);
   }
 
-  /**
-   * Sends a write to a copy in another region. It uses bandwidth on the first line of the current path. The replica group
-   * computes its arrival.
-   */
-  copy(nowMs: number, to: number): void {
-    this.firstLine(to)?.send(nowMs, this.serviceBytes, this.stream, USE_COPIES);
+  /** Sends a lost message again, now: one that is held here, or that has returned from a detour. */
+  sendAgain({ arg, fields }: Inbox, slot: number): void {
+    const at = slot * MESSAGE_FIELDS;
+    const to = toRegion(arg[slot]);
+    this.resent[to] = this.resent[to] + 1;
+    this.send(
+      this.sim.now,
+      kindOf(arg[slot]),
+      fromRegion(arg[slot]),
+      to,
+      stepOf(arg[slot]),
+      fields[at],
+      fields[at + 1],
+      fields[at + 2],
+      fields[at + 3],
+      fields[at + 4],
+      fields[at + 5],
+      fields[at + 6],
+      Math.abs(fields[at + M_ON_LINE]),
+    );
   }
 
-  /** Puts bytes of a database's log on the first line of the current path. Returns when they have left, or Infinity [ms]. */
-  replicate(to: number, bytes: number): number {
-    return this.firstLine(to)?.fill(this.sim.now, bytes, USE_COPIES) ?? Number.POSITIVE_INFINITY;
+  /** Sends a write to a copy in another region, which only uses bandwidth. The replica group computes its arrival. */
+  copy(to: number): void {
+    const { serviceBytes } = this;
+    const dueMs = this.lines.firstLine(to)?.send(this.sim.now, serviceBytes, this.stream, USE_COPIES);
+    this.loadDetour(to, dueMs ?? NEVER, serviceBytes);
   }
 
-  /** Sends keep-alives of connections to another region, which use bandwidth on the first line. */
-  keepAlive(nowMs: number, to: number, bytes: number): void {
-    this.firstLine(to)?.fill(nowMs, bytes, USE_KEEP_ALIVE);
+  /** Sends keep-alives of connections to another region, which only use bandwidth. */
+  keepAlive(to: number, bytes: number): void {
+    const line = this.lines.firstLine(to);
+    if (line !== undefined)
+      this.loadDetour(to, line.fill(this.sim.now, bytes, USE_KEEP_ALIVE) + line.oneWayMs, bytes);
   }
 
-  /** The first line on the current path to a region. */
-  private firstLine(to: number): Line | undefined {
-    const paths = this.ways[to];
-    const path = paths === undefined ? -1 : paths.route.current;
-    if (paths === undefined || path < 0) return undefined;
-    const hop = nextHop(paths, path, to);
-    return this.ways[hop]?.lines[this.lineOn(path, hop, to)];
+  /** Passes bytes that have crossed the first line at `dueMs` to the second one, if their path is a detour. */
+  private loadDetour(to: number, dueMs: number, bytes: number): void {
+    const hop = dueMs === NEVER ? to : this.lines.firstHop(to);
+    if (hop === to) return;
+    const { edgeDistrict, edgeHandler } = this.directory;
+    const arg = address(COPY, this.region, to, 0);
+    this.federation.send(this.district, edgeDistrict[hop], dueMs, edgeHandler[hop], arg, 0, 0, bytes);
   }
 
-  /** Forwards a message of another region to a third region. */
+  /** Puts bytes of another region on the second line of their detour. */
+  relayLoad(to: number, bytes: number): void {
+    this.lines.directLine(to)?.fill(this.sim.now, bytes, USE_TRANSIT);
+  }
+
+  /** Forwards a message of another region to a third region. @param sender the region whose line has brought it */
   relay(
     nowMs: number,
     kind: number,
@@ -209,16 +258,19 @@ export class LinePost {
     f4: number,
     f5: number,
     f6: number,
+    stamp = FIRST_TRY,
+    sender = from,
   ): void {
     const use = kind === PROBE || kind === ECHO ? USE_PROBES : USE_TRANSIT;
-    this.over(this.lineTo(to), to, use, nowMs, kind, from, to, step, f0, f1, f2, f3, f4, f5, f6);
+    const arg = address(kind, from, to, step);
+    this.over(this.lines.indexTo(to), to, use, nowMs, arg, f0, f1, f2, f3, f4, f5, f6, stamp, sender);
   }
 
   /** Sends a probe of `bytes`, or a `HELLO`, over a path to another region. */
   probe(nowMs: number, to: number, path: number, probe: number, bytes: number): void {
-    const hop = nextHop(this.ways[to] as WayTo, path, to);
-    const line = this.lineOn(path, hop, to);
-    this.over(line, hop, USE_PROBES, nowMs, PROBE, this.region, to, 0, path, probe, bytes);
+    const hop = this.lines.hopOn(path, to);
+    const index = this.lines.indexOn(path, hop, to);
+    this.over(index, hop, USE_PROBES, nowMs, address(PROBE, this.region, to, 0), path, probe, bytes);
   }
 
   /** Sets the receiver of echoes, during set-up. */
@@ -242,44 +294,33 @@ export class LinePost {
       this.relay(nowMs, kind, from, toRegion(arg), 0, path, probe, bytes, 0, 0, 0, 0);
     else if (kind === ECHO) this.echoSink(from, path, probe);
     else {
-      const back = this.lineOn(lineOf(arg), hop, from);
-      this.over(back, hop, USE_PROBES, nowMs, ECHO, this.region, from, 0, path, probe, bytes);
+      const back = this.lines.indexOn(lineOf(arg), hop, from);
+      this.over(back, hop, USE_PROBES, nowMs, address(ECHO, this.region, from, 0), path, probe, bytes);
     }
   }
 
   /** Whether the route to a region has a path that this end believes to work. */
   hasPathTo(region: number): boolean {
-    return (this.ways[region]?.route.current ?? NO_PATH) !== NO_PATH;
+    return this.lines.pathTo(region) !== NO_PATH;
   }
 
   /** Whether a message from a region was lost because its line was cut meanwhile. */
   died(hop: number, line: number, sentMs: number, nowMs: number, kind: number, members: number): boolean {
+    // With TCP the sender has taken such messages back.
+    if (this.resends !== undefined && kind !== PROBE && kind !== ECHO) return false;
     const paths = this.ways[hop] as WayTo;
     if (!paths.back[line].cuts.diedIn(sentMs, nowMs)) return false;
     this.swallowed(kind, members, hop);
     return true;
   }
 
-  /** The line to the next region of a path. A direct path has the number of its line. */
-  private lineOn(path: number, hop: number, to: number): number {
-    return hop === to ? path : this.lineTo(hop);
-  }
-
-  /** The current line to a region, or -1. A message takes at most one detour. */
-  private lineTo(region: number): number {
-    const paths = this.ways[region] as WayTo;
-    return paths.route.current < paths.lines.length ? paths.route.current : -1;
-  }
-
+  /** @param sender the region that has the connection: this one, or the one before it on a detour */
   private over(
     index: number,
     hop: number,
     use: number,
     leaveMs: number,
-    kind: number,
-    from: number,
-    to: number,
-    step: number,
+    arg: number,
     f0: number,
     f1: number,
     f2: number,
@@ -287,41 +328,42 @@ export class LinePost {
     f4 = 0,
     f5 = 0,
     f6 = 0,
+    stamp = FIRST_TRY,
+    sender = this.region,
   ): void {
-    if (index < 0) {
-      if (use !== USE_PROBES) this.hasNoPath(to, kind, f1);
-      return;
-    }
-    const nowMs = this.sim.now;
-    const line = (this.ways[hop] as WayTo).lines[index];
-    const { batches } = this;
-    let bytes = kind < HANDSHAKE ? this.serviceBytes : kind < SERVICE_CALL ? HEADER_BYTES : f2;
-    let heldMs = 0;
-    if (batches !== undefined && use !== USE_PROBES) {
-      batches.join(line, leaveMs, bytes);
-      ({ bytes, heldMs } = batches);
-    }
-    if (use !== USE_PROBES) this.chain.line(step, bytes);
-    const dueMs =
-      use === USE_PROBES
-        ? line.probe(nowMs, f2, this.probeStream)
-        : line.send(nowMs, bytes, this.stream, use);
-    if (dueMs === Number.POSITIVE_INFINITY) {
+    const kind = kindOf(arg);
+    const to = toRegion(arg);
+    const line = index === NO_LINE ? undefined : (this.ways[hop] as WayTo).lines[index];
+    if (line === undefined && use !== USE_PROBES) this.unsent[to] = this.unsent[to] + 1;
+    const hasSize = use === USE_PROBES || kind >= SERVICE_CALL;
+    const bytes = hasSize ? f2 : kind < HANDSHAKE ? this.serviceBytes : HEADER_BYTES;
+    let atEdgeMs = line === undefined ? NEVER : this.transmit(line, use, leaveMs, stepOf(arg), bytes);
+    const isTcp = this.resends !== undefined && use !== USE_PROBES;
+    if (isTcp) {
+      const roundTripMs = line === undefined ? 0 : this.roundTripMs(line, hop, to, sender);
+      if (line !== undefined && atEdgeMs < NEVER) atEdgeMs += this.roundsMs(line, bytes, roundTripMs);
+      const lostMs = line === undefined || atEdgeMs === NEVER ? leaveMs : line.nextCutMs(leaveMs);
+      if (lostMs < atEdgeMs) {
+        const isCut = line === undefined || line.losesAll;
+        const againMs = Math.max(lostMs, leaveMs + pauseMsOf(stamp, isCut, roundTripMs));
+        if (againMs >= untilMsOf(stamp)) this.giveUp(kind, f1, to);
+        else this.hold(againMs, sender, arg, f0, f1, f2, f3, f4, f5, f6, nextStamp(stamp, isCut));
+        return;
+      }
+    } else if (atEdgeMs === NEVER) {
       this.swallowed(kind, f1, to);
       return;
     }
     const { directory } = this;
     const isStraight = directory.callsGoStraight && kind === CALL && hop === to;
     // The hop from that region's edge to the campus is counted here, because the message bypasses the edge.
-    if (isStraight) this.chain.hop(step);
-    // The line accepts messages in the order of the clock. A message that leaves later arrives correspondingly later.
-    const atEdgeMs = dueMs + heldMs + (leaveMs - nowMs);
+    if (isStraight) this.chain.hop(stepOf(arg));
     this.federation.send(
       this.district,
       (isStraight ? directory.setDistrict[f2] : directory.edgeDistrict[hop]) as number,
       isStraight ? atEdgeMs + this.campusDelayMs : atEdgeMs,
       (isStraight ? directory.setHandler[f2] : directory.edgeHandler[hop]) as number,
-      address(kind, from, to, step, index),
+      onLine(arg, index),
       f0,
       f1,
       f2,
@@ -329,12 +371,90 @@ export class LinePost {
       f4,
       f5,
       f6,
-      leaveMs,
+      isTcp ? stamp : leaveMs,
     );
   }
 
-  private hasNoPath(to: number, kind: number, members: number): void {
-    this.unsent[to] = this.unsent[to] + 1;
+  /** Puts a message on a line. Returns when it reaches the other edge; Infinity if it is lost already [ms]. */
+  private transmit(line: Line, use: number, leaveMs: number, step: number, size: number): number {
+    const nowMs = this.sim.now;
+    if (use === USE_PROBES) return line.probe(nowMs, size, this.probeStream);
+    const { batches } = this;
+    batches?.join(line, leaveMs, size);
+    const bytes = batches === undefined ? size : batches.bytes;
+    this.chain.line(step, bytes);
+    const dueMs = line.send(nowMs, bytes, this.stream, use);
+    // The line accepts messages in the order of the clock. A message that leaves later arrives correspondingly later.
+    return dueMs + (batches === undefined ? 0 : batches.heldMs) + (leaveMs - nowMs);
+  }
+
+  /** The delay of a large message by the line's loss [ms]. */
+  private roundsMs(line: Line, bytes: number, roundTripMs: number): number {
+    return furtherRoundsMs(bytes, line.lossShare, roundTripMs, RETRANSMIT_MIN_MS + roundTripMs, this.stream);
+  }
+
+  /** The round trip of a message's connection [ms]. On a detour, the sender takes the second line to be as long as the first. */
+  private roundTripMs(line: Line, hop: number, to: number, sender: number): number {
+    const otherMs = sender !== this.region ? this.delayToMs(sender) : hop === to ? 0 : line.oneWayMs;
+    return 2 * (line.oneWayMs + otherMs);
+  }
+
+  private delayToMs(region: number): number {
+    return (this.lines.directLine(region) ?? (this.ways[region] as WayTo).lines[0]).oneWayMs;
+  }
+
+  /** Keeps a lost message for its next try. A message on a detour returns to its sender, whose route may have another path by then. */
+  private hold(
+    againMs: number,
+    sender: number,
+    arg: number,
+    f0: number,
+    f1: number,
+    f2: number,
+    f3: number,
+    f4: number,
+    f5: number,
+    f6: number,
+    stamp: number,
+  ): void {
+    if (sender !== this.region) {
+      const { edgeDistrict, edgeHandler } = this.directory;
+      const delayMs = this.delayToMs(sender);
+      // The pause counts from when the message left its sender.
+      const atMs = Math.max(againMs - delayMs, this.sim.now + delayMs);
+      const handler = edgeHandler[sender];
+      this.federation.send(
+        this.district,
+        edgeDistrict[sender],
+        atMs,
+        handler,
+        arg,
+        f0,
+        f1,
+        f2,
+        f3,
+        f4,
+        f5,
+        f6,
+        -stamp,
+      );
+      return;
+    }
+    const resends = this.resends as Resends;
+    const at = resends.hold(againMs, arg) * MESSAGE_FIELDS;
+    const { fields } = resends.held;
+    fields[at] = f0;
+    fields[at + 1] = f1;
+    fields[at + 2] = f2;
+    fields[at + 3] = f3;
+    fields[at + 4] = f4;
+    fields[at + 5] = f5;
+    fields[at + 6] = f6;
+    fields[at + M_ON_LINE] = stamp;
+  }
+
+  private giveUp(kind: number, members: number, to: number): void {
+    this.givenUp[to] = this.givenUp[to] + 1;
     this.swallowed(kind, members, to);
   }
 
@@ -350,11 +470,6 @@ export class LinePost {
     this.unseen.add(0, nowMs, members);
     for (const blast of this.blasts) blast.countUnseen(district, members, nowMs);
   }
-}
-
-/** The next region on a path: the destination, or the region of a detour. */
-function nextHop({ lines, via }: WayTo, path: number, to: number): number {
-  return path < lines.length ? to : via[path - lines.length];
 }
 
 /**

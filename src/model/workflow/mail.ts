@@ -21,7 +21,7 @@ export const TRIP_BACK = 6;
 export const HANDSHAKE = 7;
 export const HANDSHAKE_BACK = 8;
 
-/** A write to a copy in another region, for the line's load. */
+/** A write to a copy in another region, for the line's load. On the second line of a detour: any such load, of `M_BYTES`. */
 export const COPY = 9;
 
 /** Confirms to the sending edge that a packet has been shown in another region. */
@@ -67,15 +67,23 @@ export const M_RECEIVED = 0;
 export const M_PATH = 0;
 export const M_PROBE = 1;
 export const M_BYTES = 2;
-/** Any kind, on a line: when it was put on the line [ms]. */
+/** SERVICE_CALL and SERVICE_REPLY: when the caller gives up [ms]. */
+export const M_DUE = 5;
+/**
+ * Any kind, on a line: when it was put on the line [ms]. If TCP resends it: its stamp (`Resends`). Minus the stamp if the second line of a
+ * detour has lost it, and it returns to its sender.
+ */
 export const M_ON_LINE = 7;
 
 /**
  * The int32 of a message: kind, source region, destination region, step, and index of the line in its route. They take 4, 8, 8, 7
  * and 5 bits.
  */
-export function address(kind: number, from: number, to: number, step: number, line = 0): number {
-  return kind | (from << 4) | (to << 12) | (step << 20) | (line << 27);
+export function address(kind: number, from: number, to: number, step: number): number {
+  return kind | (from << 4) | (to << 12) | (step << 20);
+}
+export function onLine(arg: number, line: number): number {
+  return arg | (line << 27);
 }
 export function kindOf(arg: number): number {
   return arg & 15;

@@ -21,6 +21,7 @@ import {
   HANDSHAKE_BACK,
   kindOf,
   lineOf,
+  M_BYTES,
   M_DEGRADED,
   M_FIRST,
   M_LEFT,
@@ -54,7 +55,7 @@ import { FIRST_OWN, SEND, SHARE } from "./step.ts";
 /**
  * A region's edge as a post office. Calls and answers between the region's access servers and sets are delivered directly.
  * Messages to other regions go over the lines (`LinePost`), from edge to edge. Without faults that cut lines or campuses, a call
- * goes from the line directly to its campus. If a message is lost, its caller times out.
+ * goes from the line directly to its campus. If a message is lost for good, its caller times out.
  */
 export class RegionMail {
   /** Members of groups in this region who were shown a packet. */
@@ -197,7 +198,8 @@ export class RegionMail {
     const kind = kindOf(arg);
     const nowMs = this.sim.now;
     if (kind === COPY) {
-      this.post.copy(nowMs, toRegion(arg));
+      if (from[slot] >= this.directory.edgeDistrict.length) this.post.copy(toRegion(arg));
+      else this.post.relayLoad(toRegion(arg), fields[slot * 8 + M_BYTES]);
       return;
     }
     if (kind === PROBE || kind === ECHO) {
@@ -214,6 +216,9 @@ export class RegionMail {
         this.post.lost(kind, fields[slot * 8 + M_MEMBERS], hop);
         return;
       }
+    } else if (fields[slot * 8 + M_ON_LINE] < 0) {
+      this.post.sendAgain(this.inbox, slot);
+      return;
     } else {
       const sentMs = fields[slot * 8 + M_ON_LINE];
       if (this.post.died(hop, line, sentMs, nowMs, kind, fields[slot * 8 + M_MEMBERS])) return;
@@ -237,7 +242,7 @@ export class RegionMail {
 
   /** Forwards a message to another region, from an IDC of this region or on a detour through it. */
   private passOn(slot: number, fromIdc: boolean, nowMs: number): void {
-    const { fields, arg } = this.inbox;
+    const { fields, arg, from: senders } = this.inbox;
     const address = arg[slot];
     const at = slot * 8;
     const kind = kindOf(address);
@@ -253,7 +258,23 @@ export class RegionMail {
     const f6 = fields[at + 6];
     if (fromIdc && kind === FAN_OUT && this.showings !== undefined) this.showings.send(to, f0, f1, f2);
     else if (fromIdc) this.post.send(nowMs, kind, from, to, step, f0, f1, f2, f3, f4, f5, f6);
-    else this.post.relay(nowMs, kind, from, to, step, f0, f1, f2, f3, f4, f5, f6);
+    else
+      this.post.relay(
+        nowMs,
+        kind,
+        from,
+        to,
+        step,
+        f0,
+        f1,
+        f2,
+        f3,
+        f4,
+        f5,
+        f6,
+        fields[at + M_ON_LINE],
+        senders[slot],
+      );
   }
 
   /** Forwards a call from another region's access layer to the set's IDC. */

@@ -1,6 +1,7 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
 import type { Paths } from "../network/paths.ts";
+import type { StreamLines } from "../network/stream.ts";
 import type { WayAbroad } from "../service/crossings.ts";
 import type { LinkPlan } from "../service/graph.ts";
 import { TIMED_OUT } from "../service/link.ts";
@@ -8,7 +9,7 @@ import { callNumber } from "../service/scattered.ts";
 import type { Services } from "../service/services.ts";
 import { CANCELS, DEGRADED, OUTSIDE } from "../service/tasks.ts";
 import type { LinePost } from "./line-post.ts";
-import { fromRegion, kindOf, SERVICE_CALL, SERVICE_REPLY, stepOf } from "./mail.ts";
+import { fromRegion, kindOf, M_DUE, SERVICE_CALL, SERVICE_REPLY, stepOf } from "./mail.ts";
 import { orderNumber } from "./order-number.ts";
 
 /** Slots of requests are not negative, so those of calls from other districts cannot be mistaken for them. */
@@ -21,7 +22,6 @@ const M_TICKET = 0;
 const M_WHAT = 1;
 const M_ABOUT = 3;
 const M_USER = 4;
-const M_DUE = 5;
 const M_CALL = 6;
 const VERSIONS = 2 ** 26;
 const KINDS = 2 ** 20;
@@ -31,10 +31,11 @@ const SHARDS = 2 ** 10;
 class IncomingCall {
   /** The edge of another region, or the campus of a consumer. */
   district = 0;
-  /** From another region: the ticket, the request's step, and the size of the answer [bytes]. */
+  /** From another region: the ticket, the request's step, the size of the answer [bytes], and when the caller gives up [ms]. */
   ticket = -0;
   step = 0;
   bytes = -0;
+  dueMs = -0;
   /** From a consumer: the mail handler of its campus, and its delivery. */
   handler = 0;
   set = 0;
@@ -47,6 +48,7 @@ interface RemoteCallsOptions {
   region: number;
   paths: Paths;
   post: LinePost;
+  logLines: StreamLines;
   services: Services;
   /** Size of a message on a line, unless its call or request has its own [bytes]. */
   serviceBytes: number;
@@ -82,8 +84,12 @@ export class RemoteCalls implements WayAbroad {
     return this.options.post.hasPathTo(region);
   }
 
-  transmit(region: number, bytes: number): number {
-    return this.options.post.replicate(region, bytes);
+  get resends(): boolean {
+    return this.options.post.resends !== undefined;
+  }
+
+  get logLines(): StreamLines {
+    return this.options.logLines;
   }
 
   send(task: number, to: number): void {
@@ -135,7 +141,7 @@ export class RemoteCalls implements WayAbroad {
   /** Sends the answer to a call with a slot for which `isRemoteCall` is true. */
   ended(slot: number, ending: number, degraded: boolean, about: number): void {
     const { federation, region, paths, post, services } = this.options;
-    const { district, ticket, step, bytes, handler, set, queue, hand } = this.calls[slotOf(slot)];
+    const { district, ticket, step, bytes, dueMs, handler, set, queue, hand } = this.calls[slotOf(slot)];
     const nowMs = services.sim.now;
     this.idle.push(slotOf(slot));
     if (paths.regionOf[district] !== district)
@@ -151,6 +157,8 @@ export class RemoteCalls implements WayAbroad {
         2 * ending + Number(degraded),
         bytes,
         about,
+        0,
+        dueMs,
       );
   }
 
@@ -163,6 +171,7 @@ export class RemoteCalls implements WayAbroad {
     const call = this.calls[number];
     call.district = fromRegion(inbox.arg[slot]);
     call.ticket = inbox.get(slot, M_TICKET);
+    call.dueMs = inbox.get(slot, M_DUE);
     call.step = stepOf(inbox.arg[slot]);
     call.bytes = this.bytesOf(Math.floor(work / KINDS), call.step)?.down ?? serviceBytes;
     services.call(
@@ -170,7 +179,7 @@ export class RemoteCalls implements WayAbroad {
       inbox.get(slot, M_USER),
       slotOf(number),
       0,
-      Math.max(services.sim.now, inbox.get(slot, M_DUE)),
+      Math.max(services.sim.now, call.dueMs),
       what % 2 === 1,
       inbox.get(slot, M_ABOUT),
       call.step,

@@ -25,6 +25,7 @@ import {
   USER,
   WORK_MS,
 } from "./coming-shakes.ts";
+import { DEGRADED_ANSWER, FULL_ANSWER } from "./dropped-answers.ts";
 import type { NewPacket } from "./new-packet.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
 import type { Sharing } from "./share.ts";
@@ -243,7 +244,10 @@ export class Shake extends PacketStep implements Feed {
     const readMs = carrier.downIn(backMs, nowMs, this.downBytes, leaveMs - nowMs);
     if (readMs < Number.POSITIVE_INFINITY) carrier.count((resent & ANSWER_RESENT) > 0);
     if (!(readMs <= deadlineMs)) {
-      this.journey.endWithLateAnswer(this.record(row), readMs);
+      const slot = this.record(row);
+      this.requests.setEnteredMs(slot, enteredMs + waitedMs);
+      const kind = server.rungs.degrades ? DEGRADED_ANSWER : FULL_ANSWER;
+      this.journey.endWithLateAnswer(slot, readMs, leaveMs, kind, NO_LUCK);
       return;
     }
     if (!counted) return;

@@ -118,6 +118,20 @@ export function network(view: View): Markup {
         columns: { route: "id", "messages without a line": "unsent" },
       },
     ),
+    memberTable(
+      result,
+      membersAt(result, "network", "routes").filter((_, route) => {
+        const { resent = 0, givenUp = 0 } = result.network?.routes[route] ?? {};
+        return resent + givenUp > 0;
+      }),
+      {
+        caption: "messages that TCP sent again",
+        notes: [
+          "The tables above count each lost try. A message is lost for good only when its caller gives up.",
+        ],
+        columns: { route: "id", "further tries": "resent", "lost for good": "givenUp" },
+      },
+    ),
     memberTable(result, membersAt(result, "network", "campuses"), {
       caption: "campuses that were cut off",
       columns: {

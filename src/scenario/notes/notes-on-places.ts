@@ -1,10 +1,13 @@
+import { greatest } from "d3-array";
 import { listText } from "../../result/listed.ts";
+import { percentText } from "../../result/number-text.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import type { ScenarioSource } from "../load.ts";
 import { childOf, isWritten } from "../located.ts";
 import { activeFaults, isActiveFault } from "../names.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
+import { linksInUse } from "../places/links.ts";
 import {
   campusesOfQueue,
   campusesOfReplicas,
@@ -14,6 +17,7 @@ import {
   regionOfCampus,
 } from "../places/locations.ts";
 import { isCalledFromAfar, namedCampuses, serversIn } from "../places/service-places.ts";
+import { furtherRounds } from "../places/tcp.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
@@ -35,6 +39,8 @@ export function notesOnPlaces(scenario: Scenario, source?: ScenarioSource): Kind
     onWrapping(scenario),
     onMovedUsers(use),
     onIdleBytes(scenario),
+    onIdleMessageBytes(use),
+    onCongestionControl(scenario),
     writes("network", "campusDelay") ? onRouting(scenario) : [],
     writes("bytes", "service") ? [] : onBytes(use),
   ];
@@ -167,4 +173,24 @@ function onIdleBytes(scenario: Scenario): string[] {
           ],
     ),
   );
+}
+
+function onIdleMessageBytes(use: PartsInUse): string[] {
+  return [...queuesByName(use.scenario.queues)].flatMap(([name, { bytes }]) =>
+    bytes === undefined || crossingsInUse({ ...use, queues: new Set([name]) }).messages.length > 0
+      ? []
+      : [`queues.${name}.bytes: has no effect, because these messages cross no line between regions`],
+  );
+}
+
+/** How much a large message slows down under loss depends on the sender's congestion control. */
+function onCongestionControl(scenario: Scenario): string[] {
+  if (scenario.network.resend !== "tcp") return [];
+  const slowed = linksInUse(scenario).filter(({ bytes, loss }) => loss < 1 && furtherRounds(bytes, loss) > 0);
+  const worst = greatest(slowed, ({ bytes, loss }) => furtherRounds(bytes, loss));
+  return worst === undefined
+    ? []
+    : [
+        `network.resend: while ${worst.name} loses ${percentText(worst.loss)} of its packets, ${size.print(worst.bytes)} take at least ${1 + furtherRounds(worst.bytes, worst.loss)} round trips. This assumes CUBIC, the default of Linux. BBR is far quicker`,
+      ];
 }

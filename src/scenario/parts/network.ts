@@ -38,7 +38,7 @@ const breakersSchema = z.strictObject({
   ...breakerTerms,
 });
 
-/** Network inside a region, and timeouts and retries of calls between its layers. */
+/** Network inside a region, timeouts and retries of calls between its layers, and whether TCP is modelled. */
 export const networkSchema = z
   .strictObject({
     // Above zero, because campuses are simulated in parallel, ahead of each other by up to this delay.
@@ -74,6 +74,11 @@ export const networkSchema = z
       }),
       { max: 20 },
     ).prefault(0),
+    resend: enumLeaf(["none", "tcp"], {
+      description:
+        "What happens to a message that a line loses, or a carrier's full buffer drops. tcp: it is sent again until its caller gives up, large messages slow down under loss, and a database's log waits for TCP's next try after a cut; none: it is lost",
+      assumed: "with a timeout of 1 s, TCP saves hardly any call in a failover",
+    }).prefault("none"),
     breakers: breakersSchema.optional(),
   })
   .prefault({});
@@ -108,7 +113,7 @@ export const bytesSchema = z
     service: quantity(
       size,
       assumed(
-        "Size of a message on a line between two regions: a call, a read or a write, its answer, or a write to a replica",
+        "Size of a message on a line between two regions: a call, a read or a write, its answer, a write to a replica, or a message for a queue",
         WHY,
       ),
     ).prefault("500B"),

@@ -3,11 +3,11 @@ import type { Fault } from "../scenario.ts";
 /** What each kind of fault does, and which parts it reaches, for `hongbao keys` and the manual. */
 export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   cutLine:
-    "Cuts a line between two regions. Calls on it are lost until the route switches to a backup, while replication and published messages wait. Requests that need only their own region are not affected",
+    "Cuts a line between two regions. Calls on it are lost until the route switches to a backup; with `network.resend: tcp` they are sent again each second. Replication and published messages wait. Requests that need only their own region are not affected",
   flapLine:
     "Cuts and restores a line between two regions, again and again. It reaches the same calls and messages as `cutLine`",
   degradeLine:
-    "Makes a line between two regions lossy, slow or narrow. Calls feel all three; the replicas of sets and published messages feel loss and delay. A route only measures this with `quality`",
+    "Makes a line between two regions lossy, slow or narrow. Calls, the logs of databases and published messages feel all three; the replicas of sets feel loss and delay. A route only measures this with `quality`",
   partitionRegions:
     "Cuts all lines between two regions, as `cutLine` does. A detour through a third region still carries calls, replication and messages",
   cutOffCampus:
@@ -43,7 +43,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   loseCache:
     "Takes down the caches of sets, so that their reads reach the databases. The caches come back empty. For the caches of a service, use `loseCallCache`",
   congestCarrier:
-    "Reduces the bandwidth of one carrier's entry into a region, and can add delay and loss. It reaches only this carrier's users in this region",
+    "Reduces the bandwidth of one carrier's entry into a region, and can add delay and loss. With `network.resend: tcp`, large requests and answers slow down under that loss. It reaches only this carrier's users in this region",
   loseEntry:
     "Cuts one carrier's entry into a region. Its users there get no answers until `access.failover` has passed, and then share the entry of the next carrier",
   stopConsumers:

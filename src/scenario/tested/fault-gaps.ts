@@ -21,8 +21,15 @@ import {
   withoutMessages,
   withoutReplication,
 } from "./gaps.ts";
-import type { PartsInUse, RegionPair } from "./parts-in-use.ts";
-import { campusesInUse, crossingsInUse, homesInUse, regionsServing } from "./parts-in-use.ts";
+import type { PartsInUse } from "./parts-in-use.ts";
+import {
+  allCrossings,
+  campusesInUse,
+  crossingsInUse,
+  homesInUse,
+  joins,
+  regionsServing,
+} from "./parts-in-use.ts";
 
 type FaultOf<Kind extends Fault["kind"]> = Extract<Fault, { kind: Kind }>;
 
@@ -92,24 +99,21 @@ export const gapOfFault = (fault: Fault, use: PartsInUse): Gap | undefined =>
 const endsOf = (line: string, { scenario }: PartsInUse): readonly string[] =>
   scenario.lines.find(({ id }) => id === line)?.between ?? [];
 
-const joins = (pairs: readonly RegionPair[], ends: readonly string[], { scenario }: PartsInUse): boolean =>
-  pairs.some((pair) => ends.every((end) => pair.includes(regionOfPlace(scenario, end))));
-
 function onLine({ line }: { line: string }, use: PartsInUse) {
   return onRoute(endsOf(line, use), use);
 }
 
 function onRoute(ends: readonly string[], use: PartsInUse) {
-  const { calls, streams } = crossingsInUse(use);
-  return withoutCrossing(joins([...calls, ...streams], ends, use), `between ${ends.join(" and ")}`);
+  return withoutCrossing(joins(allCrossings(use), ends, use), `between ${ends.join(" and ")}`);
 }
 
-/** The replicas of sets and the messages of queues feel a line's delay and loss, but not its bandwidth. */
+/** The replicas of sets feel a line's delay and loss, but not its bandwidth. */
 function onBandwidth({ line, loss = 0, extraDelay = 0 }: FaultOf<"degradeLine">, use: PartsInUse) {
-  const isFelt = loss + extraDelay > 0 || joins(crossingsInUse(use).calls, endsOf(line, use), use);
+  const { calls, messages } = crossingsInUse(use);
+  const isFelt = loss + extraDelay > 0 || joins([...calls, ...messages], endsOf(line, use), use);
   return gapUnless(
     isFelt,
-    `only calls feel the bandwidth of a line, and none crosses ${line}`,
+    `only calls, logs and messages feel the bandwidth of a line, and none crosses ${line}`,
     KEYS_OF_CALLS_ABROAD,
   );
 }
@@ -143,10 +147,7 @@ function onPlace(fault: Fault, use: PartsInUse) {
   const campuses = campusesTakenBy(fault, use.scenario);
   const region = regionOfCampus(use.scenario, campuses[0] ?? "");
   if (use.entered.includes(region)) return undefined;
-  const { calls, streams } = crossingsInUse(use);
-  return [...calls, ...streams].some((pair) => pair.includes(region))
-    ? undefined
-    : onCalledCampus(campuses, use);
+  return allCrossings(use).some((pair) => pair.includes(region)) ? undefined : onCalledCampus(campuses, use);
 }
 
 function onSets(fault: Fault, use: PartsInUse) {

@@ -24,7 +24,7 @@ import {
   withoutWrites,
 } from "./gaps.ts";
 import type { PartsInUse } from "./parts-in-use.ts";
-import { crossingsInUse, homesInUse } from "./parts-in-use.ts";
+import { allCrossings, homesInUse } from "./parts-in-use.ts";
 
 /** What a file lacks if the figure of a budget cannot move in it; undefined if it can. The compiler requires a case for each figure. */
 export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
@@ -166,5 +166,5 @@ function withoutRequestsToCells({ scenario }: PartsInUse): Gap | undefined {
 function withoutFamily(family: string, use: PartsInUse): Gap | undefined {
   if (family === "sets") return use.visitsSets ? undefined : withoutDatabase(use);
   if (family !== "lines") return undefined;
-  return withoutCrossing(Object.values(crossingsInUse(use)).flat().length > 0, "between regions");
+  return withoutCrossing(allCrossings(use).length > 0, "between regions");
 }

@@ -191,8 +191,8 @@ export function campusesInUse(use: PartsInUse): { called: string[]; replicas: st
 /** Two regions, in either order. */
 export type RegionPair = readonly [number, number];
 
-/** The regions between which calls travel, and those between which only replicas and messages do. Detours are included. */
-export function crossingsInUse(use: PartsInUse): { calls: RegionPair[]; streams: RegionPair[] } {
+/** The regions between which calls travel, writes for the replicas of sets, and the messages of queues. Detours are included. */
+export function crossingsInUse(use: PartsInUse): Record<"calls" | "copies" | "messages", RegionPair[]> {
   const { scenario } = use;
   const regionsOf = (campuses: readonly string[]) =>
     new Set(campuses.map((campus) => regionOfCampus(scenario, campus)));
@@ -215,14 +215,28 @@ export function crossingsInUse(use: PartsInUse): { calls: RegionPair[]; streams:
   const replicated = (use.reads || use.writes ? homes : []).map((home) =>
     regionsOf([home, ...campusesOfReplicas(scenario, home)]),
   );
-  const streams = [
-    ...replicated.flatMap((group) => cross(group, group)),
-    ...queuesInUse(use).flatMap((queue) =>
-      queue.isShared ? cross(regions, regionsOf(campusesOfQueue(scenario, queue))) : [],
-    ),
-  ];
-  return { calls: withDetours(calls, scenario), streams: withDetours(streams, scenario) };
+  const copies = replicated.flatMap((group) => cross(group, group));
+  const messages = queuesInUse(use).flatMap((queue) =>
+    queue.isShared
+      ? cross([...regions, ...regionsOf(homes)], regionsOf(campusesOfQueue(scenario, queue)))
+      : [],
+  );
+  return {
+    calls: withDetours(calls, scenario),
+    copies: withDetours(copies, scenario),
+    messages: withDetours(messages, scenario),
+  };
 }
+
+/** All regions between which anything travels. */
+export const allCrossings = (use: PartsInUse): RegionPair[] => Object.values(crossingsInUse(use)).flat();
+
+/** Whether one of the pairs has both of these regions. */
+export const joins = (
+  pairs: readonly RegionPair[],
+  ends: readonly string[],
+  { scenario }: PartsInUse,
+): boolean => pairs.some((pair) => ends.every((end) => pair.includes(regionOfPlace(scenario, end))));
 
 function withDetours(pairs: readonly RegionPair[], scenario: Scenario): RegionPair[] {
   const keys = new Set(pairs.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));

@@ -6,7 +6,7 @@ name: 4-async-promote
 defaults: neutral
 run: {from: 2026-11-27 20:00, to: 40s}
 client: {retries: 0}
-network: {campusDelay: 0.1ms}
+network: {campusDelay: 0.1ms, resend: none} # a proxy held the bytes, so TCP did not back off
 regions: [{id: a, users: 100%, campuses: [a-1]}, {id: b, users: 0%, campuses: [b-1]}]
 lines:
   - {id: ab, between: [a, b], bandwidth: 1Gbps, delay: 40ms}

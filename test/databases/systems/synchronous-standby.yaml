@@ -1,4 +1,4 @@
-# Right: 75 %, less 1.5 s for the route
+# Right: 55 %. After the cut of 30 s, TCP's next try comes at 53 s
 version: 1
 name: synchronous standby
 defaults: neutral

@@ -77,9 +77,9 @@ test("a line that degrades in one direction affects messages and hellos in this 
     return {
       losses: ways.map((way) => Number(way?.lossShare.toFixed(9))),
       delaysMs: ways.map((way) => way?.oneWayMs),
-      // What 1.25 MB take, at a thousandth of 100 Gbit/s.
+      // What a thousand messages of 1.25 MB take at 100 Gbit/s.
       sendingMs: [sz, sh].map((way) =>
-        Math.round((way?.lines[0]?.link.send(1000 * s, 1.25e6) ?? 0) - 1000 * s),
+        Math.round(1000 * ((way?.lines[0]?.link.send(1000 * s, 1.25e6) ?? 0) - 1000 * s)),
       ),
     };
   });

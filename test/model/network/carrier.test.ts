@@ -8,7 +8,7 @@ import { accessOf, pathOf } from "../../../src/model/network/path-mix.ts";
 /** When a message that reaches the uplink at nowMs arrives, with its time in the access network added at the end. */
 function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, stream: RandomStream): number {
   const atMs = carrier.enter(nowMs, bytes);
-  return atMs + carrier.cityHalfMs + carrier.accessMs(path, stream) + carrier.congestionMs(path, stream);
+  return atMs + carrier.cityHalfMs + carrier.accessMs(path, stream) + carrier.congestionMs(path, 0, stream);
 }
 
 const WIFI_RTT = compileDistribution(lognormalFromMeanSd(20, 15));

@@ -130,6 +130,19 @@ describe("Link", () => {
     expect(tenth.busyMs(100)).toBeCloseTo(whole.busyMs(100), 9);
   });
 
+  it("transmits a message at scale 1/k in the time of a real one", () => {
+    expect(link(Infinity, 10).send(0, 2)).toBeCloseTo(2, 9);
+  });
+
+  it("shortens waits by chance at scale 1/k, but not those of an overload", () => {
+    const lastWaitMs = (messages: number) => {
+      const line = link(Infinity, 100);
+      return Array.from({ length: messages }, () => line.send(0, 1)).at(-1) ?? 0;
+    };
+    expect(lastWaitMs(4)).toBeCloseTo(4, 6);
+    expect(lastWaitMs(40)).toBeCloseTo(3901, 6);
+  });
+
   it("rejects messages out of the order of time", () => {
     const line = link();
     line.send(10, 1);

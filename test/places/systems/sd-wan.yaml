@@ -1,4 +1,4 @@
-# Expected: pass; 99.6 %: 36 % of half of the calls are lost for some 2.5 s, until probes move the route
+# Expected: pass; TCP saves nearly all calls. Without it 99.6 %: 36 % of half of the calls are lost for some 2.5 s, until probes move the route
 version: 1
 name: sd wan
 defaults: neutral

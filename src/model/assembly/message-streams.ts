@@ -1,0 +1,135 @@
+import type { Federation } from "../../kernel/federation.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import { NOWHERE } from "../network/paths.ts";
+import { NO_REGION, Stream, type StreamLines } from "../network/stream.ts";
+import type { QueuePlaces } from "../places/queue-places.ts";
+import type { WorldParams } from "./world-params.ts";
+
+/** The messages of a publisher for a queue. */
+interface Connection {
+  readonly stream: Stream;
+  /** When the book hears of the newest message [ms]. No arrival may come before. */
+  owedMs: number;
+}
+
+interface MessageStreamsOptions {
+  params: WorldParams;
+  federation: Federation;
+  /** The district that simulates the shared queues, and the least time of mail from a region's edge to it [ms]. */
+  home: number;
+  soonestMs: (region: number) => number;
+  /** By queue; undefined if each set has its own. */
+  places: readonly (QueuePlaces | undefined)[];
+  /** The lines of a region, which is built later. */
+  linesOf: (region: number) => StreamLines;
+  /** Tells the book of a message that waits at its publisher, in mail from a region's edge. Returns when the book hears of it [ms]. */
+  owe: (region: number, what: number, queue: number, publisher: number, atMs: number, user: number) => number;
+  /** Called at `home` when the oldest message that waits at a publisher arrives. */
+  arrive: (queue: number, publisher: number) => void;
+}
+
+/** Takes the messages for a shared queue in another region over the lines, where they share the bandwidth with all other traffic. */
+export class MessageStreams {
+  private readonly options: MessageStreamsOptions;
+  private readonly arrivalHandler: number;
+  /** By region: the mail handler of its edge, and the handler that adds a message to a connection. */
+  private readonly edgeHandler: number[] = [];
+  private readonly addHandler: number[] = [];
+  /** By region: its connections, and their numbers by queue and publisher. */
+  private readonly connections: Connection[][] = [];
+  private readonly numbers: Map<number, number>[] = [];
+
+  constructor(options: MessageStreamsOptions) {
+    const { params, federation, home, places, arrive } = options;
+    this.options = options;
+    const inbox = federation.inbox(home);
+    this.arrivalHandler = federation.onMessage(
+      home,
+      (slot) => arrive(inbox.arg[slot], inbox.get(slot, 0)),
+      "message from another region",
+    );
+    for (const region of params.scenario.regions.keys())
+      if (places.some((_, queue) => this.crosses(region, queue))) this.openEdge(region);
+  }
+
+  /** Whether the publishers in a district usually reach a queue over a line. */
+  crosses(district: number, queue: number): boolean {
+    const { regionOf } = this.options.params.paths;
+    const site = this.options.places[queue]?.sites[0].values[0];
+    return site !== undefined && regionOf[site] !== regionOf[district];
+  }
+
+  /** Sends a message that is published at `atMs` in a district for which `crosses` is true. */
+  send(district: number, what: number, queue: number, publisher: number, atMs: number, user: number): void {
+    const { params, federation } = this.options;
+    const region = params.paths.regionOf[district];
+    if (district === region) {
+      this.enter(region, what, queue, publisher, atMs, user);
+      return;
+    }
+    const atEdgeMs = Math.max(atMs, federation.district(district).now + params.paths.campusDelayMs);
+    federation.send(district, region, atEdgeMs, this.edgeHandler[region], what, queue, publisher, atMs, user);
+  }
+
+  private openEdge(region: number): void {
+    const { federation } = this.options;
+    const inbox = federation.inbox(region);
+    this.connections[region] = [];
+    this.numbers[region] = new Map();
+    this.edgeHandler[region] = federation.onMessage(
+      region,
+      (slot) =>
+        this.enter(
+          region,
+          inbox.arg[slot],
+          inbox.get(slot, 0),
+          inbox.get(slot, 1),
+          inbox.get(slot, 2),
+          inbox.get(slot, 3),
+        ),
+      "message for another region",
+    );
+    this.addHandler[region] = federation
+      .district(region)
+      .register((number) => this.connections[region][number].stream.add(), "message leaves its region");
+  }
+
+  private enter(region: number, what: number, queue: number, publisher: number, atMs: number, user: number) {
+    const { federation, places, owe } = this.options;
+    const sim = federation.district(region);
+    const key = publisher * places.length + queue;
+    const number = this.numbers[region].get(key) ?? this.connect(region, queue, publisher);
+    this.numbers[region].set(key, number);
+    const connection = this.connections[region][number];
+    connection.owedMs = Math.max(connection.owedMs, owe(region, what, queue, publisher, atMs, user));
+    if (atMs > sim.now) sim.post(atMs, this.addHandler[region], number);
+    else connection.stream.add();
+  }
+
+  private connect(region: number, queue: number, publisher: number): number {
+    const { params, federation, home, linesOf, soonestMs } = this.options;
+    const { scenario, paths } = params;
+    const sim = federation.district(region);
+    const places = this.options.places[queue] as QueuePlaces;
+    const source = places.placeOf(publisher);
+    const regionAt = (location: number) => (location === NOWHERE ? NO_REGION : paths.regionOf[location]);
+    const stream = new Stream({
+      sim,
+      path: places.pathFrom(publisher),
+      bytes: [...queuesByName(scenario.queues).values()][queue].bytes ?? scenario.bytes.service,
+      lines: linesOf(region),
+      // Sets that have moved to another region no longer use the lines of this one.
+      destination: () => {
+        const to = regionAt(places.consumerAt(0, sim.now));
+        return to === region || regionAt(source.at(sim.now)) !== region ? NO_REGION : to;
+      },
+      arrives: (arrivalMs) => {
+        const atMs = Math.max(arrivalMs, connection.owedMs, sim.now + soonestMs(region));
+        if (atMs < Number.POSITIVE_INFINITY)
+          federation.send(region, home, atMs, this.arrivalHandler, queue, publisher);
+      },
+    });
+    const connection = { stream, owedMs: -0 };
+    return this.connections[region].push(connection) - 1;
+  }
+}
