@@ -40,6 +40,7 @@ const WORDS = {
   mayTakeLonger: () => "this job may take longer",
 
   isNoticed: (ms: number) => `somebody notices within ${durationText(ms)} that the consumers have stopped`,
+  isMovedAtOnce: (line: string) => `operators react as soon as ${line} loses messages`,
   isOwnChange: (part: string) => `your team changed “${part}”`,
   shorterLock: () => "the lock can be shortened, as in an online schema change",
   hasRemoteReplicas: () => "the other data centre has replicas of their data",

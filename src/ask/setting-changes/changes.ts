@@ -14,6 +14,7 @@ import { databaseChanges } from "./databases.ts";
 import { campusFailovers, fasterFailovers } from "./failover.ts";
 import { hedges, withoutHedges } from "./hedges.ts";
 import { longerHolds } from "./holds.ts";
+import { backupLines } from "./lines.ts";
 import { lossyChanges } from "./lossy.ts";
 import { operatorChanges } from "./operators.ts";
 import { badServerChanges, failedCallChanges, lostCallChanges, warmUpChanges } from "./partial-failures.ts";
@@ -25,7 +26,7 @@ import { shorterStops } from "./shorter-stops.ts";
 import { outlastsItsCause } from "./trouble.ts";
 
 /**
- * Changes without a price that may have helped, in the order in which an experienced engineer tries them: take single bad servers out; undo
+ * Changes without a price that may have helped, in the order in which an experienced engineer tries them: take single bad servers and lines out; undo
  * or stage what people did; limit waiting; answer less, or fewer at a time; ask users to retry less. Larger sizes come later, because they cost money.
  */
 export function settingChanges(scenario: Scenario, result: Result): SettingChange[] {
@@ -34,6 +35,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
   return [
     ...databaseChanges(scenario, result),
     ...badServerChanges(scenario, result),
+    ...backupLines(scenario),
     ...operators,
     // A higher minimum of servers comes with smaller pools, which may be enough alone.
     ...connectionChanges(scenario, result),
