@@ -90,7 +90,7 @@ export class SharedQueues {
       this.listeners.push({ district, handler: federation.onMessage(district, hear, "queue is full") });
     }
     const send = (what: number, queue: number, publisher: number, atMs: number, user: number) => {
-      if (what !== REFUSAL && this.streams.crosses(district, queue))
+      if ((what === MESSAGE || what === MESSAGE_AGAIN) && this.streams.crosses(district, queue))
         this.streams.send(district, what, queue, publisher, atMs, user);
       else this.mail(district, what, queue, publisher, atMs, user, true);
     };
