@@ -109,7 +109,7 @@ const TWINS: Twin[] = [
     // In so small a town one in 10,000 would be one.
     town: [...BOOKS, "faults.0.share=0.5%", "faults.1.share=0.5%", "faults.2.share=0.5%"],
     broken: ["queues.reconciliation.enabled=false"],
-    red: ["right"],
+    red: ["money-exact", "right"],
   },
   {
     protection: "the reconciliation of what comes twice",

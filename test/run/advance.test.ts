@@ -38,11 +38,11 @@ async function slices({ k = 100, toMs, restMs = 0, sliceMaxMs = 1000, ...options
 
 const longest = (ends: number[]) => Math.max(...ends.map((end, i) => end - (ends[i - 1] ?? 0)));
 
-test("a run advances in slices of at most the given length, and ends at the first whole second without new arrivals", async () => {
+test("a run advances in slices of at most the given length, and ends with the window in which the arrivals end", async () => {
   expect(await slices({ toMs: 3000 })).toEqual([1000, 2000, 3000]);
   const ends = await slices({ toMs: 100_500, sliceMaxMs: 16_000 });
   expect(longest(ends)).toBe(16_000);
-  expect(ends.at(-1)).toBe(101_000);
+  expect(ends.at(-1)).toBe(110_000);
 });
 
 test("progress is reported as the share of the time with arrivals that has passed", async () => {

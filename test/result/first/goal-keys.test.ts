@@ -50,6 +50,7 @@ const OTHERS: Readonly<Record<string, readonly string[]>> = {
   good: ["90%"],
   hurt: ["5%"],
   of: ["archive"],
+  "staleReads.steps": ["[open], of: db", "[grab], of: db"],
   "count.of": ["money.missingCredits"],
   "utilisation.of": ["lines"],
   "blastRadius.of": ["clusters"],
