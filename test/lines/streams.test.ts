@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 // Threads run compiled code.
 import { encodeResult, run } from "../../dist/index.js";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
+import { coarsestScaleOfLinks } from "../../src/scenario/places/links.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import {
   AGE,
@@ -52,6 +53,34 @@ describe("a log after a silent cut", () => {
     expect(await lagAfter(cut(15), NONE)).toBeCloseTo(15_000, -3);
     const frozen = "grayService, service: db, in: a-2, frozen: true, at: 5s, for: 15s";
     expect(await lagAfter(frozen)).toBeCloseTo(15_000, -3);
+  });
+});
+
+describe("a log on a lossy line", () => {
+  // At a loss of 5 %, a round has 8.2 kB and takes 95 ms. So 40 s of a log of 4 Mbit/s leave a backlog of 33 s.
+  const LOSSY = [...LOG, "lines.ac.delay=40ms", "lines.ac.loss=5%"];
+
+  test("falls behind if it needs more than one connection carries", async () => {
+    expect(Math.abs((await figureWith(LAG, ...LOSSY)) / 33_000 - 1)).toBeLessThan(0.1);
+    expect(await figureWith(LAG, ...LOSSY, "databases.db.logBytes=1kB")).toBeLessThan(100);
+    expect(await figureWith(LAG, ...LOSSY, NONE)).toBeLessThan(100);
+  });
+
+  test.each(["ab", "bc"])("falls behind on a detour whose line %s is lossy", async (line) => {
+    const detour = [...LOG, faults(CUT), "lines.ab.delay=20ms", "lines.bc.delay=20ms"];
+    expect(Math.abs((await figureWith(LAG, ...detour, `lines.${line}.loss=5%`)) / 33_000 - 1)).toBeLessThan(
+      0.1,
+    );
+  });
+
+  test("has a note, and limits the scale", () => {
+    const small = (...set: string[]) =>
+      scenarioOf(THREE_REGIONS, [...LOSSY, "databases.db.logBytes=300B", ...set]);
+    const isNoted = (...set: string[]) =>
+      notesOn(small(...set)).some((note) => note.startsWith("network.resend"));
+    expect([isNoted(), isNoted(NONE), isNoted("lines.ac.loss=0%")]).toEqual([true, false, false]);
+    expect(coarsestScaleOfLinks(small())).toBeCloseTo(5.5, 0);
+    expect(coarsestScaleOfLinks(small(NONE))).toBeGreaterThan(100);
   });
 });
 

@@ -75,7 +75,7 @@ export class Primary {
   }
 
   private streamTo(replica: number, isSync: boolean): Stream {
-    const { sim, topology, lines } = this.options;
+    const { sim, scenario, topology, lines } = this.options;
     const { term, log } = this;
     const { region } = topology.instances[replica];
     const to = region === topology.instances[term.primary].region ? NO_REGION : region;
@@ -86,6 +86,7 @@ export class Primary {
       path: this.pathBetween(term.primary, replica),
       bytes: topology.spec.logBytes,
       lines,
+      isOneConnection: scenario.network.resend === "tcp",
       destination: () => to,
       arrives: (arrivalMs) => {
         const write = log.arrivalMs[replica].push(arrivalMs) - 1;

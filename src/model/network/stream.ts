@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import { LossPace } from "./loss-pace.ts";
 import type { Path } from "./paths.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -24,6 +25,8 @@ interface StreamOptions {
   /** Size of each message [bytes]. */
   bytes: number;
   lines: StreamLines;
+  /** Whether all messages share one TCP connection, which loss slows down; default: no. */
+  isOneConnection?: boolean;
   /** The region of the receiver, or `NO_REGION`. */
   destination: () => number;
   /** Called for each message, in order, when the time of its arrival is known; Infinity: never. On a detour, it may just have passed. */
@@ -35,6 +38,8 @@ interface StreamOptions {
  * travel in pieces, so that a large message leaves room on the line for others.
  */
 export class Stream {
+  /** Only for one TCP connection. */
+  readonly pace: LossPace | undefined;
   private readonly options: StreamOptions;
   private readonly bytes: number;
   private readonly resumeHandler: number;
@@ -51,6 +56,7 @@ export class Stream {
 
   constructor(options: StreamOptions) {
     this.options = options;
+    this.pace = options.isOneConnection ? new LossPace() : undefined;
     this.bytes = Math.max(1, Math.round(options.bytes));
     this.resumeHandler = options.sim.register(() => {
       this.isPaused = false;

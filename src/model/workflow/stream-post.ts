@@ -1,6 +1,7 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { type Line, USE_TRANSIT } from "../network/line.ts";
+import { LossPace } from "../network/loss-pace.ts";
 import { RETRY_MS, type Stream, type StreamLines } from "../network/stream.ts";
 import type { RegionLines } from "./region-lines.ts";
 
@@ -18,8 +19,9 @@ const RETURNED = 2;
 const M_STREAM = 0;
 const M_BYTES = 1;
 const M_DELAY = 2;
-/** PIECE: the destination. PASSED: the arguments of `Stream.passed` and `Stream.resume`. */
+/** PIECE: the destination, and 1 if the stream has a `pace`. PASSED: the arguments of `Stream.passed` and `Stream.resume`. */
 const M_TO = 3;
+const M_PACED = 4;
 const M_LEFT = 3;
 const M_WINDOW = 4;
 
@@ -31,7 +33,12 @@ class Relay {
   bytes = 0;
   delayMs = -0;
   isPaused = false;
+  pace: LossPace | undefined = undefined;
 }
+
+/** Size of a stream's next piece, of at most `bytes` [simulated bytes]. */
+const pieceOf = (bytes: number, line: Line, pace: LossPace | undefined): number =>
+  Math.min(bytes, line.pieceBytes, pace?.pieceBytes(line) ?? bytes);
 
 interface StreamPostOptions {
   federation: Federation;
@@ -76,14 +83,21 @@ export class StreamPost {
     const { lines } = this.options;
     const line = lines.firstLine(to);
     if (line === undefined) return NEVER;
-    const bytes = Math.min(bytesMax, line.pieceBytes);
-    const leftMs = line.fill(this.sim.now, bytes, use);
+    const { pace } = stream;
+    const nowMs = this.sim.now;
+    const bytes = pieceOf(bytesMax, line, pace);
+    const leftMs = line.fill(nowMs, bytes, use);
     if (leftMs === NEVER) return NEVER;
     stream.took(bytes);
     const hop = lines.firstHop(to);
     if (hop === to) stream.passed(bytes, leftMs);
-    else this.mail(hop, leftMs + line.oneWayMs, PIECE, this.numberOf(stream), bytes, line.oneWayMs, to);
-    return line.nextPieceMs(leftMs);
+    else {
+      const paced = pace === undefined ? 0 : 1;
+      this.mail(hop, leftMs + line.oneWayMs, PIECE, this.numberOf(stream), bytes, line.oneWayMs, to, paced);
+    }
+    // As for calls, the second line of a detour is taken to be as long as the first.
+    const roundTripMs = (hop === to ? 2 : 4) * line.oneWayMs;
+    return Math.max(line.nextPieceMs(leftMs), pace?.nextMs(nowMs, line, bytes, roundTripMs) ?? nowMs);
   }
 
   private numberOf(stream: Stream): number {
@@ -96,7 +110,8 @@ export class StreamPost {
     const number = inbox.get(slot, M_STREAM);
     const bytes = inbox.get(slot, M_BYTES);
     if (inbox.arg[slot] === PIECE) {
-      this.hold(inbox.from[slot], number, bytes, inbox.get(slot, M_DELAY), inbox.get(slot, M_TO));
+      const isPaced = inbox.get(slot, M_PACED) === 1;
+      this.hold(inbox.from[slot], number, bytes, inbox.get(slot, M_DELAY), inbox.get(slot, M_TO), isPaced);
       return;
     }
     const stream = this.streams[number];
@@ -106,7 +121,14 @@ export class StreamPost {
     stream.resume(windowBytes);
   }
 
-  private hold(from: number, stream: number, bytes: number, delayMs: number, to: number): void {
+  private hold(
+    from: number,
+    stream: number,
+    bytes: number,
+    delayMs: number,
+    to: number,
+    isPaced: boolean,
+  ): void {
     this.relayOf[from] ??= [];
     this.relayOf[from][stream] ??= this.relays.push(new Relay()) - 1;
     const number = this.relayOf[from][stream];
@@ -115,6 +137,7 @@ export class StreamPost {
     relay.stream = stream;
     relay.to = to;
     relay.delayMs = delayMs;
+    if (isPaced) relay.pace ??= new LossPace();
     relay.bytes += bytes;
     this.relay(number);
   }
@@ -138,14 +161,18 @@ export class StreamPost {
   /** Puts a piece on the second line. Returns when to go on [ms]. */
   private passOn(relay: Relay, line: Line): number {
     const nowMs = this.sim.now;
-    const { from, stream, delayMs } = relay;
-    const bytes = Math.min(relay.bytes, line.pieceBytes);
+    const { from, stream, delayMs, pace } = relay;
+    const bytes = pieceOf(relay.bytes, line, pace);
     const leftMs = line.fill(nowMs, bytes, USE_TRANSIT);
     if (leftMs === NEVER) return nowMs + RETRY_MS;
     relay.bytes -= bytes;
-    const windowBytes = line.link.bytesIn(2 * delayMs + AHEAD_MS);
+    const windowBytes = Math.min(
+      line.link.bytesIn(2 * delayMs + AHEAD_MS),
+      2 * (pace?.pieceBytes(line) ?? NEVER),
+    );
     this.mail(from, nowMs + delayMs, PASSED, stream, bytes, delayMs, leftMs - delayMs, windowBytes);
-    return line.nextPieceMs(leftMs);
+    const roundTripMs = 2 * (delayMs + line.oneWayMs);
+    return Math.max(line.nextPieceMs(leftMs), pace?.nextMs(nowMs, line, bytes, roundTripMs) ?? nowMs);
   }
 
   private mail(to: number, atMs: number, what: number, f0: number, f1: number, f2 = 0, f3 = 0, f4 = 0): void {

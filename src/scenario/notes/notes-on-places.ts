@@ -7,7 +7,7 @@ import { childOf, isWritten } from "../located.ts";
 import { activeFaults, isActiveFault } from "../names.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
-import { linksInUse } from "../places/links.ts";
+import { type LinkInUse, linksInUse, slowsLog } from "../places/links.ts";
 import {
   campusesOfQueue,
   campusesOfReplicas,
@@ -17,7 +17,7 @@ import {
   regionOfCampus,
 } from "../places/locations.ts";
 import { isCalledFromAfar, namedCampuses, serversIn } from "../places/service-places.ts";
-import { furtherRounds } from "../places/tcp.ts";
+import { furtherRounds, roundBytes } from "../places/tcp.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
@@ -183,14 +183,25 @@ function onIdleMessageBytes(use: PartsInUse): string[] {
   );
 }
 
-/** How much a large message slows down under loss depends on the sender's congestion control. */
+/** How much a large message or a log slows down under loss depends on the sender's congestion control. */
 function onCongestionControl(scenario: Scenario): string[] {
   if (scenario.network.resend !== "tcp") return [];
-  const slowed = linksInUse(scenario).filter(({ bytes, loss }) => loss < 1 && furtherRounds(bytes, loss) > 0);
-  const worst = greatest(slowed, ({ bytes, loss }) => furtherRounds(bytes, loss));
-  return worst === undefined
-    ? []
-    : [
-        `network.resend: while ${worst.name} loses ${percentText(worst.loss)} of its packets, ${size.print(worst.bytes)} take at least ${1 + furtherRounds(worst.bytes, worst.loss)} round trips. This assumes CUBIC, the default of Linux. BBR is far quicker`,
-      ];
+  const links = linksInUse(scenario);
+  const roundsOf = ({ bytes, loss }: LinkInUse) => (loss < 1 ? furtherRounds(bytes, loss) : 0);
+  const note = ({ name, loss }: LinkInUse, effect: string) => [
+    `network.resend: while ${name} loses ${percentText(loss)} of its packets, ${effect}. This assumes CUBIC, the default of Linux. BBR is far quicker`,
+  ];
+  const ofMessage = greatest(links, roundsOf);
+  if (ofMessage !== undefined && roundsOf(ofMessage) > 0)
+    return note(
+      ofMessage,
+      `${size.print(ofMessage.bytes)} take at least ${1 + roundsOf(ofMessage)} round trips`,
+    );
+  const ofLog = greatest(
+    links.filter((link) => slowsLog(scenario, link)),
+    ({ loss }) => loss,
+  );
+  if (ofLog === undefined) return [];
+  const bytes = Number(roundBytes(ofLog.loss).toPrecision(2));
+  return note(ofLog, `a database's log sends at most ${size.print(bytes)} in a round trip`);
 }

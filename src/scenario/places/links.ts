@@ -10,6 +10,7 @@ import { serviceOf } from "../services/work.ts";
 import { allCrossings, joins, type PartsInUse, partsInUse } from "../tested/parts-in-use.ts";
 import { regionOfCampus } from "./locations.ts";
 import { isCalledFromAfar } from "./service-places.ts";
+import { roundBytes } from "./tcp.ts";
 
 /** A link of a line or a carrier that traffic may use, at its worst time. */
 export interface LinkInUse {
@@ -19,9 +20,10 @@ export interface LinkInUse {
   readonly bandwidth: number;
   readonly buffer: number;
   readonly loss: number;
-  /** The largest request, call or answer, and the largest write or message of a stream [bytes]. */
+  /** The largest request, call or answer, the largest write of a log, and the largest message for a queue; 0 if there is none [bytes]. */
   readonly bytes: number;
-  readonly streamBytes: number;
+  readonly logBytes: number;
+  readonly messageBytes: number;
 }
 
 /** Minimum number of simulated messages in a link's buffer. With fewer, an overload of many buffers looks like chance. */
@@ -31,11 +33,18 @@ const TRANSMISSION_MAX_MS = 0.25;
 
 /** The coarsest scale at which every link queues and drops like the real one. */
 export function coarsestScaleOfLinks(scenario: Scenario): number {
-  return linksInUse(scenario).reduce((coarsest, { bandwidth, buffer, bytes, streamBytes }) => {
-    const takesMs = (8000 * Math.max(1, bytes, streamBytes)) / bandwidth;
-    return Math.min(coarsest, takesMs > TRANSMISSION_MAX_MS ? 1 : buffer / takesMs / BUFFERED_MIN);
+  return linksInUse(scenario).reduce((coarsest, link) => {
+    const { bandwidth, buffer, loss, bytes, logBytes, messageBytes } = link;
+    const takesMs = (8000 * Math.max(1, bytes, logBytes, messageBytes)) / bandwidth;
+    const buffered = takesMs > TRANSMISSION_MAX_MS ? 0 : buffer / takesMs;
+    const inRound = slowsLog(scenario, link) ? roundBytes(loss) / logBytes : Number.POSITIVE_INFINITY;
+    return Math.min(coarsest, Math.max(1, Math.min(buffered, inRound) / BUFFERED_MIN));
   }, Number.POSITIVE_INFINITY);
 }
+
+/** Whether the loss of a link limits the rate of a database's log. */
+export const slowsLog = ({ network }: Scenario, { loss, logBytes }: LinkInUse): boolean =>
+  network.resend === "tcp" && logBytes > 0 && loss > 0 && loss < 1;
 
 export function linksInUse(scenario: Scenario): LinkInUse[] {
   const use = partsInUse(scenario);
@@ -65,7 +74,7 @@ function linksOfLines(use: PartsInUse): LinkInUse[] {
   const { scenario } = use;
   const crossings = scenario.regions.length > 1 ? allCrossings(use) : [];
   if (crossings.length === 0) return [];
-  const sizes = { bytes: largestCall(use), streamBytes: largestOfStreams(use) };
+  const sizes = { bytes: largestCall(use), logBytes: largestWrite(use), messageBytes: largestMessage(use) };
   const faults = activeFaults(scenario).flatMap((fault) => (fault.kind === "degradeLine" ? fault : []));
   return scenario.lines.flatMap(({ id, between, bandwidth, buffer, loss: usualLoss }) => {
     if (!joins(crossings, between, use)) return [];
@@ -100,8 +109,8 @@ function largestCall({ scenario, called }: PartsInUse): number {
   );
 }
 
-/** The largest write of a log, or message for a queue, that may cross any line [bytes]. */
-function largestOfStreams({ scenario, called, queues }: PartsInUse): number {
+/** The largest write of a log that may cross any line [bytes]. */
+function largestWrite({ scenario, called }: PartsInUse): number {
   const isSpread = (campuses: readonly string[]) =>
     new Set(campuses.map((campus) => regionOfCampus(scenario, campus))).size > 1;
   return Math.max(
@@ -111,6 +120,13 @@ function largestOfStreams({ scenario, called, queues }: PartsInUse): number {
         ? database.logBytes
         : [],
     ),
+  );
+}
+
+/** The largest message for a queue that may cross any line, if it has its own size [bytes]. */
+function largestMessage({ scenario, queues }: PartsInUse): number {
+  return Math.max(
+    0,
     ...[...queuesByName(scenario.queues)].flatMap(([name, { isShared, bytes = 0 }]) =>
       isShared && queues.has(name) ? bytes : [],
     ),
@@ -148,7 +164,7 @@ function linksOfCarriers(use: PartsInUse): LinkInUse[] {
     const { interconnect } = carriers;
     return (["up", "down"] as const).flatMap((way) => {
       const { bandwidth, buffer } = entry[`${way}link`] ?? carriers[`${way}link`];
-      const common = { name: `${region}/${entry.id}`, bytes: largest[way], streamBytes: 0 };
+      const common = { name: `${region}/${entry.id}`, bytes: largest[way], logBytes: 0, messageBytes: 0 };
       const detour = {
         bandwidth: capacity * interconnect[way],
         buffer: interconnect.buffer,
