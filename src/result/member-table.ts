@@ -74,7 +74,8 @@ const BY_NAME = [...BY_PART, "totals", "simulated", "latencyMs"];
 /** The unit of a figure, from its name or from the names of the members that hold it: "latencyMs.shake.client.p50". */
 function unitAt(path: Path): FigureUnit {
   const key = String(path.at(-1));
-  if (key === "count") return "count";
+  // Lost messages are counted by reason, and one reason is "loss".
+  if (key === "count" || path.at(-2) === "lost") return "count";
   if (key === "availability" || key === "theory") return "share";
   // A request may have any name: "share", "signup".
   const names = path.map(String).filter((_, i) => i !== 1 || !BY_NAME.includes(String(path[0])));

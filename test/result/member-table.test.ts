@@ -43,3 +43,9 @@ test("The text of a cell has the unit, the time of day or the reasons for its pa
   expect(at("timeline", 0, "atMs")).toMatch(/^\d\d:\d\d:\d\d$|^always$/);
   expect(at("totals", "open", "failed")).toMatch(/^none$|^\w+ [\d.]+/);
 });
+
+test("The messages that a line loses by chance are a count, not a share.", () => {
+  const line = { id: "ab", peakUtilisation: 0, bytes: {}, lost: { full: 0, loss: 7, cut: 0, inFlight: 0 } };
+  const withLine = { ...result, network: { lines: [line], routes: [], campuses: [] } };
+  expect(cellText(cellAt(withLine, ["network", "lines", 0, "lost", "loss"]))).toBe("7");
+});
