@@ -125,6 +125,20 @@ test("a message has the size of bytes.service, unless its queue has one", async 
   expect(await figureWith(AGE, ...set, "bytes.service=50kB", "queues.events.bytes=1kB")).toBeLessThan(100);
 });
 
+test("a large message takes its rounds on a lossy line, also on a detour", async () => {
+  // At a loss of 5 %, 50 kB take 7 rounds of 95 ms.
+  const direct = [...QUEUE, "lines.ac.delay=40ms", "lines.ac.loss=5%"];
+  const detour = [...QUEUE, faults(CUT), "lines.ab.delay=20ms", "lines.bc.delay=20ms"];
+  const ageWith = (...set: string[]) => figureWith(`${AGE}, when: {from: 20s, to: 40s}`, ...set);
+  for (const set of [direct, [...detour, "lines.ab.loss=5%"], [...detour, "lines.bc.loss=5%"]])
+    expect(Math.abs((await ageWith(...set)) - 630)).toBeLessThan(100);
+  expect(await ageWith(...direct, "queues.events.bytes=1kB")).toBeLessThan(100);
+  expect(await ageWith(...direct, NONE)).toBeLessThan(100);
+  expect(notesOn(scenarioOf(THREE_REGIONS, direct)).some((note) => note.startsWith("network.resend"))).toBe(
+    true,
+  );
+});
+
 test("messages that sets publish take the line, too", async () => {
   const set = [...QUEUE, "services.web.does=[write: 1, publish: events]"];
   expect(await figureWith(AGE, ...set)).toBeLessThan(100);

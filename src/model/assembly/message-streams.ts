@@ -118,6 +118,7 @@ export class MessageStreams {
       path: places.pathFrom(publisher),
       bytes: [...queuesByName(scenario.queues).values()][queue].bytes ?? scenario.bytes.service,
       lines: linesOf(region),
+      connections: scenario.network.resend === "tcp" ? "many" : undefined,
       // Sets that have moved to another region no longer use the lines of this one.
       destination: () => {
         const to = regionAt(places.consumerAt(0, sim.now));

@@ -86,7 +86,7 @@ export class Primary {
       path: this.pathBetween(term.primary, replica),
       bytes: topology.spec.logBytes,
       lines,
-      isOneConnection: scenario.network.resend === "tcp",
+      connections: scenario.network.resend === "tcp" ? "one" : undefined,
       destination: () => to,
       arrives: (arrivalMs) => {
         const write = log.arrivalMs[replica].push(arrivalMs) - 1;

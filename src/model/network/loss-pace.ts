@@ -1,6 +1,6 @@
 import { roundBytes } from "../../scenario/places/tcp.ts";
 import type { Line } from "./line.ts";
-import { RETRANSMIT_MIN_MS } from "./retransmission.ts";
+import { meanRoundMs } from "./retransmission.ts";
 
 /** Holds a stream over one TCP connection to the rate that the loss of a line allows. The bytes of one round leave without a wait. */
 export class LossPace {
@@ -16,7 +16,7 @@ export class LossPace {
   nextMs(nowMs: number, line: Line, bytes: number, roundTripMs: number): number {
     const loss = line.lossShare;
     if (loss === 0 || loss === 1) return nowMs;
-    const roundMs = roundTripMs + ((RETRANSMIT_MIN_MS + roundTripMs) * loss) / (1 - loss);
+    const roundMs = meanRoundMs(loss, roundTripMs);
     const takesMs = (roundMs * bytes * line.link.k) / roundBytes(loss);
     this.usedMs = Math.max(this.usedMs, nowMs) + takesMs;
     return this.usedMs - Math.max(0, roundMs - takesMs);

@@ -9,6 +9,10 @@ export const RETRANSMISSIONS_MAX = 15;
 export const RETRANSMIT_MIN_MS = 200;
 export const RETRANSMIT_MAX_MS = 120_000;
 
+/** The time of a round on a line, with the mean time of its retransmissions if their pauses did not double [ms]. */
+export const meanRoundMs = (loss: number, roundTripMs: number): number =>
+  roundTripMs + ((RETRANSMIT_MIN_MS + roundTripMs) * loss) / (1 - loss);
+
 /** Maximum number of rounds of a message that are drawn. They stand for all its rounds. */
 const DRAWS_MAX = 256;
 

@@ -1,6 +1,8 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import { furtherRounds } from "../../scenario/places/tcp.ts";
 import { LossPace } from "./loss-pace.ts";
 import type { Path } from "./paths.ts";
+import { meanRoundMs } from "./retransmission.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -25,8 +27,8 @@ interface StreamOptions {
   /** Size of each message [bytes]. */
   bytes: number;
   lines: StreamLines;
-  /** Whether all messages share one TCP connection, which loss slows down; default: no. */
-  isOneConnection?: boolean;
+  /** With TCP: whether the messages share one connection, whose rate a loss limits, or have as many as they need. */
+  connections: "one" | "many" | undefined;
   /** The region of the receiver, or `NO_REGION`. */
   destination: () => number;
   /** Called for each message, in order, when the time of its arrival is known; Infinity: never. On a detour, it may just have passed. */
@@ -56,7 +58,7 @@ export class Stream {
 
   constructor(options: StreamOptions) {
     this.options = options;
-    this.pace = options.isOneConnection ? new LossPace() : undefined;
+    this.pace = options.connections === "one" ? new LossPace() : undefined;
     this.bytes = Math.max(1, Math.round(options.bytes));
     this.resumeHandler = options.sim.register(() => {
       this.isPaused = false;
@@ -73,6 +75,13 @@ export class Stream {
   add(): void {
     this.waitingBytes += this.bytes;
     this.send();
+  }
+
+  /** The delay of a large message by its further rounds under loss, if it has its own connection [ms]. */
+  roundsMs(loss: number, roundTripMs: number): number {
+    return this.options.connections === "many" && loss < 1
+      ? furtherRounds(this.bytes, loss) * meanRoundMs(loss, roundTripMs)
+      : 0;
   }
 
   /** The first line has taken a piece. */

@@ -19,11 +19,12 @@ const RETURNED = 2;
 const M_STREAM = 0;
 const M_BYTES = 1;
 const M_DELAY = 2;
-/** PIECE: the destination, and 1 if the stream has a `pace`. PASSED: the arguments of `Stream.passed` and `Stream.resume`. */
+/** PIECE: the destination, and 1 if the stream has a `pace`. PASSED: the arguments of `Stream.passed` and `Stream.resume`, and the second line's loss. */
 const M_TO = 3;
 const M_PACED = 4;
 const M_LEFT = 3;
 const M_WINDOW = 4;
+const M_LOSS = 5;
 
 /** The bytes of another region's stream that wait for the second line of a detour. */
 class Relay {
@@ -90,13 +91,13 @@ export class StreamPost {
     if (leftMs === NEVER) return NEVER;
     stream.took(bytes);
     const hop = lines.firstHop(to);
-    if (hop === to) stream.passed(bytes, leftMs);
+    // As for calls, the second line of a detour is taken to be as long as the first.
+    const roundTripMs = (hop === to ? 2 : 4) * line.oneWayMs;
+    if (hop === to) stream.passed(bytes, leftMs + stream.roundsMs(line.lossShare, roundTripMs));
     else {
       const paced = pace === undefined ? 0 : 1;
       this.mail(hop, leftMs + line.oneWayMs, PIECE, this.numberOf(stream), bytes, line.oneWayMs, to, paced);
     }
-    // As for calls, the second line of a detour is taken to be as long as the first.
-    const roundTripMs = (hop === to ? 2 : 4) * line.oneWayMs;
     return Math.max(line.nextPieceMs(leftMs), pace?.nextMs(nowMs, line, bytes, roundTripMs) ?? nowMs);
   }
 
@@ -116,8 +117,11 @@ export class StreamPost {
     }
     const stream = this.streams[number];
     const windowBytes = inbox.get(slot, M_WINDOW);
-    if (inbox.arg[slot] === PASSED) stream.passed(bytes, inbox.get(slot, M_LEFT));
-    else stream.returned(bytes);
+    if (inbox.arg[slot] === PASSED) {
+      const firstLoss = this.options.lines.directLine(inbox.from[slot])?.lossShare ?? 0;
+      const loss = 1 - (1 - firstLoss) * (1 - inbox.get(slot, M_LOSS));
+      stream.passed(bytes, inbox.get(slot, M_LEFT) + stream.roundsMs(loss, 4 * inbox.get(slot, M_DELAY)));
+    } else stream.returned(bytes);
     stream.resume(windowBytes);
   }
 
@@ -170,13 +174,33 @@ export class StreamPost {
       line.link.bytesIn(2 * delayMs + AHEAD_MS),
       2 * (pace?.pieceBytes(line) ?? NEVER),
     );
-    this.mail(from, nowMs + delayMs, PASSED, stream, bytes, delayMs, leftMs - delayMs, windowBytes);
+    this.mail(
+      from,
+      nowMs + delayMs,
+      PASSED,
+      stream,
+      bytes,
+      delayMs,
+      leftMs - delayMs,
+      windowBytes,
+      line.lossShare,
+    );
     const roundTripMs = 2 * (delayMs + line.oneWayMs);
     return Math.max(line.nextPieceMs(leftMs), pace?.nextMs(nowMs, line, bytes, roundTripMs) ?? nowMs);
   }
 
-  private mail(to: number, atMs: number, what: number, f0: number, f1: number, f2 = 0, f3 = 0, f4 = 0): void {
+  private mail(
+    to: number,
+    atMs: number,
+    what: number,
+    f0: number,
+    f1: number,
+    f2 = 0,
+    f3 = 0,
+    f4 = 0,
+    f5 = 0,
+  ): void {
     const { federation, region, handlerOf } = this.options;
-    federation.send(region, to, atMs, handlerOf(to), what, f0, f1, f2, f3, f4);
+    federation.send(region, to, atMs, handlerOf(to), what, f0, f1, f2, f3, f4, f5);
   }
 }

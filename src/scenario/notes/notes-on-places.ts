@@ -187,7 +187,8 @@ function onIdleMessageBytes(use: PartsInUse): string[] {
 function onCongestionControl(scenario: Scenario): string[] {
   if (scenario.network.resend !== "tcp") return [];
   const links = linksInUse(scenario);
-  const roundsOf = ({ bytes, loss }: LinkInUse) => (loss < 1 ? furtherRounds(bytes, loss) : 0);
+  const largest = ({ bytes, messageBytes }: LinkInUse) => Math.max(bytes, messageBytes);
+  const roundsOf = (link: LinkInUse) => (link.loss < 1 ? furtherRounds(largest(link), link.loss) : 0);
   const note = ({ name, loss }: LinkInUse, effect: string) => [
     `network.resend: while ${name} loses ${percentText(loss)} of its packets, ${effect}. This assumes CUBIC, the default of Linux. BBR is far quicker`,
   ];
@@ -195,7 +196,7 @@ function onCongestionControl(scenario: Scenario): string[] {
   if (ofMessage !== undefined && roundsOf(ofMessage) > 0)
     return note(
       ofMessage,
-      `${size.print(ofMessage.bytes)} take at least ${1 + roundsOf(ofMessage)} round trips`,
+      `${size.print(largest(ofMessage))} take at least ${1 + roundsOf(ofMessage)} round trips`,
     );
   const ofLog = greatest(
     links.filter((link) => slowsLog(scenario, link)),
